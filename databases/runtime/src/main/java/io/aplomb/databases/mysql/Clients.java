@@ -11,7 +11,8 @@ import java.util.stream.Collectors;
 
 /** The sessions on a server. */
 final class Clients {
-    private static final Set<String> INTERNAL_USERS = Set.of("system user", "event_scheduler");
+    private static final String REPLICATION_USER = "system user";
+    private static final Set<String> INTERNAL_USERS = Set.of(REPLICATION_USER, "event_scheduler");
     private static final Pattern TRANSACTION_THREAD =
             Pattern.compile("(?m)^(?:MariaDB|MySQL) thread id (\\d+),");
     private static final int UNKNOWN_THREAD = 1094;
@@ -20,6 +21,11 @@ final class Clients {
     record Client(long id, String user, String host, String command) {
         boolean isLoggingIn() {
             return user.equals("unauthenticated user");
+        }
+
+        /** Returns whether it is a replica's receiver or one of its appliers. */
+        boolean isReplicationThread() {
+            return user.equals(REPLICATION_USER);
         }
 
         boolean isIdle() {

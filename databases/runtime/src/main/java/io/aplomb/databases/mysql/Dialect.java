@@ -63,6 +63,15 @@ sealed interface Dialect permits MariadbDialect, MysqlDialect {
      */
     Position applyRelayLog(Session session) throws IOException;
 
+    /**
+     * Stops the receiver and the applier, and rolls back a transaction that is only partly
+     * received.
+     */
+    void stopReplica(Session session) throws IOException, InterruptedException;
+
+    /** Prepares a stopped replica that has applied its relay log for CHANGE REPLICATION SOURCE. */
+    void discardRelayLog(Session session) throws IOException;
+
     /** Returns whether a client has written on the server since it became a replica. */
     boolean hasErrantTransactions(Session session) throws IOException;
 

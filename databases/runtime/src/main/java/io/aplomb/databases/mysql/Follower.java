@@ -17,7 +17,9 @@ final class Follower {
     private static final Logger LOG = LoggerFactory.getLogger(Follower.class);
     private static final Duration PRIMARY_LIMIT = Duration.ofSeconds(30);
     private static final Duration OTHER_VOTER_LIMIT = Duration.ofMillis(200);
-    private static final Duration ACKNOWLEDGE_LIMIT = Duration.ofSeconds(2);
+
+    /** It includes a login with TLS, which takes seconds on a busy machine. */
+    private static final Duration ACKNOWLEDGE_LIMIT = Duration.ofSeconds(30);
 
     private final Instance instance;
     private final Dialect dialect;
@@ -95,7 +97,7 @@ final class Follower {
                 throw new IOException(
                         "the server is not a replica; to replace its data: aplomb db clone");
             }
-            session.execute(dialect.spell("STOP REPLICA"));
+            dialect.stopReplica(session);
             dialect.adopt(session, primary);
             data.write(Marker.IDENTITY, instance.environment().identity());
         }
@@ -132,8 +134,8 @@ final class Follower {
      */
     private void start(Session primary) throws IOException, InterruptedException {
         if (instance.isRunning() && !instance.hasOwnOptions()) {
-            instance.session()
-                    .execute(dialect.spell("STOP REPLICA"), dialect.spell("RESET REPLICA ALL"));
+            dialect.stopReplica(instance.session());
+            instance.session().execute(dialect.spell("RESET REPLICA ALL"));
             instance.shutDown();
         }
         if (!instance.isRunning()
@@ -232,7 +234,9 @@ final class Follower {
         }
         connect(session, position.get());
         Poll poll = new Poll(ACKNOWLEDGE_LIMIT);
-        while (acknowledged.equals(semiSync.acknowledgedCommits(primary)) && poll.pause()) {
+        while (acknowledged.equals(semiSync.acknowledgedCommits(primary))
+                && semiSync.hasWaitingCommit(primary)
+                && poll.pause()) {
             retryRefusedLogin(session, dialect.status(session));
         }
         return replica.detach(session, false);
@@ -245,6 +249,7 @@ final class Follower {
                 dialect.spell(
                         "CHANGE REPLICATION SOURCE TO SOURCE_HOST = %s, SOURCE_PORT = %d, SOURCE_USER = %s, SOURCE_PASSWORD = %s,"
                                 + " SOURCE_SSL = 1, SOURCE_CONNECT_RETRY = 1, SOURCE_HEARTBEAT_PERIOD = 1, %s");
+        dialect.discardRelayLog(session);
         session.execute(
                 statement.formatted(
                         Session.literal(upstream.address()),

@@ -36,6 +36,7 @@ final class Heartbeat implements AutoCloseable {
                 "CREATE TABLE IF NOT EXISTS aplomb.heartbeat (id INT PRIMARY KEY, epoch BIGINT NOT NULL, at_ms BIGINT NOT NULL, beats BIGINT NOT NULL) ENGINE = InnoDB",
                 "REPLACE INTO aplomb.heartbeat VALUES (%d, 0, 0, 0), (%d, 0, 0, 0)"
                         .formatted(PROBE_ROW, BARRIER_ROW));
+        ScheduledEvents.createTable(session);
     }
 
     /** Writes the first transaction of an epoch. */
@@ -86,6 +87,9 @@ final class Heartbeat implements AutoCloseable {
             if (current == null || !current.answers()) {
                 current = instance.connect(Duration.ZERO);
                 session = current;
+            }
+            if (row == PROBE_ROW) {
+                ScheduledEvents.record(current);
             }
             current.execute(
                     "UPDATE aplomb.heartbeat SET at_ms = %d, beats = beats + 1 WHERE id = %d AND NOT @@global.read_only"

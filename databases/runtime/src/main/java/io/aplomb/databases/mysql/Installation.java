@@ -33,6 +33,7 @@ record Installation(
         Path data) {
     private static final Path PACKAGE_DATA = Path.of("/var/lib/mysql");
     private static final String NO_DEFAULTS = "--no-defaults";
+    private static final int NO_GROUP = 65534;
 
     /**
      * Locates the server. The system's option files apply only to the data directory that they
@@ -67,15 +68,21 @@ record Installation(
                 : new Installation(account, directories, server, defaults, configured, data);
     }
 
+    /**
+     * The daemon creates directories at the paths in the result. The program therefore runs with
+     * another primary group, so that the server's processes cannot trace it and forge its output.
+     */
     private static Map<String, String> options(Account account, Path server, List<String> defaults)
             throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(server.toString()));
         command.addAll(defaults);
         command.add("--print-defaults");
+        Account untraceable =
+                new Account(account.name(), account.uid(), NO_GROUP, account.switched());
         Map<String, String> options = new HashMap<>();
         Matcher option =
                 Pattern.compile("\\s--(?:loose[-_])?([\\w-]+)(?:=(\\S*))?")
-                        .matcher(account.run(command.toArray(String[]::new)));
+                        .matcher(untraceable.run(command.toArray(String[]::new)));
         while (option.find()) {
             options.put(
                     option.group(1).replace('_', '-'),

@@ -61,6 +61,9 @@ record MariadbDialect(Installation installation, DataDirectory data) implements 
         command.addAll(
                 List.of(
                         "--datadir=" + directory,
+                        // Any server that starts removes the temporary tables in a shared
+                        // directory.
+                        "--tmpdir=" + directory,
                         "--skip-test-db",
                         "--skip-name-resolve",
                         "--skip-log-bin",
@@ -145,6 +148,16 @@ record MariadbDialect(Installation installation, DataDirectory data) implements 
         }
         return Gtid.position(
                 Stream.concat(applied.stream(), pending.stream().map(Transaction::gtid)).toList());
+    }
+
+    @Override
+    public void stopReplica(Session session) throws IOException {
+        session.execute("STOP SLAVE");
+    }
+
+    @Override
+    public void discardRelayLog(Session session) {
+        // CHANGE MASTER does it.
     }
 
     /** A running applier logs a transaction shortly before it records it as replicated. */

@@ -2,10 +2,11 @@ package io.aplomb.databases.mysql;
 
 import io.aplomb.databases.model.Position;
 import io.aplomb.databases.mysql.DataDirectory.Marker;
+import io.aplomb.databases.server.Poll;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -97,7 +98,7 @@ record MysqlDialect(Installation installation, DataDirectory data) implements Di
                                 Map.of(),
                                 "",
                                 Instance.LONG_LIMIT);
-        Files.delete(script);
+        String _ = installation.account().run("rm", script.toString());
     }
 
     @Override
@@ -152,6 +153,33 @@ record MysqlDialect(Installation installation, DataDirectory data) implements Di
             session.execute("START REPLICA SQL_THREAD");
         }
         return received;
+    }
+
+    /**
+     * STOP REPLICA waits a minute for the rest of a transaction, even if the receiver has stopped.
+     * A killed coordinator ends at once. It is the oldest thread, because it starts the workers.
+     */
+    @Override
+    public void stopReplica(Session session) throws IOException, InterruptedException {
+        session.execute("STOP REPLICA IO_THREAD");
+        Optional<Clients.Client> coordinator =
+                Clients.list(session).stream()
+                        .filter(Clients.Client::isReplicationThread)
+                        .min(Comparator.comparingLong(Clients.Client::id));
+        if (coordinator.isPresent()) {
+            Clients.kill(session, coordinator.get());
+        }
+        Poll poll = new Poll(Instance.LONG_LIMIT);
+        while (coordinator.isPresent() && status(session).isApplying()) {
+            poll.pauseOrFail("the replication applier does not stop");
+        }
+        session.execute("STOP REPLICA");
+    }
+
+    /** The server refuses the change while it has the positions of a killed applier's workers. */
+    @Override
+    public void discardRelayLog(Session session) throws IOException {
+        session.execute("RESET REPLICA");
     }
 
     @Override

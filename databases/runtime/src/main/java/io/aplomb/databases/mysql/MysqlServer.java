@@ -72,6 +72,7 @@ public final class MysqlServer implements DatabaseServer {
         }
         instance.dialect().allowAdministrator(session);
         Heartbeat.createTable(session);
+
         createReplicationAccount(session);
         createApplication(instance, session);
         String identity = UUID.randomUUID().toString();
@@ -118,7 +119,7 @@ public final class MysqlServer implements DatabaseServer {
             }
             Session session = instance.session();
             return Primary.isWritable(session)
-                    ? primary.observe(session)
+                    ? primary.observe(session, probe.problem())
                     : replica.observe(session);
         } catch (IOException failed) {
             return unavailable(failed);
@@ -185,6 +186,7 @@ public final class MysqlServer implements DatabaseServer {
                 instance.kill();
             } else {
                 primary.endWrites(session);
+                replica.prepareShutdown(session);
             }
         } catch (IOException _) {
             instance.kill();

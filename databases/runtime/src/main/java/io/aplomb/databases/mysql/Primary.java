@@ -34,7 +34,9 @@ final class Primary implements AutoCloseable {
         return !session.holds("@@global.read_only");
     }
 
-    Observation observe(Session session) throws IOException {
+    /** Returns the state. A lack of disk space is reported in place of another problem. */
+    Observation observe(Session session, String problem) throws IOException {
+        String disk = DiskSpace.of(instance.data().path()).problem();
         Set<String> attached =
                 session.rows(dialect.spell("SHOW REPLICAS")).stream()
                         .map(row -> row.get("Host"))
@@ -43,7 +45,7 @@ final class Primary implements AutoCloseable {
                 replica.dated(session, dialect.applied(session)),
                 semiSync.quorum(session),
                 attached,
-                DiskSpace.of(instance.data().path()).problem());
+                disk.isEmpty() ? problem : disk);
     }
 
     /** See {@link DatabaseServer#promote}. */
@@ -70,6 +72,7 @@ final class Primary implements AutoCloseable {
         dialect.allowAdministrator(session);
         semiSync.require(session, false);
         Heartbeat.beginEpoch(session, epoch);
+        ScheduledEvents.enableRecorded(session);
         semiSync.require(session, quorum.required());
         semiSync.admit(session, quorum.nodes());
         allowWrites(session);
@@ -106,6 +109,7 @@ final class Primary implements AutoCloseable {
         try (Session target = Upstream.of(instance.environment(), switchover.target()).connect()) {
             session.execute("SET GLOBAL event_scheduler = OFF");
             drain(session, switchover);
+            ScheduledEvents.record(session);
             endWrites(session);
             Position end = dialect.applied(session);
             Poll poll = new Poll(Session.TIMEOUT);
@@ -152,14 +156,23 @@ final class Primary implements AutoCloseable {
         }
     }
 
-    /** Makes the server read-only, which fails if a commit goes on waiting for a replica. */
+    /**
+     * Makes the server read-only, which fails if a commit goes on waiting for a replica. No session
+     * is killed before the commits have ended: on MariaDB, one session waits for its whole commit
+     * group, and killing it reports success to the others.
+     */
     void endWrites(Session session) throws IOException, InterruptedException {
-        for (Clients.Client each : Clients.list(session)) {
-            if (each.isApplication(instance.installation())) {
-                Clients.kill(session, each);
+        session.execute("SET GLOBAL event_scheduler = OFF");
+        try {
+            session.execute(dialect.forbidWrites());
+        } catch (IOException blocked) {
+            if (semiSync.hasWaitingCommit(session)) {
+                throw new IOException("commits are waiting for a replica", blocked);
             }
+            // A long statement or a table lock is in the way.
+            Clients.disconnect(session, each -> each.isApplication(instance.installation()));
+            session.execute(dialect.forbidWrites());
         }
-        session.execute("SET GLOBAL event_scheduler = OFF", dialect.forbidWrites());
         Clients.disconnect(session, Clients.Client::isOrdinary);
     }
 

@@ -68,7 +68,9 @@ final class Rebuild {
      */
     void replaceData(Upstream upstream, Session primary) throws IOException, InterruptedException {
         environment.rebuilding();
-        instance.shutDown();
+        if (!instance.isMember()) {
+            instance.shutDown(); // a service manager would restart it after SIGKILL
+        }
         instance.kill();
         Path work = installation.sibling("aplomb-clone");
         remove(work);
@@ -110,7 +112,7 @@ final class Rebuild {
     private Path copy(Upstream upstream, Session primary) throws IOException, InterruptedException {
         ScratchServer scratch = instance.scratch();
         Dialect dialect = instance.dialect();
-        account.createDirectory(scratch.data());
+        String _ = account.run("mkdir", "-m", "700", scratch.data().toString());
         dialect.createSystemTables(scratch.data());
         environment.processes().start(account, scratch.command(dialect.commonOptions()));
         instance.await(scratch::connect).close();

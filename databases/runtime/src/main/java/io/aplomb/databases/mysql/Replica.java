@@ -117,9 +117,17 @@ final class Replica {
             return false;
         }
         if (dialect.status(session).isConfigured()) {
-            session.execute(dialect.spell("STOP REPLICA"));
+            dialect.stopReplica(session);
         }
         return true;
+    }
+
+    /** Stops an applier that could delay the shutdown by waiting for the rest of a transaction. */
+    void prepareShutdown(Session session) throws IOException, InterruptedException {
+        ReplicaStatus status = dialect.status(session);
+        if (status.isApplying() && !status.isReceiving()) {
+            dialect.stopReplica(session);
+        }
     }
 
     private void stopReceiver(Session session) throws IOException {

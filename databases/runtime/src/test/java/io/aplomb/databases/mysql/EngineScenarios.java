@@ -229,6 +229,63 @@ abstract class EngineScenarios {
     }
 
     @Test
+    void aPartlyReceivedTransactionDoesNotDelayAPromotion() throws Exception {
+        TestNode former = primary();
+        TestNode winner = nodes.get(1);
+        Position _ = nodes.get(2).server().freeze();
+        Position position;
+        try (Session writer = former.administrator();
+                Session replica = winner.administrator()) {
+            writer.execute("CREATE TABLE app.parts (id INT PRIMARY KEY)", "BEGIN");
+            for (int i = 0; i < 1000; i++) {
+                writer.execute("INSERT INTO app.parts VALUES (" + i + ")");
+            }
+            String before = readPosition(replica);
+            CompletableFuture<Boolean> commit = inBackground(writer, "COMMIT");
+            Polling.await(
+                    "the transaction arrives",
+                    Polling.LIMIT,
+                    1,
+                    () -> !readPosition(replica).equals(before),
+                    () -> "");
+            position = winner.server().freeze();
+            former.kill();
+            boolean _ = commit.get();
+        }
+        promote(winner, position, List.of(nodes.get(2)));
+        follow(former, false);
+    }
+
+    private String readPosition(Session replica) throws Exception {
+        return replica.row(spell("SHOW REPLICA STATUS")).get(spell("Read_Source_Log_Pos"));
+    }
+
+    @Test
+    void enabledEventsMoveWithThePrimary() throws Exception {
+        TestNode former = primary();
+        TestNode target = nodes.get(1);
+        try (Session client = former.client()) {
+            client.execute(
+                    "CREATE EVENT app.`it's ``on` ON SCHEDULE EVERY 1 DAY DO SET @a = 1",
+                    "CREATE EVENT app.paused ON SCHEDULE EVERY 1 DAY DO SET @a = 1");
+            assertThat(former.server().probe(Polling.LIMIT, Polling.LIMIT)).isEqualTo(Health.ALIVE);
+            client.execute("ALTER EVENT app.paused DISABLE");
+        }
+        Position end =
+                former.server().handOver(new Phase.SwitchingOver(target.node(), 60_000, false));
+        promote(target, end, List.of(former, nodes.get(2)));
+        try (Session session = target.administrator()) {
+            assertThat(
+                            session.column(
+                                    "SELECT CONCAT(event_name, ' ', definer) FROM information_schema.events WHERE status = 'ENABLED'"))
+                    .containsExactly("it's `on app@%");
+        }
+        try (Session session = former.administrator()) {
+            assertThat(session.text("@@event_scheduler")).isEqualTo("OFF");
+        }
+    }
+
+    @Test
     void aRestartedPrimaryGivesItsUnacknowledgedCommitToTheReplicas() throws Exception {
         for (TestNode each : replicas()) {
             Position _ = each.server().freeze();
@@ -346,18 +403,8 @@ abstract class EngineScenarios {
      * Starts an insert, and returns once it waits for a replica. The result is whether it succeeds.
      */
     CompletableFuture<Boolean> waitingInsert(int key) throws Exception {
-        Session client = primary().client();
         CompletableFuture<Boolean> result =
-                CompletableFuture.supplyAsync(
-                        () -> {
-                            try (client) {
-                                client.execute("INSERT INTO app.t VALUES (" + key + ")");
-                                return true;
-                            } catch (IOException _) {
-                                return false;
-                            }
-                        },
-                        Thread.ofVirtual()::start);
+                inBackground(primary().client(), "INSERT INTO app.t VALUES (" + key + ")");
         String variable = spell("Rpl_semi_sync_source_wait_sessions");
         try (Session session = primary().administrator()) {
             Polling.await(
@@ -366,6 +413,20 @@ abstract class EngineScenarios {
                     result::toString);
         }
         return result;
+    }
+
+    /** Executes a statement and closes the session. The result is whether it succeeds. */
+    static CompletableFuture<Boolean> inBackground(Session session, String statement) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try (session) {
+                        session.execute(statement);
+                        return true;
+                    } catch (IOException _) {
+                        return false;
+                    }
+                },
+                Thread.ofVirtual()::start);
     }
 
     private static List<String> rows(TestNode node) throws IOException {

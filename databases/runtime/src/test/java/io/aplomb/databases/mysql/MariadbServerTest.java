@@ -1,8 +1,10 @@
 package io.aplomb.databases.mysql;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.databases.model.Engine;
+import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
 import io.aplomb.databases.model.Settings;
 import io.aplomb.databases.server.Health;
@@ -10,6 +12,8 @@ import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -39,6 +43,30 @@ final class MariadbServerTest extends EngineScenarios {
         for (TestNode each : replicas()) {
             follow(each, true);
         }
+    }
+
+    /** Killing the session that waits for a commit group would report success to the others. */
+    @Test
+    void aSwitchoverThatCutsSessionsReleasesNoWaitingCommit() throws Exception {
+        for (TestNode each : replicas()) {
+            Position _ = each.server().freeze();
+        }
+        List<CompletableFuture<Boolean>> group = new ArrayList<>();
+        try (Session session = primary().administrator()) {
+            session.execute(
+                    "SET GLOBAL binlog_commit_wait_count = 2, binlog_commit_wait_usec = 60000000");
+            group.add(inBackground(primary().client(), "INSERT INTO app.t VALUES (-5)"));
+            group.add(waitingInsert(-6));
+            session.execute("SET GLOBAL binlog_commit_wait_count = 0");
+        }
+        Phase.SwitchingOver cut = new Phase.SwitchingOver(replicas().getFirst().node(), 0, true);
+        assertThatThrownBy(() -> primary().server().handOver(cut))
+                .hasMessageContaining("waiting for a replica");
+        assertThat(group).noneMatch(CompletableFuture::isDone);
+        for (TestNode each : replicas()) {
+            follow(each, true);
+        }
+        assertThat(group).allMatch(CompletableFuture::join);
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.aplomb.databases.mysql;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Option;
 import io.aplomb.databases.model.Settings;
@@ -7,6 +9,9 @@ import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
 
 /** Runs on MySQL 8.4, or with {@code -Daplomb.mysql=9} on 9. See tests/soak/README.md. */
 @SystemTest
@@ -21,5 +26,37 @@ final class MysqlServerSoak extends EngineScenarios {
         Path _ = RequiredTool.built(programs.resolve("mysqld"));
         return new Settings("db", Engine.MYSQL, Map.of())
                 .with(Option.PROGRAM_DIRECTORY, programs.toString());
+    }
+
+    /** The receiver is likely to stop inside a transaction in one of the rounds. */
+    @Test
+    void aReplicaIsAttachedAgainUnderLoad() throws Exception {
+        AtomicBoolean done = new AtomicBoolean();
+        FutureTask<Boolean> load =
+                new FutureTask<>(
+                        () -> {
+                            try (Session client = primary().client()) {
+                                client.execute(
+                                        "CREATE TABLE app.counter (n INT)",
+                                        "INSERT INTO app.counter VALUES (0)");
+                                while (!done.get()) {
+                                    client.execute("BEGIN");
+                                    for (int i = 0; i < 20; i++) {
+                                        client.execute("UPDATE app.counter SET n = n + 1");
+                                    }
+                                    client.execute("COMMIT");
+                                }
+                            }
+                            return true;
+                        });
+        Thread _ = Thread.ofVirtual().start(load);
+        try {
+            for (int round = 0; round < 5; round++) {
+                follow(replicas().getFirst(), true);
+            }
+        } finally {
+            done.set(true);
+        }
+        assertThat(load.get()).isTrue();
     }
 }
