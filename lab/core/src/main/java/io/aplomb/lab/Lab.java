@@ -76,7 +76,7 @@ public final class Lab implements AutoCloseable {
     }
 
     /**
-     * Starts all machines and waits until every service is ready.
+     * Starts the machines that boot with the lab, and waits until their services are ready.
      *
      * @throws IOException if anything fails to start; the lab is then torn down
      */
@@ -109,11 +109,16 @@ public final class Lab implements AutoCloseable {
             for (MachinePlan plan : topology.machines()) {
                 machines.put(plan.name(), provision(plan, settings));
             }
-            for (LabMachine machine : machines()) {
+            List<LabMachine> booting =
+                    topology.machines().stream()
+                            .filter(MachinePlan::boots)
+                            .map(plan -> machine(plan.name()))
+                            .toList();
+            for (LabMachine machine : booting) {
                 machine.boot();
                 settings.progress().accept(machine.name() + " has booted");
             }
-            for (LabMachine machine : machines()) {
+            for (LabMachine machine : booting) {
                 machine.services().awaitReady();
             }
             return this;

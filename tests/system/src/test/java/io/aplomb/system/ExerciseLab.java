@@ -90,7 +90,8 @@ final class ExerciseLab implements Closeable {
                                 "mkdir -p /run/haproxy /var/lib/haproxy",
                                 true,
                                 Optional.empty())),
-                List.of());
+                List.of(),
+                true);
     }
 
     private static PlacedFile documentedFile(String path, String prefix) throws IOException {

@@ -115,12 +115,12 @@ class LabCommandTest {
         assertThat(printed.toString())
                 .contains(
                         "10.5.1.110 (app_nulle.tp5.b2) is on rp1",
-                        "LEFT OUT: db1, db2",
                         "Hello from web1",
                         "Hello from web2",
                         "rp1 has lost its power",
                         "BACKUP -> MASTER",
                         "rp1 has booted")
+                .containsPattern("db1 +OFF")
                 .containsPattern("cause +aplomb lab kill rp1\n");
     }
 

@@ -70,7 +70,8 @@ public final class LoopbackTopology {
                                                 port.port(),
                                                 map.endpoint(port.target()),
                                                 port.tls()))
-                        .toList());
+                        .toList(),
+                machine.boots());
     }
 
     private ServicePlan adapted(ServicePlan service) {

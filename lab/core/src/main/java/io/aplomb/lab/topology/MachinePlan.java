@@ -14,6 +14,7 @@ import java.util.function.Predicate;
  * @param addresses its addresses by network name
  * @param aplombAs additional command names under which Aplomb is installed, such as {@code haproxy}
  * @param services its services in start order
+ * @param boots whether it boots with the lab; otherwise it stays off until it is started
  */
 public record MachinePlan(
         String name,
@@ -22,7 +23,8 @@ public record MachinePlan(
         List<PlacedFile> files,
         List<String> aplombAs,
         List<ServicePlan> services,
-        List<PublishedPort> published) {
+        List<PublishedPort> published,
+        boolean boots) {
 
     public MachinePlan {
         addresses = new LinkedHashMap<>(addresses);
@@ -36,7 +38,7 @@ public record MachinePlan(
     public static MachinePlan of(
             String name, Map<String, IpAddress> addresses, ServicePlan... services) {
         return new MachinePlan(
-                name, "", addresses, List.of(), List.of(), List.of(services), List.of());
+                name, "", addresses, List.of(), List.of(), List.of(services), List.of(), true);
     }
 
     /** Returns a copy with only the matching services. */
@@ -48,7 +50,8 @@ public record MachinePlan(
                 files,
                 aplombAs,
                 services.stream().filter(filter).toList(),
-                published);
+                published,
+                boots);
     }
 
     /**

@@ -54,7 +54,7 @@ final class ServiceReader {
         return new ServicePlan(
                 entry.name(),
                 run == null ? "" : yaml.text(run.value(), "'run'"),
-                once != null && parseBoolean(once.value()),
+                once != null && parseBoolean(once),
                 ready == null ? Optional.empty() : endpoint(ready.value()),
                 fields.containsKey("only") ? runs(fields.get("only").value()) : Runs.EVERYWHERE);
     }
@@ -73,8 +73,9 @@ final class ServiceReader {
         };
     }
 
-    private boolean parseBoolean(Node node) {
-        String text = yaml.text(node, "'once'");
+    boolean parseBoolean(Entry field) {
+        Node node = field.value();
+        String text = yaml.text(node, "'" + field.name() + "'");
         if (!text.equals("true") && !text.equals("false")) {
             yaml.error(node, "'%s' is neither true nor false".formatted(text));
         }

@@ -22,7 +22,7 @@ final class TopologyReader {
     private static final List<String> FIELDS =
             List.of("about", "domain", "networks", "machines", "hosts", "left-out");
     private static final List<String> MACHINE_FIELDS =
-            List.of("about", "addresses", "files", "aplomb-as", "services", "publish");
+            List.of("about", "addresses", "files", "aplomb-as", "services", "publish", "boot");
 
     /** Machine and lab names are used as host names, directory names and command arguments. */
     static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,30}");
@@ -164,7 +164,8 @@ final class TopologyReader {
                         : List.of(),
                 fields.containsKey("publish")
                         ? services.published(fields.get("publish").value())
-                        : List.of());
+                        : List.of(),
+                !fields.containsKey("boot") || services.parseBoolean(fields.get("boot")));
     }
 
     private void readAddress(String machine, Entry entry, Map<String, IpAddress> addresses) {

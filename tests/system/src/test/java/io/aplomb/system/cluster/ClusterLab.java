@@ -132,7 +132,8 @@ public final class ClusterLab implements AutoCloseable {
                                 "exec socat TCP4-LISTEN:7,fork,reuseaddr EXEC:cat",
                                 false,
                                 Optional.of(new Endpoint(Optional.empty(), 7)))),
-                List.of());
+                List.of(),
+                true);
     }
 
     /** Starts the daemons, and makes all machines a cluster that starts at boot. */

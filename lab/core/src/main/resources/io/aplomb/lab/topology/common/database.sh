@@ -1,7 +1,6 @@
 # Forms a cluster and a replica set at the first boot, from the member that boots last; later boots skip this.
 #   database.sh ENGINE NODE,NODE...            this machine joins as well, and gets the routes for its balancer
 #   database.sh ENGINE NODE,NODE WITNESS IP    with a witness, and an address that follows the primary
-# The second form is for labs that are also useful without a database, and does not fail if there can be none.
 set -eu
 engine=$1 nodes=$2 witness=${3:-} address=${4:-}
 formed=/var/lib/database-formed
@@ -9,7 +8,7 @@ formed=/var/lib/database-formed
 
 impossible() {
   echo "no database: $1" >&2
-  [ -n "$witness" ] && exit 0 || exit 1
+  exit 1
 }
 case $engine in
   postgresql) package=postgresql account=postgres ;;

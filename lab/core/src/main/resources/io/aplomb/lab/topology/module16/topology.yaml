@@ -55,7 +55,31 @@ machines:
     about: a client
     addresses: {lan: 192.168.1.1}
     publish: {8081: "192.168.1.100:80", 8443: "192.168.1.100:443", 8404: "192.168.1.100:8404"}
+  # The databases stay off until `aplomb lab start`. db1 comes last, because it forms their cluster.
+  witness:
+    about: the third vote of the databases
+    boot: false
+    addresses: {lan: 192.168.1.30}
+    files: &token
+      /etc/aplomb/token: {text: "a secret of this lab alone\n"}
+    services: &daemon
+      aplomb: {only: networks, run: exec aplomb daemon}
+  db2:
+    about: MariaDB, the first replica
+    boot: false
+    addresses: {lan: 192.168.1.20}
+    files: *token
+    services: *daemon
+  db1:
+    about: MariaDB, the first primary
+    boot: false
+    addresses: {lan: 192.168.1.10}
+    files:
+      /etc/aplomb/token: {text: "a secret of this lab alone\n"}
+      /etc/lab/database.sh: ../common/database.sh
+    services:
+      aplomb: {only: networks, run: exec aplomb daemon}
+      setup: {only: networks, run: "exec sh /etc/lab/database.sh mariadb db1,db2 witness 192.168.1.110", once: true}
 
 left-out:
   chroot, user, group and daemon in haproxy.cfg: the host may have no haproxy user, and the lab supervises the process
-  the databases in the diagram: replication is not implemented yet

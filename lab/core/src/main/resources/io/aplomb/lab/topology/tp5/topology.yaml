@@ -47,6 +47,28 @@ machines:
     about: your PC
     addresses: {lan: 10.5.1.1}
     publish: {8080: "10.5.1.110:80"}
-
-left-out:
-  db1, db2: replicated databases are not implemented yet
+  # The databases stay off until `aplomb lab start`. db1 comes last, because it forms their cluster.
+  witness:
+    about: the third vote of the databases
+    boot: false
+    addresses: {lan: 10.5.1.213}
+    files: &token
+      /etc/aplomb/token: {text: "a secret of this lab alone\n"}
+    services: &daemon
+      aplomb: {only: networks, run: exec aplomb daemon}
+  db2:
+    about: MariaDB, the first replica
+    boot: false
+    addresses: {lan: 10.5.1.212}
+    files: *token
+    services: *daemon
+  db1:
+    about: MariaDB, the first primary
+    boot: false
+    addresses: {lan: 10.5.1.211}
+    files:
+      /etc/aplomb/token: {text: "a secret of this lab alone\n"}
+      /etc/lab/database.sh: ../common/database.sh
+    services:
+      aplomb: {only: networks, run: exec aplomb daemon}
+      setup: {only: networks, run: "exec sh /etc/lab/database.sh mariadb db1,db2 witness 10.5.1.210", once: true}
