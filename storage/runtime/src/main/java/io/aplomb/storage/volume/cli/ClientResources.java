@@ -100,17 +100,16 @@ final class ClientResources {
     private static void createClone(
             Session session, String resource, String agent, List<String> nodes)
             throws CommandFailure, IOException, InterruptedException {
-        session.pcs(
-                "resource create %s aplomb:%s meta %s clone interleave=true --disabled"
-                        .formatted(resource, agent, RETRY));
         String others =
                 nodes.stream()
                         .map(node -> "#uname ne " + node)
                         .collect(Collectors.joining(" and "));
-        session.pcs(
+        // A resource that was first created disabled would unmount an existing mount.
+        session.pcsAtOnce(
+                "resource create %s aplomb:%s meta %s clone interleave=true"
+                        .formatted(resource, agent, RETRY),
                 "constraint location %s-clone rule resource-discovery=never score=-INFINITY %s"
                         .formatted(resource, others));
-        session.pcs("resource enable %s-clone".formatted(resource));
         session.await(
                 LIMIT,
                 () -> {

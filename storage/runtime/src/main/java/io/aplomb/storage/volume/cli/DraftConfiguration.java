@@ -1,0 +1,53 @@
+package io.aplomb.storage.volume.cli;
+
+import io.aplomb.cluster.cli.ClusterAccess;
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.controller.ClusterState;
+import io.aplomb.cluster.model.Element;
+import io.aplomb.cluster.node.ClusterNode;
+
+/**
+ * A target for pcs commands that collects their changes, to commit them as one. Not thread-safe.
+ */
+final class DraftConfiguration implements ClusterAccess {
+    private final ClusterAccess cluster;
+    private final Element base;
+    private Element draft;
+
+    DraftConfiguration(ClusterAccess cluster) throws CommandFailure, InterruptedException {
+        this.cluster = cluster;
+        this.base = cluster.cib();
+        this.draft = base;
+    }
+
+    /** Stores the changes in the cluster, unless its configuration has changed meanwhile. */
+    StoreResult commit(String comment) throws CommandFailure, InterruptedException {
+        return cluster.store(base, draft, comment);
+    }
+
+    @Override
+    public boolean isLive() {
+        return cluster.isLive();
+    }
+
+    @Override
+    public Element cib() {
+        return draft;
+    }
+
+    @Override
+    public ClusterState committedState() throws CommandFailure, InterruptedException {
+        return cluster.committedState();
+    }
+
+    @Override
+    public StoreResult store(Element before, Element changed, String comment) {
+        draft = changed;
+        return StoreResult.DONE;
+    }
+
+    @Override
+    public ClusterNode node() throws CommandFailure {
+        return cluster.node();
+    }
+}
