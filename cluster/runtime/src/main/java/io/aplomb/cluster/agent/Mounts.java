@@ -129,7 +129,7 @@ public record Mounts(List<Mount> all) {
      * Returns the processes that have a file of the mount open or mapped, or have their working
      * directory, root or executable on it.
      */
-    static Set<Integer> users(Mount mount) throws IOException {
+    public static Set<Integer> users(Mount mount) throws IOException {
         Set<Integer> users = new HashSet<>();
         int self = Math.toIntExact(ProcessHandle.current().pid());
         for (int pid : ProcessTable.pids()) {

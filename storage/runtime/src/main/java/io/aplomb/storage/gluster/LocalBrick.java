@@ -108,10 +108,32 @@ public record LocalBrick(String volume, Brick brick) {
         }
     }
 
-    /** Deletes the directory with all files, if it is a brick. A mount point remains, empty. */
-    public void erase() throws IOException {
-        if (!Files.isDirectory(root().resolve(".glusterfs"))) {
-            return;
+    /**
+     * Deletes the directory with all files. A mount point remains, empty.
+     *
+     * @param volumeId the UUID that the directory must be marked with
+     */
+    public void erase(String volumeId) throws IOException, InterruptedException {
+        String mark =
+                Program.GETFATTR
+                        .attempt(
+                                List.of(
+                                        "-e",
+                                        "hex",
+                                        "-n",
+                                        "trusted.glusterfs.volume-id",
+                                        brick.path()))
+                        .output();
+        if (!mark.contains("=0x" + volumeId.replace("-", ""))) {
+            throw new IOException(
+                    brick.path() + " is not a brick of this volume, and was not deleted");
+        }
+        if (Mounts.read().all().stream()
+                .map(Mounts.Mount::directory)
+                .anyMatch(each -> each.startsWith(root()) && !each.equals(root()))) {
+            throw new IOException(
+                    "a file system is mounted below %s, which was not deleted"
+                            .formatted(brick.path()));
         }
         boolean mountPoint = Mounts.read().at(root()).isPresent();
         Path _ =

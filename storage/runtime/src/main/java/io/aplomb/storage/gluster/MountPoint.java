@@ -43,6 +43,14 @@ public record MountPoint(Path directory) {
                 .findFirst();
     }
 
+    /** Names the processes that use the mount, if there are any. */
+    public Optional<String> usage() throws IOException {
+        Optional<Mounts.Mount> mount = Mounts.read().at(directory);
+        Set<Integer> users = mount.isPresent() ? Mounts.users(mount.get()) : Set.of();
+        return Optional.of("%s is in use by the processes %s".formatted(directory, users))
+                .filter(_ -> !users.isEmpty());
+    }
+
     /** Returns why a volume cannot be mounted here, or nothing if it can. */
     public Optional<String> obstacle(String volume) throws IOException {
         if (isMounted(volume)) {
@@ -78,7 +86,7 @@ public record MountPoint(Path directory) {
                     hosts.getFirst() + ":/" + volume,
                     directory.toString(),
                     "-o",
-                    "backup-volfile-servers=" + others);
+                    "nosuid,nodev,backup-volfile-servers=" + others);
         } catch (IOException failed) {
             throw new IOException(
                     "cannot mount %s from %s; see /var/log/glusterfs (%s)"

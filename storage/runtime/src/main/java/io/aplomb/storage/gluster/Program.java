@@ -19,6 +19,7 @@ public enum Program {
     MOUNT_GLUSTERFS("mount.glusterfs", "glusterfs-client"),
     GANESHA("ganesha.nfsd", "nfs-ganesha-gluster"),
     RPCBIND("rpcbind", "rpcbind"),
+    GETFATTR("getfattr", "attr"),
     CHATTR("chattr", "e2fsprogs"),
     UMOUNT("umount", "mount"),
     SYSTEMCTL("systemctl", "systemd");

@@ -22,14 +22,14 @@ final class RemoveCommand {
     private record Removal(String name, boolean destroyed) {}
 
     static int run(Session session) throws CommandFailure, IOException, InterruptedException {
-        String name = session.parse(List.of("NAME"), Set.of(), Set.of(DESTROY)).getFirst();
+        String name = session.parse(List.of("NAME"), Set.of("--force"), Set.of(DESTROY)).getFirst();
         Volume volume = session.volume(name);
         boolean destroy = session.arguments().has(DESTROY);
         if (destroy) {
             checkDestroy(session, volume);
         }
         Optional<String> directory = session.resources().directory(name);
-        removeResources(session, name);
+        removeResources(session, name, directory);
         if (directory.isPresent()) {
             for (String node : session.onlineNodes()) {
                 session.peers().releaseMountPoint(node, directory.get());
@@ -56,9 +56,18 @@ final class RemoveCommand {
         for (String node : volume.nodes()) {
             Member _ = session.member(node);
         }
+        Volume current = session.observe(volume.name());
+        ClientResources.refuse(
+                current.definition().bricks().stream()
+                        .filter(each -> current.report(each).sizeBytes() == 0)
+                        .map(
+                                each ->
+                                        "the files of %s cannot be reached; nothing was changed"
+                                                .formatted(each.name()))
+                        .toList());
     }
 
-    private static void removeResources(Session session, String name)
+    private static void removeResources(Session session, String name, Optional<String> directory)
             throws CommandFailure, IOException, InterruptedException {
         VolumeResources resources = session.resources();
         List<String> own = new ArrayList<>();
@@ -75,6 +84,16 @@ final class RemoveCommand {
                                 "another resource depends on the volume; first run: aplomb constraint delete %s"
                                         ::formatted)
                         .toList());
+        if (directory.isPresent() && !session.arguments().has("--force")) {
+            for (String node : resources.runningOn(name)) {
+                try {
+                    session.peers().checkUnused(node, directory.get());
+                } catch (IOException used) {
+                    throw CommandFailure.because(
+                            String.valueOf(used.getMessage()), "  stop them, or use --force");
+                }
+            }
+        }
         for (String each : own) {
             session.pcs("resource delete " + each);
         }

@@ -4,7 +4,9 @@ import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.Tool;
 import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.storage.volume.BrickState;
 import io.aplomb.storage.volume.Safety;
+import io.aplomb.storage.volume.Volume;
 import io.aplomb.storage.volume.node.ServerClient;
 import io.aplomb.storage.volume.node.VolumeResources;
 import io.aplomb.storage.volume.node.VolumeStore;
@@ -58,13 +60,34 @@ public record StopGuard(ServerClient peers, Tool pcs) implements Tool {
         } catch (CommandFailure _) {
             return List.of(); // the cluster is not running here
         }
-        Set<String> leaving = named.isEmpty() ? Set.of(node.self()) : Set.copyOf(named);
-        Set<String> resting = new VolumeResources(node.state()).restingNodes();
-        return new VolumeStore(node)
-                .all().stream()
-                        .filter(each -> !Collections.disjoint(each.nodes(), leaving))
-                        .map(each -> peers.observe(each, node.state()::isUp))
-                        .flatMap(each -> Safety.objectionsToStop(each, leaving, resting).stream())
+        // The value of an option, such as a timeout, looks like an operand.
+        List<String> members =
+                named.stream()
+                        .filter(each -> node.state().membership().find(each).isPresent())
                         .toList();
+        Set<String> leaving = members.isEmpty() ? Set.of(node.self()) : Set.copyOf(members);
+        Set<String> resting = new VolumeResources(node.state()).restingNodes();
+        List<String> found = new ArrayList<>();
+        for (Volume known : new VolumeStore(node).all()) {
+            if (!Collections.disjoint(known.nodes(), leaving)) {
+                Volume volume = peers.observe(known, node.state()::isUp);
+                found.addAll(Safety.objectionsToStop(volume, leaving, resting));
+                leaving.stream()
+                        .filter(node.state()::isUp)
+                        .filter(
+                                each ->
+                                        volume.bricksOn(each).stream()
+                                                .anyMatch(
+                                                        brick ->
+                                                                volume.report(brick).state()
+                                                                        == BrickState.UNKNOWN))
+                        .forEach(
+                                each ->
+                                        found.add(
+                                                "%s does not report, and may have the only good copy of volume %s"
+                                                        .formatted(each, volume.name())));
+            }
+        }
+        return found;
     }
 }

@@ -33,6 +33,7 @@ public record ServerClient(Transport transport) {
     enum Request {
         CHECK_BRICK,
         CHECK_MOUNT,
+        CHECK_UNUSED,
         CHECK_EXPORT,
         CREATE_PARENT,
         START,
@@ -59,6 +60,11 @@ public record ServerClient(Transport transport) {
     /** Fails unless a node can mount a volume on a directory. */
     public void checkMount(String node, String volume, String directory) throws IOException {
         String _ = call(node, Request.CHECK_MOUNT, volume, directory);
+    }
+
+    /** Fails if processes of a node use what is mounted on a directory. */
+    public void checkUnused(String node, String directory) throws IOException {
+        String _ = call(node, Request.CHECK_UNUSED, directory);
     }
 
     /** Fails unless a node has the NFS server. */

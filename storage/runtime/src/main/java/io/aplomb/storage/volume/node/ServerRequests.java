@@ -43,6 +43,7 @@ record ServerRequests(Supplier<Optional<ClusterNode>> nodes, Map<String, Supervi
             case CHECK_MOUNT ->
                     refuse(Program.MOUNT_GLUSTERFS.absence())
                             + refuse(new MountPoint(Path.of(it.get(1))).obstacle(it.get(0)));
+            case CHECK_UNUSED -> refuse(new MountPoint(Path.of(it.get(0))).usage());
             case CHECK_EXPORT -> refuse(Ganesha.absence());
             case CREATE_PARENT ->
                     Files.createDirectories(Objects.requireNonNull(Path.of(it.get(0)).getParent()))
@@ -92,7 +93,9 @@ record ServerRequests(Supplier<Optional<ClusterNode>> nodes, Map<String, Supervi
                     "%s is on the root file system; mount the disk there, or add --allow-root-disk"
                             .formatted(disk));
         }
-        return Optional.empty();
+        String type = Files.isDirectory(disk) ? Files.getFileStore(disk).type() : "";
+        return Optional.of("%s is on %s, and not on a local disk".formatted(disk, type))
+                .filter(_ -> type.matches("tmpfs|ramfs|fuse.*|nfs.*|cifs"));
     }
 
     private static String start() throws IOException, InterruptedException {
@@ -122,11 +125,12 @@ record ServerRequests(Supplier<Optional<ClusterNode>> nodes, Map<String, Supervi
                 .toList();
     }
 
-    private static String erase(String name, Brick brick) throws IOException {
+    private String erase(String name, Brick brick) throws IOException, InterruptedException {
         if (Glusterd.version(name) > 0) {
             throw new IOException("the volume %s still exists".formatted(name));
         }
-        new LocalBrick(name, brick).erase();
+        new LocalBrick(name, brick)
+                .erase(new VolumeStore(node()).find(name).orElseThrow().definition().id());
         return "";
     }
 

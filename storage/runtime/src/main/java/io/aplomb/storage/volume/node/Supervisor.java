@@ -95,7 +95,8 @@ final class Supervisor {
 
     private void check(VolumeStore store, Volume volume) throws InterruptedException {
         String self = store.node().self();
-        boolean resting = new VolumeResources(store.node().state()).restingNodes().contains(self);
+        Set<String> restingNodes = new VolumeResources(store.node().state()).restingNodes();
+        boolean resting = restingNodes.contains(self);
         attempt(
                 "start glusterd",
                 () -> {
@@ -114,7 +115,9 @@ final class Supervisor {
             BrickReport report = observe(volume, local, watch);
             attempt("report " + brick.path(), () -> report(store, volume.report(brick), watch));
             if (!resting && watch.takeRestart(report.state(), nowMs())) {
-                attempt("restart " + brick.path(), () -> restart(volume, local, report));
+                attempt(
+                        "restart " + brick.path(),
+                        () -> restart(volume, local, report, restingNodes));
             }
             Volume reachable = store.reachable(volume);
             boolean whole =
@@ -166,18 +169,18 @@ final class Supervisor {
         }
     }
 
-    private void restart(Volume volume, LocalBrick local, BrickReport report)
+    private void restart(Volume volume, LocalBrick local, BrickReport report, Set<String> resting)
             throws IOException, InterruptedException {
         if (report.state() == BrickState.UNCONNECTED) {
             local.kill();
         }
         // This fails if the administrator has stopped the volume.
         Set<String> offline = Gluster.LOCAL.run("volume", "status", name).offlineBricks();
-        Volume current = peers.observe(volume, _ -> true);
+        Volume current = peers.observe(volume, node -> !resting.contains(node));
         Optional<Brick> obstacle = Safety.obstacleToForcedStart(current, offline);
         if (obstacle.isPresent()) {
             throw new IOException(
-                    "Gluster would also start %s, whose disk may not be mounted"
+                    "Gluster would also start %s, which lacks its disk or is out of service"
                             .formatted(obstacle.get().name()));
         }
         LOG.info("{}: restarting the brick {}", name, local.brick().path());
