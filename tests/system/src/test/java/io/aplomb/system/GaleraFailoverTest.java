@@ -21,7 +21,12 @@ class GaleraFailoverTest {
         var _ = RequiredTool.path("mariadb-backup");
         try (DatabaseLab lab = DatabaseLab.boot(directory, Launcher.built(), Engine.GALERA, 2)) {
             lab.create("setup", "");
-            assertThat(lab.db("explain main")).contains("The arbitrator on db3 is connected");
+            lab.cluster()
+                    .await(
+                            "the arbitrator",
+                            () ->
+                                    lab.db("explain main")
+                                            .contains("The arbitrator on db3 is connected"));
             CommonScenarios scenarios = new CommonScenarios(lab);
             scenarios.killPrimaryServer();
             scenarios.switchover();

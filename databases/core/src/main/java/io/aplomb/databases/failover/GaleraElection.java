@@ -8,6 +8,7 @@ import io.aplomb.databases.model.Option;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
 import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.model.Voters;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -128,6 +129,7 @@ final class GaleraElection implements Candidates {
                 base.withMembers(each -> each.isDown() ? each : each.with(State.JOINING));
         ReplicaSet next = inNextEpoch(unrouted, winner);
         return next.with(base.component().bootstrapped(next.epoch(), winner))
+                .with(new Voters(Set.of(), false, position(winner)))
                 .withEvent(
                         nowMs,
                         kind,
@@ -152,7 +154,13 @@ final class GaleraElection implements Candidates {
     private Stream<Member> safeNodes() {
         return set.members().stream()
                 .filter(each -> unreported().isEmpty() && writersWithoutData().isEmpty())
-                .filter(each -> canBootstrap(each) && ahead(each.node()).isEmpty());
+                .filter(each -> canBootstrap(each) && ahead(each.node()).isEmpty())
+                .filter(each -> !isBehindLastBootstrap(each.node()));
+    }
+
+    /** A server has gone back in time if it was restored from a snapshot, for example. */
+    private boolean isBehindLastBootstrap(String node) {
+        return !position(node).includes(set.voters().floor());
     }
 
     /** Returns the servers that were in the primary component when they last reported. */
@@ -227,6 +235,10 @@ final class GaleraElection implements Candidates {
             lines.add(
                     "%s was the writer and has lost its data; no other server is known to have every acknowledged write."
                             .formatted(String.join(" and ", writersWithoutData())));
+        } else if (phase.frozen().keySet().stream().allMatch(this::isBehindLastBootstrap)) {
+            lines.add(
+                    "No server has reached %s, which an earlier election has seen."
+                            .formatted(set.voters().floor().text()));
         } else {
             lines.add(
                     "The server with the highest position is offline, or has the setting promote=never.");
@@ -262,11 +274,14 @@ final class GaleraElection implements Candidates {
                         .filter(writer -> !hasData(writer) || ahead(node).contains(writer))
                         .toList();
         lines.add(
-                unproven.isEmpty()
-                        ? "%s has all that the last writer has, so only writes that were never acknowledged can be lost."
-                                .formatted(node)
-                        : "Writes that %s has acknowledged may be lost."
-                                .formatted(String.join(" or ", unproven)));
+                isBehindLastBootstrap(node)
+                        ? "%s lacks writes up to %s, which an earlier election has seen."
+                                .formatted(node, set.voters().floor().text())
+                        : unproven.isEmpty()
+                                ? "%s has all that the last writer has, so only writes that were never acknowledged can be lost."
+                                        .formatted(node)
+                                : "Writes that %s has acknowledged may be lost."
+                                        .formatted(String.join(" or ", unproven)));
         lines.add(
                 "A server that is ahead or has not reported is copied again, and its data is kept beside the copy.");
         return lines;

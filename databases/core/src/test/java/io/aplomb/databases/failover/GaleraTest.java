@@ -92,6 +92,19 @@ class GaleraTest {
     }
 
     @Test
+    void winnerThatHasGoneBackInTime_isNotBootstrappedAgain() throws RefusedException {
+        report("a", 9);
+        report("b", 10);
+        report("c", 9);
+        apply(new Change.PrimaryFailed(2, "the data ends at uuid:8"));
+        apply(new Change.Frozen("b", 2, new Position(8, "uuid:8", 0)));
+
+        assertThat(set.epoch()).isEqualTo(2);
+        assertThat(Explanation.of(set, false, 0))
+                .anyMatch(line -> line.startsWith("No server has reached uuid:10"));
+    }
+
+    @Test
     void serverThatLeftEarlier_isNotAwaited() throws RefusedException {
         sessions.remove("c");
         apply(new Change.Advance());

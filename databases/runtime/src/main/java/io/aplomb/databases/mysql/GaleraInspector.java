@@ -1,5 +1,6 @@
 package io.aplomb.databases.mysql;
 
+import io.aplomb.databases.model.Member;
 import io.aplomb.databases.server.Environment;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -99,6 +100,14 @@ record GaleraInspector(Instance instance, List<String> errors, List<String> warn
         if (environment.identity().isEmpty() && state.size() > servers) {
             errors.add(
                     "the cluster has %d members, but --nodes names %d; stop the others, also an arbitrator"
+                            .formatted(state.size(), servers));
+        }
+        boolean adopting =
+                environment.set().members().stream()
+                        .anyMatch(each -> each.request() == Member.Request.ADOPT);
+        if (environment.identity().isEmpty() && adopting && state.size() < servers) {
+            errors.add(
+                    "its primary component has only %d of the %d servers; their data may have diverged"
                             .formatted(state.size(), servers));
         }
         return state.uuid();

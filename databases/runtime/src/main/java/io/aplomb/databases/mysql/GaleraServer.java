@@ -188,6 +188,11 @@ public final class GaleraServer implements DatabaseServer {
                 throw new IOException(
                         instance.data().path() + " does not hold the data of this set");
             }
+            if (!position.includes(floor)) {
+                throw new IOException(
+                        "the data ends at %s, but was elected at %s"
+                                .formatted(position.text(), floor.text()));
+            }
             process.bootstrap(Optional.of(position));
             Session _ = awaitPrimaryComponent();
         }
@@ -257,6 +262,11 @@ public final class GaleraServer implements DatabaseServer {
 
     @Override
     public void follow(Step.Follow upstream) throws IOException, InterruptedException {
+        if (upstream.request() == Member.Request.CLONE
+                && process.isRunning()
+                && process.isCurrent()) {
+            stop();
+        }
         new GaleraJoiner(instance, process).join(upstream.request());
     }
 

@@ -295,7 +295,30 @@ public final class DatabaseLab implements AutoCloseable {
                                                         && !each.position().isEmpty());
     }
 
-    private Set<Long> ids(LabMachine server) throws SQLException, IOException {
+    /** Galera refuses a read during a change of view, with one of these error codes. */
+    private Set<Long> ids(LabMachine server) throws Exception {
+        Set<Long> ids = new HashSet<>();
+        Polling.await(
+                server.name() + " answers",
+                WAIT_LIMIT,
+                POLL_MS,
+                () -> {
+                    try {
+                        ids.addAll(readIds(server));
+                        return true;
+                    } catch (SQLException refused) {
+                        if (engine != Engine.GALERA
+                                || !Set.of(1047, 1205, 1213).contains(refused.getErrorCode())) {
+                            throw refused;
+                        }
+                        return false;
+                    }
+                },
+                this::details);
+        return ids;
+    }
+
+    private Set<Long> readIds(LabMachine server) throws SQLException, IOException {
         Set<Long> ids = new HashSet<>();
         try (Connection connection = connect(server);
                 Statement statement = connection.createStatement();
