@@ -37,6 +37,9 @@ class DemoTest {
                         "A balancer dies",
                         "The daemon dies",
                         "The database dies",
+                        "the replica on tomcat2 is the primary",
+                        "tomcat1 is a replica",
+                        "the replica on tomcat1 is the primary",
                         "A cable is pulled",
                         "A machine loses its power",
                         "both balancers serve the home page from their caches")
@@ -54,7 +57,7 @@ class DemoTest {
                         "reason: this user may not create network namespaces",
                         "left out: VRRP",
                         "left out: automatic restarts",
-                        "left out: moving the database",
+                        "left out: the replica of the database",
                         "left out: pulling a cable",
                         "An application server dies",
                         "the balancer sends students to the other three",
@@ -137,6 +140,10 @@ class DemoTest {
                         .redirectErrorStream(true);
         builder.environment().put("PATH", path);
         builder.environment().put("APLOMB_JAVA_OPTS", "-Djava.io.tmpdir=" + directory);
+        // The embedded programs, which clone without pg_basebackup. Other tests use Debian's.
+        Path embedded =
+                Launcher.built().resolveSibling("examples/progres/target/platform/postgresql/bin");
+        builder.environment().put("PROGRES_POSTGRESQL", embedded.toString());
         return builder;
     }
 

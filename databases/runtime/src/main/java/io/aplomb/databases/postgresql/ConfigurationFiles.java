@@ -69,7 +69,7 @@ final class ConfigurationFiles {
         Path rules = Path.of(installation.configured("hba_file"));
         replaceBlock(rules, accessRules(users));
         admitApplication(rules);
-        String daemon = System.getProperty("user.name");
+        String daemon = account.switched() ? "root" : account.name();
         replaceBlock(
                 Path.of(installation.configured("ident_file")),
                 "aplomb %s %s\naplomb %s postgres\naplomb postgres postgres\n"

@@ -166,6 +166,10 @@ final class Instance implements AutoCloseable {
                             SYSTEM_SOCKETS, PosixFilePermissions.fromString("rwxrwxr-x"));
             return new String[0];
         }
+        if (installation.account().uid() == 0) {
+            installation.account().createDirectory(SYSTEM_SOCKETS);
+            return new String[] {"-k", SYSTEM_SOCKETS.toString()};
+        }
         // The path of a socket is limited to 107 bytes, so it cannot be beside the data.
         Path directory =
                 Path.of("/tmp/aplomb-postgresql-%08x".formatted(installation.data().hashCode()));

@@ -6,6 +6,7 @@ import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Driver;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -16,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
+import org.postgresql.PGStatement;
 
 /**
  * A connection to a PostgreSQL server, whose failures are {@link IOException}s. Not thread-safe.
@@ -132,9 +134,12 @@ final class Session implements AutoCloseable {
 
     /** Returns the value of a query of type bytea, or empty if it is null. */
     Optional<byte[]> bytes(String sql) throws IOException {
-        try (Statement statement = connection.createStatement();
-                ResultSet result = statement.executeQuery(sql)) {
-            return result.next() ? Optional.ofNullable(result.getBytes(1)) : Optional.empty();
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            // Selects the binary format, which has half the size of the text.
+            statement.unwrap(PGStatement.class).setPrepareThreshold(-1);
+            try (ResultSet result = statement.executeQuery()) {
+                return result.next() ? Optional.ofNullable(result.getBytes(1)) : Optional.empty();
+            }
         } catch (SQLException failed) {
             throw converted(failed);
         }

@@ -26,13 +26,25 @@ public record Account(String name, int uid, int gid, boolean switched) {
     private static final Duration SHORT_LIMIT = Duration.ofMinutes(1);
 
     /**
+     * The name that root takes in a user namespace of its own. Every distribution has this user.
+     */
+    private static final String NESTED_NAME = "daemon";
+
+    /**
      * Returns the named account for a daemon that is root, and otherwise the daemon's own.
+     *
+     * <p>Root of an unprivileged user namespace, as in a lab, cannot become another user, and
+     * servers refuse to run as root. Their programs then run in a nested user namespace, in which
+     * the same user has another name.
      *
      * @throws IOException if the account does not exist
      */
     public static Account of(String name) throws IOException {
         if (Processes.getuid() != 0) {
             return new Account(System.getProperty("user.name"), Processes.getuid(), -1, false);
+        }
+        if (Files.readString(Path.of("/proc/self/uid_map")).matches("\\s*0\\s+\\d+\\s+1\\s*")) {
+            return new Account(NESTED_NAME, 0, -1, false);
         }
         UserDatabase.User user =
                 UserDatabase.user(name)
@@ -42,12 +54,16 @@ public record Account(String name, int uid, int gid, boolean switched) {
 
     /** Returns a command line that runs a program under this account. */
     public List<String> command(List<String> program) {
-        if (!switched) {
-            return program;
+        return Stream.concat(prefix().stream(), program.stream()).toList();
+    }
+
+    private List<String> prefix() {
+        if (switched) {
+            return List.of("setpriv", "--reuid=" + uid, "--regid=" + gid, "--init-groups", "--");
         }
-        List<String> prefix =
-                List.of("setpriv", "--reuid=" + uid, "--regid=" + gid, "--init-groups", "--");
-        return Stream.concat(prefix.stream(), program.stream()).toList();
+        return uid == 0
+                ? List.of("unshare", "--user", "--map-user=" + name, "--map-group=" + name, "--")
+                : List.of();
     }
 
     /** Gives a file to this account, without following a symbolic link. */

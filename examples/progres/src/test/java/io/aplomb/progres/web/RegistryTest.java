@@ -54,7 +54,7 @@ class RegistryTest {
             assertThat(server.waitFor(100, TimeUnit.MILLISECONDS)).as("it has ended").isFalse();
         }
         database = new PGSimpleDataSource();
-        database.setUrl("jdbc:postgresql://127.0.0.1:%d/postgres".formatted(port));
+        database.setUrl("jdbc:postgresql://127.0.0.1:%d/progres".formatted(port));
         database.setUser("progres");
         database.setPassword("progres");
     }

@@ -59,14 +59,11 @@ final class DemoScenarios {
                                                 && stage.isOnlyBalancer("haproxy1", "haproxy2");
                             }),
                     new DemoScenario(
-                            "The database dies: kill -9 of PostgreSQL",
-                            "the cluster has started it again, with all committed data",
+                            "The database dies: kill -9 of the PostgreSQL primary on tomcat1",
+                            "the replica on tomcat2 is the primary, with all committed data",
                             stage -> {
-                                String before = stage.process("tomcat1", "postgresql");
-                                stage.kill("tomcat1", "postgresql");
-                                return () ->
-                                        !stage.process("tomcat1", "postgresql").equals(before)
-                                                && stage.hasDatabase("tomcat1");
+                                stage.killDatabase("tomcat1");
+                                return () -> stage.hasDatabase("tomcat2");
                             }),
                     new DemoScenario(
                             "A cable is pulled: haproxy1 runs but is unreachable",
@@ -83,18 +80,22 @@ final class DemoScenarios {
                                 return () -> stage.isOnlyBalancer("haproxy1", "haproxy2");
                             }),
                     new DemoScenario(
-                            "A machine loses its power: tomcat1, with two Tomcats and the database",
-                            "the cluster has the database on tomcat2, on the same data",
+                            "The former primary rejoins by itself",
+                            "tomcat1 is a replica that has every committed write",
+                            stage -> stage::isReplicated),
+                    new DemoScenario(
+                            "A machine loses its power: tomcat2, with two Tomcats and the primary",
+                            "the replica on tomcat1 is the primary, with all committed data",
                             stage -> {
-                                stage.machine("tomcat1").powerOff();
-                                return () -> stage.hasDatabase("tomcat2");
+                                stage.machine("tomcat2").powerOff();
+                                return () -> stage.hasDatabase("tomcat1");
                             }),
                     new DemoScenario(
                             "Its power is back",
-                            "it has joined the cluster, and all four Tomcats serve",
+                            "it has a replica of the database, and all four Tomcats serve",
                             stage -> {
-                                stage.machine("tomcat1").boot();
-                                return stage::isHealthy;
+                                stage.machine("tomcat2").boot();
+                                return () -> stage.isHealthy() && stage.isReplicated();
                             }));
 
     /** See {@link ProgresDemo#LEFT_OUT_ON_LOOPBACK} for the differences. */

@@ -22,7 +22,7 @@ public final class ProgresDemo {
                             + " balancer that listens, so new connections wait while that one starts",
                     "automatic restarts: the cluster needs a network; the demo restarts the Tomcat"
                             + " and the database itself",
-                    "moving the database after a power cut: that needs the cluster; the machine"
+                    "the replica of the database: a failover needs the cluster; the machine"
                             + " without the database loses power instead",
                     "pulling a cable: there are no cables; the balancer is suspended instead",
                     "the console and availability monitoring: their daemons need a network");
@@ -60,6 +60,9 @@ public final class ProgresDemo {
     public void awaitHealthy() throws IOException, InterruptedException {
         if (!await(stage::isHealthy)) {
             throw new IOException("the Tomcats do not serve; see `aplomb lab logs`");
+        }
+        if (stage.lab().hasNetworks() && !await(stage::isReplicated)) {
+            throw new IOException("the database has no replica; see `aplomb lab logs`");
         }
     }
 

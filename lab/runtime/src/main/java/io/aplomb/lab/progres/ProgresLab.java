@@ -20,6 +20,13 @@ record ProgresLab(Lab lab) {
     /** The file in which the process agent records a resource's PID and start time. */
     private static final String PROCESS = "/run/aplomb-process/%s.pid";
 
+    private static final String DATABASE_PROCESS = "/srv/database/data/postmaster.pid";
+
+    /** The port on which a database node reports its role and its metrics. */
+    private static final int ROLE_PORT = 8008;
+
+    private static final String PROTECTED = "aplomb_database_protected{database=\"database\"} 1";
+
     /** Prints the PID of the process named {@code haproxy}. A lab does not require pgrep. */
     private static final String FIND_BALANCER = "grep -lsx haproxy /proc/[0-9]*/comm | cut -d/ -f3";
 
@@ -35,6 +42,21 @@ record ProgresLab(Lab lab) {
                                 "sh",
                                 "-c",
                                 "kill -9 $(head -n 1 %s)".formatted(PROCESS.formatted(resource)));
+    }
+
+    /** Kills the main process of a machine's database server. */
+    void killDatabase(String machine) throws IOException {
+        String _ =
+                machine(machine)
+                        .runChecked(
+                                "sh", "-c", "kill -9 $(head -n 1 %s)".formatted(DATABASE_PROCESS));
+    }
+
+    /** Returns whether tomcat1's daemon reports that the database could fail over. */
+    boolean isReplicated() {
+        return LocalHttp.fetch(machine("tomcat1"), ROLE_PORT, "/metrics")
+                .filter(page -> page.contains(PROTECTED))
+                .isPresent();
     }
 
     /** Returns an identifier of a resource's current process, which changes with each start. */

@@ -21,7 +21,7 @@ final class StudentLoad implements AutoCloseable {
 
     private static final String SITE = "http://192.168.112.180/";
     private static final String DATABASE =
-            "jdbc:postgresql://192.168.112.175/postgres?user=progres&password=progres";
+            "jdbc:postgresql://192.168.112.175/progres?user=progres&password=progres";
 
     private final Process process;
     private final BufferedReader replies;

@@ -22,6 +22,12 @@ again() {
 again test -S /var/lib/aplomb/cluster/admin.sock
 again aplomb cluster setup progres tomcat1 addr=192.168.112.177 tomcat2 addr=192.168.112.174 --start --enable
 again aplomb quorum witness add witness addr=192.168.112.190
-sed "s|@EXAMPLE@|$example|g; s|@DISK@|$SHARED_DISK|g" /etc/progres/cluster.xml >/run/cluster.xml
+sed "s|@EXAMPLE@|$example|g" /etc/progres/cluster.xml >/run/cluster.xml
 again aplomb config apply /run/cluster.xml
+printf progres | aplomb secret set progres
+aplomb db setup database --engine postgresql --nodes tomcat1,tomcat2 --database progres --password-secret progres \
+  --program-directory /run/postgresql-programs/bin --data-directory /srv/database/data
+aplomb resource create database-address aplomb:IPaddr2 ip=192.168.112.175 cidr_netmask=24 --disabled
+aplomb constraint colocation add database-address with promoted database-clone
+aplomb resource enable database-address
 touch "$formed"

@@ -13,7 +13,7 @@ JAVA_HOME=$(find_jdk 25)
 CATALINA_HOME=$example/target/platform/tomcat
 CATALINA_BASE=/var/lib/tomcat-$name
 CATALINA_OPTS='-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx128m'
-PROGRES_DATABASE='jdbc:postgresql://192.168.112.175/postgres?user=progres&password=progres'
+PROGRES_DATABASE='jdbc:postgresql://192.168.112.175/progres?user=progres&password=progres'
 export JAVA_HOME CATALINA_HOME CATALINA_BASE CATALINA_OPTS PROGRES_DATABASE
 
 for directory in conf logs temp webapps work; do mkdir -p "$CATALINA_BASE/$directory"; done

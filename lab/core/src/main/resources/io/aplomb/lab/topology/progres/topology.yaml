@@ -1,5 +1,5 @@
 # The platform of the thesis "PROGRES", limited to the parts that Aplomb provides. Names and addresses follow the thesis.
-about: "PROGRES: two balancers, two machines with two Tomcats each, a database, a witness"
+about: "PROGRES: two balancers, two machines with two Tomcats each, a replicated database, a witness"
 domain: progres.lab
 networks:
   lan: 192.168.112.0/24
@@ -52,44 +52,48 @@ machines:
           { until [ -e "$SHARED_DISK/serving" ]; do sleep 0.2; done; ln -s /etc/mon/mon.cf /etc/aplomb; kill -HUP $$; } &
           exec aplomb daemon
   tomcat2:
-    about: two Tomcats, and the database when tomcat1 is down
+    about: two Tomcats and the replica of the database
     addresses: {lan: 192.168.112.174}
     aplomb-as: &cluster-programs [pcs, crm_mon]
     files:
       /etc/aplomb/token: {text: "a secret of this lab alone\n"}
+      /etc/progres/postgresql.sh: postgresql.sh
       /etc/progres/tomcat.sh: tomcat.sh
     services:
+      postgresql: &postgresql {only: networks, run: exec sh /etc/progres/postgresql.sh, once: true}
       aplomb: {only: networks, run: exec aplomb daemon}
       app1: &app1 {only: loopback, run: exec sh /etc/progres/tomcat.sh app1 8081, ready: 8081}
       app2: &app2 {only: loopback, run: exec sh /etc/progres/tomcat.sh app2 8082, ready: 8082}
   # Boots last, because it forms the cluster from the running machines.
   tomcat1:
-    about: two Tomcats and the database
+    about: two Tomcats and the first primary of the database
     addresses: {lan: 192.168.112.177}
     aplomb-as: *cluster-programs
     files:
       /etc/aplomb/token: {text: "a secret of this lab alone\n"}
       /etc/progres/cluster.sh: cluster.sh
       /etc/progres/cluster.xml: cluster.xml
+      /etc/progres/postgresql.sh: postgresql.sh
       /etc/progres/tomcat.sh: tomcat.sh
     services:
+      postgresql: *postgresql
       aplomb: {only: networks, run: exec aplomb daemon}
       resources: {only: networks, run: exec sh /etc/progres/cluster.sh, once: true}
       serving:
         only: networks
         run: test -e "$SHARED_DISK/serving" || { aplomb crm_resource --wait && touch "$SHARED_DISK/serving"; }
         once: true
-      # In loopback mode, the cluster's resources run as plain services.
+      # In loopback mode, the cluster's resources run as plain services, and the database has no replica.
       database:
         only: loopback
         run: >-
           program=$(readlink -f "$(command -v aplomb)");
-          exec "${program%/*}/examples/progres/database" run "$SHARED_DISK/postgresql" 192.168.112.175
+          exec "${program%/*}/examples/progres/database" run /srv/database/data 192.168.112.175
         ready: "192.168.112.175:5432"
       app1: *app1
       app2: *app2
 
 left-out:
-  percona2: a replica database is not implemented yet; both machines share one disk instead
+  percona1, percona2: PostgreSQL is used instead, and runs on the machines of the Tomcats
   glusterfs1, glusterfs2: file servers are not implemented yet; documents are in the database
   cerist: the recovery site is not implemented yet
