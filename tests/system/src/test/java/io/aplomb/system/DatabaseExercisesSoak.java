@@ -1,6 +1,5 @@
 package io.aplomb.system;
 
-
 import io.aplomb.lab.Lab;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.ProgramResult;

@@ -1,6 +1,5 @@
 package io.aplomb.balancer.nginx.compile;
 
-
 /**
  * Translator of {@code grpc_pass}, which is treated as a {@code proxy_pass} to HTTP/2 servers with
  * its own set of directives.
