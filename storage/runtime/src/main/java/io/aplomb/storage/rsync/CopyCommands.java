@@ -70,6 +70,7 @@ final class CopyCommands {
                     String.join("; ", problems),
                     "  if the source is lost: aplomb mirror failover " + store.name());
         }
+        long startNs = System.nanoTime();
         Mirror started =
                 store.commit(
                         new MirrorChange.Switchover(it.number("--timeout", SWITCHOVER_TIMEOUT_S)));
@@ -80,6 +81,8 @@ final class CopyCommands {
         if (cancelled.isPresent()) {
             throw CommandFailure.because("the switchover was cancelled: " + cancelled.get().text());
         }
+        // The first run in the new direction makes the lag known, and allows another switchover.
+        it.await(store, () -> hasRunSince(it, store, startNs));
         return finishReversal(it, store);
     }
 

@@ -26,7 +26,7 @@ public final class ConsoleSession {
     private ConsoleSession() {}
 
     /** Runs the blocks of a page, whose path is relative to the project. */
-    public static void run(ClusterLab lab, String page) throws IOException {
+    public static void run(ClusterLab lab, String page) throws Exception {
         List<String> lines =
                 BLOCK.matcher(Files.readString(ProjectDirectory.root().resolve(page)))
                         .results()
@@ -45,9 +45,12 @@ public final class ConsoleSession {
     }
 
     private static String execute(ClusterLab lab, LabMachine machine, String command)
-            throws IOException {
+            throws Exception {
         if (command.equals("(the machine loses power)")) {
             machine.powerOff();
+            LabMachine other =
+                    lab.machines().stream().filter(LabMachine::isOn).findFirst().orElseThrow();
+            lab.awaitStatus(other, "OFFLINE: [ %s ]".formatted(machine.name()));
             return "";
         }
         if (!command.startsWith("aplomb ")) {
