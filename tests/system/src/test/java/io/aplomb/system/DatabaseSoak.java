@@ -45,6 +45,15 @@ class DatabaseSoak {
     @TempDir private Path directory;
 
     @Test
+    void daemonRestart_afterAPowerLoss_causesNoElection() throws Exception {
+        Engine engine = Engine.of(ENGINE).orElseThrow();
+        try (DatabaseLab lab = DatabaseLab.boot(directory, Launcher.built(), engine, SERVERS)) {
+            lab.create("setup", OPTIONS);
+            new CommonScenarios(lab).restartDaemonAfterPowerLoss();
+        }
+    }
+
+    @Test
     void randomFaults_loseNoAcknowledgedWrite() throws Exception {
         Engine engine = Engine.of(ENGINE).orElseThrow();
         try (DatabaseLab lab = DatabaseLab.boot(directory, Launcher.built(), engine, SERVERS)) {

@@ -42,6 +42,10 @@ public final class Databases implements AutoCloseable {
     private final Map<String, LocalMember> members = new ConcurrentHashMap<>();
     private final AtomicLong resumedSession = new AtomicLong();
     private volatile @Nullable ClusterNode node;
+
+    /** Whether the node's state has caught up. Until then it may show an earlier session. */
+    private volatile boolean caughtUp;
+
     private volatile @Nullable Arbitrators arbitrators;
 
     /** Creates the object for a state directory, without touching it. */
@@ -58,12 +62,14 @@ public final class Databases implements AutoCloseable {
     public void attach(ClusterNode started) {
         close();
         resumedSession.set(0);
+        caughtUp = false;
         node = started;
         arbitrators = new Arbitrators(started, AgentPaths.of(started.self(), state));
         var _ = started.subscribeState(now -> changed(started, now));
     }
 
     private void changed(ClusterNode source, ClusterState now) {
+        caughtUp = true;
         members.values().forEach(LocalMember::wake);
         Optional.ofNullable(arbitrators).ifPresent(Arbitrators::wake);
         long session = now.isUp(source.self()) ? now.sessionId(source.self()) : 0;
@@ -125,6 +131,11 @@ public final class Databases implements AutoCloseable {
      * into a new session, counts as started, and is managed again.
      */
     synchronized boolean monitor(String name) throws IOException, InterruptedException {
+        if (!caughtUp) {
+            // A new daemon monitors what it has adopted at once. The member is resumed later.
+            return Files.exists(marker(name))
+                    || new ServerProcesses(name, paths(), () -> {}).hasRecordedProcess();
+        }
         boolean started =
                 hasMember(name)
                         && (isStartedInThisSession(name)

@@ -74,6 +74,14 @@ public record CommonScenarios(DatabaseLab lab) {
         assertThat(lab.awaitHealthy().epoch()).isEqualTo(before.epoch());
     }
 
+    /**
+     * As {@link #restartDaemon}, when the log that the new daemon replays has an earlier session.
+     */
+    public void restartDaemonAfterPowerLoss() throws Exception {
+        powerOffAll();
+        restartDaemon();
+    }
+
     /** The administrator moves the primary. */
     public void switchover() throws Exception {
         String target = lab.replicas().getFirst().name();
