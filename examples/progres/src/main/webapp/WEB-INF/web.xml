@@ -34,6 +34,10 @@
         <servlet-name>health</servlet-name>
         <servlet-class>io.aplomb.progres.web.HealthServlet</servlet-class>
     </servlet>
+    <servlet>
+        <servlet-name>audit</servlet-name>
+        <servlet-class>io.aplomb.progres.web.AuditServlet</servlet-class>
+    </servlet>
 
     <servlet-mapping>
         <servlet-name>home</servlet-name>
@@ -56,6 +60,10 @@
         <servlet-name>health</servlet-name>
         <url-pattern>/health</url-pattern>
         <url-pattern>/alive</url-pattern>
+    </servlet-mapping>
+    <servlet-mapping>
+        <servlet-name>audit</servlet-name>
+        <url-pattern>/health/documents</url-pattern>
     </servlet-mapping>
 
     <session-config>

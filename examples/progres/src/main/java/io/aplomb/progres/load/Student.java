@@ -105,6 +105,8 @@ final class Student {
         body.append(
                 "Content-Disposition: form-data; name=\"document\"; filename=\"relevé.txt\"\r\n");
         body.append("Content-Type: text/plain\r\n\r\nAlgorithmique 16/20, Réseaux 15/20\r\n");
+        // Equal documents would share one file on the volume.
+        body.append(email).append("\r\n");
         body.append("--").append(BOUNDARY).append("--\r\n");
         return body.toString().getBytes(StandardCharsets.UTF_8);
     }

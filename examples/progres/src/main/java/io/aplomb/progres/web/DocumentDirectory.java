@@ -38,6 +38,15 @@ record DocumentDirectory(Path path) {
         return Files.readAllBytes(path.resolve(name));
     }
 
+    /**
+     * Returns whether a file has the checksum that its name states.
+     *
+     * @throws java.nio.file.NoSuchFileException if it does not exist
+     */
+    boolean isIntact(String name) throws IOException {
+        return checksum(read(name)).equals(name);
+    }
+
     private static String checksum(byte[] content) {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));

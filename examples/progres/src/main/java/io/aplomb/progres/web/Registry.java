@@ -3,12 +3,17 @@ package io.aplomb.progres.web;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -170,6 +175,51 @@ final class Registry {
                                         content(row.getBytes(2), row.getString(3))))
                         : Optional.empty();
             }
+        }
+    }
+
+    /**
+     * Checks the files of the newest registrations. A document in the database is always intact.
+     *
+     * @throws SQLException if the database or a file that exists cannot be read
+     */
+    DocumentAudit audit(int newest) throws SQLException {
+        Map<Long, Optional<String>> files = storedNames(newest);
+        List<Long> missing = new ArrayList<>();
+        List<Long> different = new ArrayList<>();
+        for (Map.Entry<Long, Optional<String>> file : files.entrySet()) {
+            if (file.getValue().isEmpty()) {
+                continue;
+            }
+            try {
+                if (documents == null) {
+                    missing.add(file.getKey());
+                } else if (!documents.isIntact(file.getValue().get())) {
+                    different.add(file.getKey());
+                }
+            } catch (NoSuchFileException _) {
+                missing.add(file.getKey());
+            } catch (IOException outage) {
+                throw new SQLException("a document cannot be read: " + outage, outage);
+            }
+        }
+        return new DocumentAudit(files.size(), missing, different);
+    }
+
+    /** Returns the name in the shared directory, if any, by registration number. */
+    private Map<Long, Optional<String>> storedNames(int newest) throws SQLException {
+        try (Connection connection = open();
+                PreparedStatement select =
+                        connection.prepareStatement(
+                                "SELECT number, stored_as FROM registration ORDER BY number DESC LIMIT ?")) {
+            select.setInt(1, newest);
+            Map<Long, Optional<String>> names = new TreeMap<>();
+            try (ResultSet row = select.executeQuery()) {
+                while (row.next()) {
+                    names.put(row.getLong(1), Optional.ofNullable(row.getString(2)));
+                }
+            }
+            return names;
         }
     }
 

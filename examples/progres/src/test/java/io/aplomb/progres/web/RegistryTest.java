@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -108,6 +109,37 @@ class RegistryTest {
         assertThat(shared)
                 .isDirectoryContaining(
                         file -> file.toFile().length() == TRANSCRIPT.content().length);
+    }
+
+    @Test
+    void audit_namesTheRegistrationsWhoseFileIsMissingOrDifferent(@TempDir Path shared)
+            throws Exception {
+        DocumentDirectory files = new DocumentDirectory(shared);
+        Registry registry = new Registry(database, files);
+        List<Long> numbers = new ArrayList<>();
+        List<Path> stored = new ArrayList<>();
+        for (String name : List.of("lost", "changed", "kept")) {
+            Document document = new Document(name, name.getBytes(StandardCharsets.UTF_8));
+            Outcome outcome =
+                    registry.register(
+                            UUID.randomUUID(),
+                            candidate(Degree.MASTER, name + "@example.dz"),
+                            document);
+            numbers.add(((Outcome.Registered) outcome).number());
+            stored.add(shared.resolve(files.write(document.content())));
+        }
+        assertThat(registry.audit(3).isClean()).isTrue();
+
+        Files.delete(stored.get(0));
+        Files.writeString(stored.get(1), "CHANGED");
+
+        assertThat(registry.audit(3).report())
+                .isEqualTo(
+                        "checked=3 missing=1 different=1\nmissing %d\ndifferent %d\n",
+                        numbers.get(0), numbers.get(1));
+        assertThat(registry.audit(2).isClean()).isFalse();
+        assertThat(registry.audit(1).isClean()).isTrue();
+        assertThat(new Registry(database).audit(3).missing()).isEqualTo(numbers);
     }
 
     @Test
