@@ -35,7 +35,7 @@ launch() {
     varnishd) set -- cache "$@" ;;
     keepalived) set -- vrrp "$@" ;;
     crm_simulate) set -- simulate "$@" ;;
-    pcs | crm_* | cibadmin | stonith_admin | attrd_updater | corosync-*) set -- "$name" "$@" ;;
+    pcs | crm_* | crmadmin | cibadmin | stonith_admin | attrd_updater | corosync-*) set -- "$name" "$@" ;;
   esac
   case ${APLOMB_JAVA_OPTS:-}:${1:-} in
     *+UseSerialGC* | *+UseParallelGC* | *+UseG1GC* | *+UseZGC* | *+UseShenandoahGC*) ;; # the JVM rejects two collectors

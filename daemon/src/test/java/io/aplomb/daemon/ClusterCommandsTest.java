@@ -2,6 +2,7 @@ package io.aplomb.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.cluster.cib.CibWriter;
 import io.aplomb.cluster.cli.client.ClusterRun;
 import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.controller.LeaseTerms;
@@ -124,7 +125,7 @@ class ClusterCommandsTest {
     @Test
     void file_isChangedWithoutAnyDaemon() throws Exception {
         Path file = directory.resolve("cib.xml");
-        Files.writeString(file, io.aplomb.cluster.cib.CibWriter.write(node.state().cib()));
+        Files.writeString(file, CibWriter.write(node.state().cib()));
         assertThat(pcs("-f", file.toString(), "resource", "meta", "vip", "resource-stickiness=7"))
                 .isZero();
         assertThat(Files.readString(file)).contains("resource-stickiness", "value=\"7\"");
@@ -151,6 +152,78 @@ class ClusterCommandsTest {
             assertThat(run("cibadmin", "-D", "-X", "<node_state uname='node2'/>")).isEqualTo(3);
             assertThat(run("cibadmin", "-D", "-X", "<rsc_location id='absent'/>")).isZero();
             assertThat(node.state().history()).hasSize(2);
+        }
+    }
+
+    @Test
+    void patch_survivesAStatusUpdate_butNotAConfigurationChange() throws Exception {
+        String before = CibWriter.write(node.state().cib());
+        String ban =
+                "<constraints><rsc_location id='b' rsc='vip' node='node2' score='1'/></constraints>";
+        assertThat(run("crm_diff", "-O", before, "-N", before.replace("<constraints/>", ban)))
+                .isEqualTo(1);
+        node.apply(new Command.SetAttribute("node1", "load", "1"));
+        try (ClusterDaemon _ = daemon()) {
+            assertThat(run("cibadmin", "--patch", "-X", text(out))).isZero();
+            assertThat(run("cibadmin", "--patch", "-X", text(out))).isEqualTo(103);
+
+            assertThat(node.state().configuration().childOrEmpty("constraints").children())
+                    .hasSize(1);
+        }
+    }
+
+    @Test
+    void cibadmin_withoutQuorum_saysSo() throws Exception {
+        node.losesQuorum("node2 is away");
+        try (ClusterDaemon _ = daemon()) {
+            assertThat(run("cibadmin", "-Ql")).isZero();
+
+            assertThat(text(out)).contains("have-quorum=\"0\"");
+        }
+    }
+
+    @Test
+    void crmadmin_reportsOkOnlyForANodeThatIsHeard() throws Exception {
+        try (ClusterDaemon _ = daemon()) {
+            assertThat(run("crmadmin", "-t", "3600ms", "-S", "node2")).isZero();
+            node.blocksHeartbeats();
+            assertThat(run("crmadmin", "-t", "3600ms", "-S", "node2")).isEqualTo(124);
+
+            assertThat(text(out)).isEqualTo("Controller on node2 in state S_NOT_DC: ok\n");
+        }
+    }
+
+    @Test
+    void ticket_isGrantedAndRevokedThroughTheCluster() throws Exception {
+        try (ClusterDaemon _ = daemon()) {
+            assertThat(pcs("ticket", "grant", "t")).as("no constraint uses it").isEqualTo(1);
+            assertThat(pcs("constraint", "ticket", "add", "t", "vip")).isZero();
+            assertThat(pcs("booth", "ticket", "grant", "t")).isEqualTo(1);
+            assertThat(pcs("ticket", "grant", "t")).isZero();
+            assertThat(run("crm_ticket", "-t", "t", "--standby")).isZero();
+            assertThat(pcs("ticket")).isZero();
+            assertThat(text(out)).startsWith("t\tgranted [standby] last-granted='");
+            out.reset();
+
+            assertThat(pcs("ticket", "unstandby", "t")).isZero();
+            assertThat(pcs("booth", "ticket", "revoke", "t")).isZero();
+            assertThat(run("crm_ticket", "--info")).isZero();
+            assertThat(text(out)).startsWith("t\trevoked           last-granted='");
+        }
+    }
+
+    @Test
+    void ticket_ofASite_isChangedOnlyByForce() throws Exception {
+        node.apply(new Command.SetTicket("site-main", "granted", "true"));
+        try (ClusterDaemon _ = daemon()) {
+            assertThat(pcs("ticket", "revoke", "site-main")).isEqualTo(4);
+            assertThat(run("crm_ticket", "-t", "site-main", "--standby")).isEqualTo(4);
+            assertThat(text(err)).contains("'aplomb site'");
+            assertThat(node.submitted()).noneMatch(Command.SetTicket.class::isInstance);
+
+            assertThat(pcs("ticket", "revoke", "site-main", "--force")).isZero();
+            assertThat(node.submitted())
+                    .contains(new Command.SetTicket("site-main", "granted", "false"));
         }
     }
 

@@ -6,6 +6,7 @@ import io.aplomb.cluster.document.Documents;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.model.SafetySettings;
 import io.aplomb.cluster.schedule.NodeStates;
+import io.aplomb.cluster.schedule.TicketStates;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -290,29 +291,7 @@ public final class StateMachine {
 
     private static ClusterState ticket(ClusterState state, Command.SetTicket ticket) {
         Element cib =
-                state.cib()
-                        .withChanged(
-                                child -> child.is("status"),
-                                element("status"),
-                                status ->
-                                        status.withChanged(
-                                                child -> child.is("tickets"),
-                                                element("tickets"),
-                                                tickets ->
-                                                        tickets.withChanged(
-                                                                child ->
-                                                                        child.id()
-                                                                                .equals(
-                                                                                        ticket
-                                                                                                .ticket()),
-                                                                element(
-                                                                        "ticket_state",
-                                                                        "id",
-                                                                        ticket.ticket()),
-                                                                known ->
-                                                                        known.with(
-                                                                                ticket.attribute(),
-                                                                                ticket.value()))));
+                TicketStates.with(state.cib(), ticket.ticket(), ticket.attribute(), ticket.value());
         return state.with(Cibs.withNextUpdate(cib));
     }
 

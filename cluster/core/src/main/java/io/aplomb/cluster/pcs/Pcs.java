@@ -32,7 +32,7 @@ public final class Pcs {
         commands.put("qdevice", UnsupportedCommands::quorumDevice);
         commands.put("quorum", new QuorumCommands());
         commands.put("status", new StatusCommands());
-        commands.put("ticket", UnsupportedCommands::booth);
+        commands.put("ticket", UnsupportedCommands::ticket);
         commands.put("stonith", new StonithCommands());
         commands.put("tag", new TagCommands());
         commands.put("resource", new ResourceCommands());

@@ -7,9 +7,9 @@ package io.aplomb.cluster.pcs;
 final class UnsupportedCommands {
 
     static final String ADVICE =
-            "tickets are part of the cluster's own state: use 'aplomb constraint"
-                    + " ticket add' to make a resource depend on one, and 'aplomb dr' for"
-                    + " site recovery";
+            "tickets are part of the cluster's own state: use 'aplomb constraint ticket add' to make a"
+                    + " resource depend on one, and 'aplomb ticket' to grant or revoke it";
+
     private static final String ACL =
             "any user with access to the node's admin socket has full control:"
                     + " restrict access with the permissions of that socket and with sudo";
@@ -23,7 +23,11 @@ final class UnsupportedCommands {
 
     private UnsupportedCommands() {}
 
-    /** {@code booth}, {@code ticket}. */
+    /** Answers the {@code ticket} commands that the runtime does not implement with the usage. */
+    static PcsResult ticket(Invocation call) {
+        return new PcsResult.Refused(Usage.of("ticket"));
+    }
+
     static PcsResult booth(Invocation call) {
         return ClusterCommands.refused(call, ADVICE);
     }

@@ -172,7 +172,7 @@ public record Settings(
     }
 
     /** Parses one of Pacemaker's boolean values. Returns the default for anything else. */
-    static boolean isTrue(@Nullable String text, boolean defaultValue) {
+    public static boolean isTrue(@Nullable String text, boolean defaultValue) {
         return switch (text == null ? "" : text.toLowerCase(Locale.ROOT)) {
             case "true", "yes", "on", "y", "1" -> true;
             case "false", "no", "off", "n", "0" -> false;

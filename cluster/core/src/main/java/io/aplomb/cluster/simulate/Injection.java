@@ -2,6 +2,7 @@ package io.aplomb.cluster.simulate;
 
 import io.aplomb.base.Suggestions;
 import io.aplomb.cluster.model.Element;
+import io.aplomb.cluster.schedule.TicketStates;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -63,10 +64,10 @@ final class Injection {
             case NODE_UP -> cib = StatusEdits.nodeUp(cib, subject);
             case NODE_DOWN -> onNode(subject, () -> cib = StatusEdits.nodeDown(cib, subject));
             case NODE_FAIL -> onNode(subject, () -> cib = StatusEdits.nodeFailed(cib, subject));
-            case TICKET_GRANT -> cib = StatusEdits.ticket(cib, subject, "granted", "true");
-            case TICKET_REVOKE -> cib = StatusEdits.ticket(cib, subject, "granted", "false");
-            case TICKET_STANDBY -> cib = StatusEdits.ticket(cib, subject, "standby", "true");
-            case TICKET_ACTIVATE -> cib = StatusEdits.ticket(cib, subject, "standby", "false");
+            case TICKET_GRANT -> cib = TicketStates.with(cib, subject, "granted", "true");
+            case TICKET_REVOKE -> cib = TicketStates.with(cib, subject, "granted", "false");
+            case TICKET_STANDBY -> cib = TicketStates.with(cib, subject, "standby", "true");
+            case TICKET_ACTIVATE -> cib = TicketStates.with(cib, subject, "standby", "false");
             case OPERATION -> operation(subject);
         }
     }

@@ -115,21 +115,6 @@ final class StatusEdits {
         }
     }
 
-    static Element ticket(Element cib, String ticket, String attribute, String value) {
-        return cib.withChanged(
-                child -> child.is("status"),
-                element("status"),
-                status ->
-                        status.withChanged(
-                                child -> child.is("tickets"),
-                                element("tickets"),
-                                tickets ->
-                                        tickets.withChanged(
-                                                child -> child.id().equals(ticket),
-                                                element("ticket_state", "id", ticket),
-                                                state -> state.with(attribute, value))));
-    }
-
     /** Sets a cluster property. */
     static Element property(Element cib, String name, String value) {
         return cib.withChanged(

@@ -120,6 +120,8 @@ public final class AgentSpool implements Closeable {
                         "crm_simulate",
                         "crm_failcount",
                         "crm_standby",
+                        "crm_diff",
+                        "crm_ticket",
                         "crmadmin",
                         "stonith_admin",
                         "corosync-quorumtool"));

@@ -10,12 +10,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** The programs {@code crm_attribute}, {@code crm_master} and {@code attrd_updater}. */
+/**
+ * The programs {@code crm_attribute}, {@code crm_master}, {@code crm_standby} and {@code
+ * attrd_updater}.
+ */
 public final class AttributeTools {
     /** Pacemaker's exit code for a missing object (CRM_EX_NOSUCH). */
     private static final int NO_SUCH = 105;
 
     private static final String OPTIONS = "cib-bootstrap-options";
+
+    private static final String STANDBY = "standby";
 
     private AttributeTools() {}
 
@@ -98,6 +103,46 @@ public final class AttributeTools {
                 options,
                 options.value("node").orElse(call.cluster().node().self()),
                 "master-" + resource);
+    }
+
+    /** Runs {@code crm_standby}, which manages the node attribute {@code standby}. */
+    static int standby(ToolCall call) throws CommandFailure, InterruptedException {
+        GetoptOptions options =
+                GetoptOptions.parse(
+                        "crm_standby",
+                        call.arguments(),
+                        "G:query",
+                        "v:update=",
+                        "D:delete",
+                        "N:node=",
+                        "l:lifetime=",
+                        "q:quiet",
+                        "V:verbose");
+        String node =
+                options.has("node")
+                        ? options.value("node").orElseThrow()
+                        : call.cluster().node().self();
+        String lifetime = options.value("lifetime").orElse("");
+        if (!List.of("", "reboot", "forever").contains(lifetime)) {
+            throw PacemakerExit.USAGE.failure(
+                    "crm_standby: the lifetime must be reboot or forever");
+        }
+        boolean isTransient = lifetime.equals("reboot");
+        if (options.has("update") || options.has("delete")) {
+            return isTransient
+                    ? transientAttribute(call, options, node, STANDBY)
+                    : permanentAttribute(call, options, node, STANDBY);
+        }
+        Optional<String> permanent = value(configuredNode(call, node), STANDBY);
+        return isTransient || (lifetime.isEmpty() && permanent.isEmpty())
+                ? printValue(
+                        call,
+                        options,
+                        "status",
+                        STANDBY,
+                        transientValue(call, node, STANDBY).or(() -> Optional.of("off")))
+                : printValue(
+                        call, options, "nodes", STANDBY, permanent.or(() -> Optional.of("off")));
     }
 
     /** Runs {@code attrd_updater}. */
@@ -232,16 +277,19 @@ public final class AttributeTools {
                 section -> withPair(section, "cluster_property_set", OPTIONS, name, value));
     }
 
+    private static Element configuredNode(ToolCall call, String node)
+            throws CommandFailure, InterruptedException {
+        Element nodes = call.cluster().cib().childOrEmpty("configuration").childOrEmpty("nodes");
+        return nodes.children("node").stream()
+                .filter(each -> node.equals(each.attribute("uname")))
+                .findFirst()
+                .orElseThrow(() -> CommandFailure.because("there is no node '" + node + "'"));
+    }
+
     private static int permanentAttribute(
             ToolCall call, GetoptOptions options, String node, String name)
             throws CommandFailure, InterruptedException {
-        Element nodes = call.cluster().cib().childOrEmpty("configuration").childOrEmpty("nodes");
-        Element found =
-                nodes.children("node").stream()
-                        .filter(each -> node.equals(each.attribute("uname")))
-                        .findFirst()
-                        .orElseThrow(
-                                () -> CommandFailure.because("there is no node '" + node + "'"));
+        Element found = configuredNode(call, node);
         if (!options.has("delete") && !options.has("update")) {
             return printValue(call, options, "nodes", name, value(found, name));
         }

@@ -17,7 +17,7 @@ import javax.xml.xpath.XPathExpressionException;
 /** The program {@code cibadmin}, which queries the CIB and edits its configuration as XML. */
 final class CibAdminTool {
     private static final List<String> COMMANDS =
-            List.of("query", "create", "modify", "replace", "delete", "delete-all");
+            List.of("query", "create", "modify", "replace", "delete", "delete-all", "patch");
 
     /** The sections that the schema allows a configuration to omit. */
     private static final Set<String> OPTIONAL_SECTIONS =
@@ -38,6 +38,7 @@ final class CibAdminTool {
                         "R:replace",
                         "D:delete",
                         "d:delete-all",
+                        "P:patch",
                         "o:scope=",
                         "A:xpath=",
                         "X:xml-text=",
@@ -66,7 +67,7 @@ final class CibAdminTool {
         }
         String command = commands.getFirst();
         if (command.equals("query")) {
-            query(call.cluster().cib());
+            query(withCurrentQuorum(call.cluster().cib()));
         } else if (command.startsWith("delete") && options.has("xpath")) {
             requireForceToDeleteAll();
             edit(this::deleteSelected);
@@ -78,9 +79,19 @@ final class CibAdminTool {
                                 case "create" -> create(cib, input);
                                 case "modify" -> modify(cib, input);
                                 case "replace" -> replace(cib, input);
+                                case "patch" -> patch(cib, input);
                                 default -> delete(cib, input);
                             });
         }
+    }
+
+    /**
+     * Corrects {@code have-quorum}: a node without quorum cannot commit the fact that it has none.
+     */
+    private Element withCurrentQuorum(Element cib) throws CommandFailure {
+        return call.cluster().isLive() && !call.cluster().node().view().hasQuorum()
+                ? cib.with("have-quorum", "0")
+                : cib;
     }
 
     private void requireForceToDeleteAll() throws CommandFailure {
@@ -104,11 +115,21 @@ final class CibAdminTool {
         if (found.isEmpty()) {
             throw notFound();
         }
-        call.print(
-                CibWriter.write(
-                        found.size() == 1
-                                ? found.getFirst()
-                                : Element.of("xpath-query", Map.of()).withChildren(found)));
+        call.print(CibWriter.write(queryResult(found)));
+    }
+
+    /** Returns the only element that a query found, or a container for all of them. */
+    static Element queryResult(List<Element> found) {
+        return found.size() == 1
+                ? found.getFirst()
+                : Element.of("xpath-query", Map.of()).withChildren(found);
+    }
+
+    private Element patch(Element cib, Element patch) throws CommandFailure {
+        CibPatch.requireSameVersion(cib, patch);
+        Element patched = CibPatch.apply(cib, patch);
+        // A running cluster assigns the versions itself.
+        return call.cluster().isLive() ? CibDiff.withVersionOf(cib, patched) : patched;
     }
 
     private void edit(CibChange change) throws CommandFailure, InterruptedException {

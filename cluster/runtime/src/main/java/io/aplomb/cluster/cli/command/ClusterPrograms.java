@@ -24,6 +24,9 @@ public final class ClusterPrograms {
                     "crm_attribute",
                     "crm_resource",
                     "crm_failcount",
+                    "crm_standby",
+                    "crm_ticket",
+                    "crmadmin",
                     "cibadmin");
 
     private static final String SECRET_USAGE =
@@ -76,6 +79,10 @@ public final class ClusterPrograms {
         tools.put("attrd_updater", AttributeTools::updater);
         tools.put("crm_resource", resources::resource);
         tools.put("cibadmin", CibAdminTool::run);
+        tools.put("crm_diff", DiffTool::run);
+        tools.put("crmadmin", ControllerTool::run);
+        tools.put("crm_standby", AttributeTools::standby);
+        tools.put("crm_ticket", call -> TicketTool.run(call, clock));
         tools.put("crm_failcount", FailCountTool::run);
         tools.put("stonith_admin", new StonithAdminTool(clock)::run);
         tools.put("corosync-quorumtool", call -> CorosyncTools.quorumtool(call, clock));
@@ -134,7 +141,7 @@ public final class ClusterPrograms {
                         || arguments.stream().anyMatch(argument -> argument.startsWith("--xml-"))
                         || arguments.stream()
                                 .anyMatch(argument -> argument.matches("-[a-zA-Z]*[xX].*"));
-        if (program.equals("crm_verify") && named) {
+        if (program.equals("crm_diff") || (program.equals("crm_verify") && named)) {
             return Optional.of("-");
         }
         return USE_CIB_FILE.contains(program)
@@ -159,7 +166,9 @@ public final class ClusterPrograms {
 
     /** Returns whether the output of a command line is independent of the cluster. */
     public static boolean needsNoCluster(String program, List<String> arguments) {
-        if (!program.equals("pcs") && arguments.contains("--help")) {
+        if (!program.equals("pcs")
+                && (arguments.contains("--help")
+                        || (program.equals("crmadmin") && arguments.contains("--version")))) {
             return true;
         }
         boolean ofMachines =

@@ -27,7 +27,8 @@ public final class ClusterUsage {
                     Map.entry("status", "Status of nodes and resources."),
                     Map.entry("stonith", "Fence devices, which isolate a lost node."),
                     Map.entry("tag", "Sets of resources under one name."),
-                    Map.entry("ticket", "Tickets for multi-site clusters."));
+                    Map.entry(
+                            "ticket", "Grants and revokes the tickets that constraints require."));
 
     private static final Map<String, String> PROGRAMS =
             Map.ofEntries(
@@ -46,6 +47,10 @@ public final class ClusterUsage {
                     Map.entry("attrd_updater", "Transient attributes of nodes."),
                     Map.entry("crm_resource", "Shows where resources are running."),
                     Map.entry("cibadmin", "The cluster information base."),
+                    Map.entry("crm_diff", "Compares two configurations, or applies a patch."),
+                    Map.entry("crmadmin", "The nodes, the leader, and whether a node responds."),
+                    Map.entry("crm_standby", "Shows or changes the standby mode of a node."),
+                    Map.entry("crm_ticket", "Shows, grants and revokes tickets."),
                     Map.entry("crm_failcount", "Shows or clears the fail count of a resource."),
                     Map.entry("stonith_admin", "Fences nodes and shows the fencing history."),
                     Map.entry("corosync-quorumtool", "Quorum and votes."),

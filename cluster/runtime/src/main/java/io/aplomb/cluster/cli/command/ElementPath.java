@@ -93,8 +93,20 @@ record ElementPath(List<Integer> indexes) {
         return withSiblings(root, siblings -> siblings.remove((int) indexes.getLast()));
     }
 
+    /** Returns the tree with a child inserted at a position below this one, or else appended. */
+    Element insert(Element root, int position, Element child) {
+        List<Element> children = new ArrayList<>(in(root).children());
+        children.add(Math.min(position, children.size()), child);
+        return replace(root, in(root).withChildren(children));
+    }
+
+    /** Returns the position of the parent. This position must not be the root. */
+    ElementPath parent() {
+        return new ElementPath(indexes.subList(0, indexes.size() - 1));
+    }
+
     private Element withSiblings(Element root, Consumer<List<Element>> change) {
-        ElementPath parent = new ElementPath(indexes.subList(0, indexes.size() - 1));
+        ElementPath parent = parent();
         List<Element> siblings = new ArrayList<>(parent.in(root).children());
         change.accept(siblings);
         return parent.replace(root, parent.in(root).withChildren(siblings));

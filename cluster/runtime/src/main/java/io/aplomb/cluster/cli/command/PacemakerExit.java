@@ -7,11 +7,15 @@ import java.util.List;
 enum PacemakerExit {
     ERROR(1),
     UNIMPLEMENTED(3),
+    NOT_ALLOWED(4),
     USAGE(64),
+    INVALID_DATA(65),
     INVALID_CONFIGURATION(78),
+    OLD(103),
     NO_SUCH_OBJECT(105),
     UNSAFE(107),
-    EXISTS(108);
+    EXISTS(108),
+    TIMEOUT(124);
 
     private final int code;
 

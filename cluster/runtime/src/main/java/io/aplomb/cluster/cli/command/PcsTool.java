@@ -58,6 +58,7 @@ final class PcsTool implements Tool {
         ConfigurationCommandRunner configurations = new ConfigurationCommandRunner(clock);
         Map<String, Tool> commands = new LinkedHashMap<>(status.commands());
         commands.putAll(configurations.commands());
+        commands.putAll(new TicketCommandRunner(clock).commands());
         commands.putAll(machines.commands());
         this.subcommands = Map.copyOf(commands);
         this.agents = agents;
@@ -206,6 +207,7 @@ final class PcsTool implements Tool {
                             "stonith",
                             "alert",
                             "tag",
+                            "ticket",
                             "config")
                     .contains(plain.getFirst());
         }

@@ -6,7 +6,7 @@ import java.time.ZonedDateTime;
 import java.util.Locale;
 
 /** Formats times, durations and operation statuses as Pacemaker does. */
-final class PacemakerFormats {
+public final class PacemakerFormats {
     private PacemakerFormats() {}
 
     /** Formats a time as ctime(3) does, such as {@code Sat Nov 1 08:48:20 2026}. */
@@ -14,7 +14,8 @@ final class PacemakerFormats {
         return String.format(Locale.ROOT, "%ta %<tb %<2te %<tT %<tY", at);
     }
 
-    static String time(long seconds) {
+    /** Formats seconds since the epoch as ctime(3) does, in the local time zone. */
+    public static String time(long seconds) {
         return time(Instant.ofEpochSecond(seconds).atZone(ZoneId.systemDefault()));
     }
 

@@ -19,11 +19,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/** Tests {@code cibadmin} and {@code crm_failcount} on a CIB file, and against Pacemaker's. */
+/** Tests the Pacemaker programs that work on a CIB file, and compares them with the originals. */
 class CibFileToolsTest {
     private static final String CIB =
             """
@@ -43,10 +44,16 @@ class CibFileToolsTest {
                   <nvpair id="f2" name="fail-count-a#monitor_100000" value="3"/>
                   <nvpair id="f3" name="fail-count-ab#start_0" value="INFINITY"/>
                 </instance_attributes></transient_attributes></node_state>
+                <tickets><ticket_state id="t" granted="true" x="y"/><ticket_state id="u" standby="true"/></tickets>
               </status>
             </cib>
             """;
     private static final String NEW = "<rsc_location id='z' rsc='a' node='n1' score='7'/>";
+    private static final String PATCH =
+            "<diff format='2'>%s<change operation='delete' path='//rsc_location[@id=&apos;l&apos;]'/></diff>"
+                    .replace("//", "/cib/configuration/constraints/");
+    private static final String FROM_EPOCH =
+            "<version><source admin_epoch='0' epoch='%d' num_updates='1'/><target admin_epoch='0' epoch='5' num_updates='0'/></version>";
     private static final String UNCHANGED = "l=5 m=6";
 
     static final List<Case> CASES =
@@ -74,6 +81,26 @@ class CibFileToolsTest {
                     edit("-D|-A|//rsc_location", 0, "m=6"),
                     edit("-d|-A|//rsc_location", 107, UNCHANGED),
                     edit("-d|-f|-A|//rsc_location", 0, ""),
+                    edit("-P|-X|" + PATCH.formatted(""), 0, "m=6"),
+                    edit("-P|-X|" + PATCH.formatted(FROM_EPOCH.formatted(1)), 0, "m=6"),
+                    edit("-P|-X|" + PATCH.formatted(FROM_EPOCH.formatted(0)), 103, UNCHANGED),
+                    edit("-P|-X|" + PATCH.formatted(FROM_EPOCH.formatted(2)), 1, UNCHANGED),
+                    query("crmadmin|-N", 0, "cluster node: n1 (1)\ncluster node: n2 (2)\n"),
+                    query("crm_standby|-N|n1|-G", 0, "scope=status  name=standby value=off\n"),
+                    query("crm_standby|-N|n1|-v|on", 0, ""),
+                    query("crm_ticket|-l|-t|u", 0, "u\trevoked [standby]\n"),
+                    query("crm_ticket|-L|-t|t", 0, "t\tgranted           (granted=true, x=y)\n"),
+                    query("crm_ticket|-l|-t|unknown", 105, ""),
+                    query("crm_ticket|-q", 0, "State XML:\n\n<tickets>"),
+                    query("crm_ticket|-q|-t|u", 0, "State XML:\n\n<ticket_state id=\"u\""),
+                    query("crm_ticket|-c", 105, ""),
+                    query("crm_ticket|-t|t|-G|granted", 0, "true\n"),
+                    query("crm_ticket|-t|u|-G|granted", 105, ""),
+                    query("crm_ticket|-t|u|-G|granted|-d|false", 0, "false\n"),
+                    query("crm_ticket|-t|u|-g", 4, ""),
+                    query("crm_ticket|-t|t|-S|granted|-v|false", 4, ""),
+                    query("crm_ticket|-t|t|-r|-f", 0, ""),
+                    query("crm_ticket|-g", 64, ""),
                     query("cibadmin|-Ql|-o|nodes", 0, "<nodes>\n  <node id=\"1\""),
                     query("cibadmin|-Q|--xpath|//node", 0, "<xpath-query>\n  <node id=\"1\""),
                     query("cibadmin|-Q|-A|//node[@id='2']/@uname", 0, "<node id=\"2\""),
@@ -86,6 +113,18 @@ class CibFileToolsTest {
                     query("crm_failcount|-G|-r|a|-N|n1|-n|monitor|-I|10s|-q", 0, "2\n"),
                     query("crm_failcount|-G|-r|ab|-N|n1|-q", 0, "INFINITY\n"),
                     query("crm_failcount|-G|-r|a|-N|n2|-q", 0, "0\n"));
+
+    /** Versions of the CIB with elements added, removed, changed and reordered. */
+    static final List<String> CHANGED =
+            List.of(
+                    CIB.replace("<constraints>", "<constraints>" + NEW),
+                    CIB.replace("score=\"6\"", "score=\"7\" role=\"Started\"")
+                            .replace("epoch=\"1\"", "epoch=\"2\""),
+                    CIB.replace(" provider=\"pacemaker\"", "").replace("id=\"l\"", "id=\"k\""),
+                    CIB.replace("\"f1\"", "\"f0\"")
+                            .replace("\"f3\"", "\"f1\"")
+                            .replace("\"f0\"", "\"f3\"")
+                            .replace("<nvpair id=\"f2\"", "<nvpair id=\"f4\"/><nvpair id=\"f2\""));
 
     @TempDir private Path directory;
 
@@ -128,6 +167,48 @@ class CibFileToolsTest {
 
         assertThat(runAplomb(tested.command(), ours))
                 .isEqualTo(runPacemaker(tested.command(), theirs));
+    }
+
+    @ParameterizedTest
+    @FieldSource("CHANGED")
+    void patch_turnsTheOriginalIntoTheNewVersion(String changed) throws Exception {
+        assertRoundTrip(changed, CibFileToolsTest::runAplomb, CibFileToolsTest::runAplomb);
+    }
+
+    @Test
+    void patch_replacesChildrenThatHaveNoDistinctPath() throws Exception {
+        patch_turnsTheOriginalIntoTheNewVersion(
+                CIB.replace("<nodes>", "<nodes><x a='1'/><x a='2'/>"));
+    }
+
+    @SystemTest
+    @ParameterizedTest
+    @FieldSource("CHANGED")
+    void patch_isInterchangeableWithPacemakers(String changed) throws Exception {
+        assertRoundTrip(changed, CibFileToolsTest::runAplomb, CibFileToolsTest::runPacemaker);
+        assertRoundTrip(changed, CibFileToolsTest::runPacemaker, CibFileToolsTest::runAplomb);
+    }
+
+    private void assertRoundTrip(String changed, Runner comparing, Runner patching)
+            throws Exception {
+        Path file = Files.writeString(directory.resolve("cib.xml"), CIB);
+        Result diff = comparing.run(List.of("crm_diff", "-O", CIB, "-N", changed), file);
+        assertThat(diff.exit()).isEqualTo(1);
+        Path patch = Files.writeString(directory.resolve("patch.xml"), diff.output());
+
+        Result patched =
+                patching.run(
+                        List.of("crm_diff", "-o", file.toString(), "-p", patch.toString()), file);
+
+        assertThat(runAplomb(List.of("crm_diff", "-O", patched.output(), "-N", changed), file))
+                .extracting(Result::exit, Result::output)
+                .containsExactly(0, "");
+        assertThat(patched.output().replaceAll("[\\s'\"]", ""))
+                .isEqualTo(changed.replaceAll("[\\s'\"]", ""));
+    }
+
+    private interface Runner {
+        Result run(List<String> command, Path file) throws Exception;
     }
 
     private static Case edit(String arguments, int exit, String scores) {
