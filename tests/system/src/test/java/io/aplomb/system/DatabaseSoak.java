@@ -44,6 +44,16 @@ class DatabaseSoak {
 
     @TempDir private Path directory;
 
+    /** Returns the engine that the run has chosen. */
+    static Engine engine() {
+        return Engine.of(ENGINE).orElseThrow();
+    }
+
+    /** Creates the set. The limit on flapping would only add a delay to most faults. */
+    static void setUp(DatabaseLab lab) throws Exception {
+        lab.create("setup", ("--max-failovers 1000 " + OPTIONS).strip());
+    }
+
     @Test
     void daemonRestart_afterAPowerLoss_causesNoElection() throws Exception {
         Engine engine = Engine.of(ENGINE).orElseThrow();
@@ -55,10 +65,8 @@ class DatabaseSoak {
 
     @Test
     void randomFaults_loseNoAcknowledgedWrite() throws Exception {
-        Engine engine = Engine.of(ENGINE).orElseThrow();
-        try (DatabaseLab lab = DatabaseLab.boot(directory, Launcher.built(), engine, SERVERS)) {
-            // The limit on flapping would only add a delay to most of these faults.
-            lab.create("setup", ("--max-failovers 1000 " + OPTIONS).strip());
+        try (DatabaseLab lab = DatabaseLab.boot(directory, Launcher.built(), engine(), SERVERS)) {
+            setUp(lab);
             Random random = new Random(SEED);
             List<Map.Entry<String, Fault>> round = new ArrayList<>();
             for (int count = 1; count <= FAULTS; count++) {

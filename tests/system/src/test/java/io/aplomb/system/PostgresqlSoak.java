@@ -10,13 +10,17 @@ import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.system.cluster.AdminSocket.Result;
 import io.aplomb.system.database.CommonScenarios;
 import io.aplomb.system.database.DatabaseLab;
+import io.aplomb.system.database.PortFilter;
 import io.aplomb.testkit.Polling;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -32,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 @RunsClusters
 @TestInstance(Lifecycle.PER_CLASS)
 class PostgresqlSoak {
+    private static final int PORT = 5432;
     private static final String DATA = "/srv/disk/postgresql/data";
     private static final String PROGRAMS = "PATH=$PATH:$(echo /usr/lib/postgresql/*/bin); cd /; ";
 
@@ -49,7 +54,8 @@ class PostgresqlSoak {
                     server,
                     pids.isEmpty()
                             ? "initdb -k -D $0 && echo 'host replication all all trust' >>$0/pg_hba.conf"
-                                    + " && echo \"listen_addresses = '*'\" >>$0/postgresql.conf"
+                                    + " && printf '%s\\n' \"listen_addresses = '*'\" 'wal_level = logical'"
+                                    + " 'max_prepared_transactions = 5' >>$0/postgresql.conf"
                             : "pg_basebackup -h db1 -R -c fast -D $0");
             asPostgres(server, "pg_ctl -D $0 -l $0.log -w start");
             pids.add(asPostgres(server, "head -1 $0/postmaster.pid"));
@@ -103,6 +109,269 @@ class PostgresqlSoak {
         }
         String _ = lab.awaitWrite();
         new CommonScenarios(lab).killPrimaryServer();
+    }
+
+    @Test
+    void standbysThatRestartWithUnreplayedLog_arePromotedByWhatIsOnTheirDisks() throws Exception {
+        SetStatus before = lab.status();
+        LabMachine primary = lab.primary();
+        List<LabMachine> replicas = lab.replicas();
+        for (LabMachine replica : replicas) {
+            psql(replica, "SELECT pg_wal_replay_pause()");
+        }
+        String _ = lab.awaitWrite();
+
+        lab.db("pause main");
+        lab.signalServer(primary, "KILL");
+        for (LabMachine replica : replicas) {
+            lab.signalServer(replica, "KILL");
+        }
+        lab.db("resume main");
+
+        lab.await("a new epoch begins", now -> now.epoch() > before.epoch());
+    }
+
+    /** Returns how many rows with a key a server shows to the application. */
+    private int count(LabMachine server, long key) throws SQLException, IOException {
+        try (Connection connection = lab.connect(server);
+                Statement statement = connection.createStatement();
+                ResultSet rows =
+                        statement.executeQuery("SELECT count(*) FROM writes WHERE id = " + key)) {
+            rows.next();
+            return rows.getInt(1);
+        }
+    }
+
+    /**
+     * Begins a write, and returns when its commit waits for a replica. The result is its warning.
+     */
+    private FutureTask<String> beginWaitingWrite(LabMachine primary, long key) throws Exception {
+        FutureTask<String> write =
+                new FutureTask<>(
+                        () -> {
+                            try (Connection connection = lab.connect(primary);
+                                    Statement statement = connection.createStatement()) {
+                                statement.execute("INSERT INTO writes VALUES (%d)".formatted(key));
+                                return String.valueOf(statement.getWarnings());
+                            }
+                        });
+        Thread _ = Thread.ofPlatform().daemon().start(write);
+        lab.cluster()
+                .await(
+                        "the commit waits",
+                        () -> psql(primary, "SELECT count(*) " + waiting(key)).equals("1"));
+        return write;
+    }
+
+    private static String waiting(long key) {
+        return "FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND query LIKE '%%(%d)'"
+                .formatted(key);
+    }
+
+    /** This shows a documented limit. The write is outside the checker. */
+    @Test
+    void cancelledCommit_succeedsWithAWarning_andIsLostInAFailover() throws Exception {
+        SetStatus before = lab.status();
+        LabMachine primary = lab.primary();
+        lab.db("set main replica-timeout=600");
+        try (var _ = PortFilter.block(primary, PORT, lab.replicas())) {
+            FutureTask<String> write = beginWaitingWrite(primary, -4);
+            psql(primary, "SELECT pg_cancel_backend(pid) " + waiting(-4));
+            assertThat(write.get()).contains("canceling wait for synchronous replication");
+
+            lab.signalServer(primary, "KILL");
+            lab.await(
+                    "another node serves",
+                    now -> now.epoch() > before.epoch() && now.phase().equals("serving"));
+            assertThat(count(lab.primary(), -4)).isZero();
+        } finally {
+            lab.db("set main replica-timeout=5");
+        }
+    }
+
+    @Test
+    void waitingCommit_isReleased_onlyAfterTheLossOfTheVotersIsCommitted() throws Exception {
+        LabMachine primary = lab.primary();
+        lab.db("set main on-last-replica-lost=block");
+        try (var _ = PortFilter.block(primary, PORT, lab.replicas())) {
+            FutureTask<String> write = beginWaitingWrite(primary, -5);
+            Polling.pause(12_000); // more than twice the replica timeout
+            assertThat(write.isDone()).isFalse();
+
+            lab.db("set main on-last-replica-lost=continue");
+            String _ = write.get();
+            assertThat(lab.status().protectedByReplica()).isFalse();
+        } finally {
+            lab.db("set main on-last-replica-lost=continue");
+        }
+    }
+
+    @Test
+    void restartedPrimary_getsNoRoute_untilAVoterHasItsLog() throws Exception {
+        new CommonScenarios(lab).killPrimaryServer();
+        LabMachine primary = lab.primary();
+        lab.db("set main max-failovers=1 replica-timeout=600");
+        try {
+            try (var _ = PortFilter.block(primary, PORT, lab.replicas())) {
+                FutureTask<String> write = beginWaitingWrite(primary, -9);
+                lab.signalServer(primary, "KILL");
+                assertThatThrownBy(write::get).hasCauseInstanceOf(SQLException.class);
+                lab.await(
+                        "it runs again",
+                        now ->
+                                now.phase().equals("promoting")
+                                        && !member(now, primary).position().isEmpty());
+
+                assertThat(count(primary, -9)).as("visible to a direct connection").isOne();
+                Polling.pause(3_000);
+                assertThat(lab.status().phase()).isEqualTo("promoting");
+            }
+            assertThat(lab.awaitHealthy().primary()).isEqualTo(primary.name());
+        } finally {
+            lab.db("set main max-failovers=100 replica-timeout=5");
+        }
+    }
+
+    @Test
+    void serverWhoseProcessesAreAllStopped_isReplaced() throws Exception {
+        LabMachine old = lab.primary();
+        signalProcesses(old, "postgres", "STOP");
+        lab.await("another node serves", now -> !now.primary().equals(old.name()));
+    }
+
+    /** A machine sees only its own processes. */
+    private static void signalProcesses(LabMachine server, String name, String signal)
+            throws IOException {
+        server.run(
+                "sh",
+                "-c",
+                "kill -$1 $(grep -lsx $0 /proc/[0-9]*/comm | cut -d/ -f3)",
+                name,
+                signal);
+    }
+
+    @Test
+    void refusedMonitor_causesNoFailover() throws Exception {
+        SetStatus before = lab.status();
+        LabMachine primary = lab.primary();
+        psql(primary, "ALTER ROLE aplomb_monitor NOLOGIN");
+        try {
+            psql(
+                    primary,
+                    "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'aplomb_monitor'");
+            lab.await(
+                    "it is reported",
+                    now -> member(now, primary).problem().contains("not permitted to log in"));
+            Polling.pause(25_000); // longer than the hang timeout
+            assertThat(lab.status().epoch()).isEqualTo(before.epoch());
+        } finally {
+            psql(primary, "ALTER ROLE aplomb_monitor LOGIN");
+        }
+    }
+
+    /** Replaces one of a machine's programs by a script, in which $real is the program. */
+    private static AutoCloseable wrap(LabMachine server, String program, String script)
+            throws IOException {
+        String file =
+                server.runChecked("sh", "-c", "ls /usr/lib/postgresql/*/bin/$0 | tail -1", program)
+                        .strip();
+        String text = "#!/bin/sh\nreal=%s.real\n%s\n".formatted(file, script);
+        server.runChecked("sh", "-ec", "mv $0 $0.real; echo \"$1\" >$0; chmod 755 $0", file, text);
+        return () -> server.runChecked("mv", file + ".real", file);
+    }
+
+    @Test
+    void slowClone_showsProgress_delaysNoFailover_andSurvivesItsInterruption() throws Exception {
+        LabMachine old = lab.primary();
+        LabMachine replica = lab.replicas().getFirst();
+        FutureTask<Result> clone =
+                new FutureTask<>(
+                        () ->
+                                lab.tryDb(
+                                        "clone main %1$s --overwrite %1$s:%2$s"
+                                                .formatted(replica.name(), DATA)));
+        try (var _ = wrap(replica, "pg_basebackup", "exec $real --max-rate=100k \"$@\"")) {
+            Thread _ = Thread.ofPlatform().daemon().start(clone);
+            lab.await("the rate is shown", now -> member(now, replica).progress().contains("/s"));
+
+            lab.signalServer(old, "KILL");
+
+            lab.await(
+                    "the third node serves",
+                    now -> now.phase().equals("serving") && !now.primary().equals(old.name()));
+            assertThat(lab.awaitWrite()).isNotIn(old.name(), replica.name());
+            assertThat(replica.hasFile(Path.of(DATA, "PG_VERSION")))
+                    .as("the old data is kept")
+                    .isTrue();
+        }
+        signalProcesses(replica, "pg_basebackup.r", "KILL");
+        Result _ = clone.get();
+    }
+
+    @Test
+    void interruptedRewind_isFollowedByAClone() throws Exception {
+        LabMachine old = lab.primary();
+        String inode = asPostgres(old, "stat -c %i $0");
+        String halfway =
+                "$real \"$@\"; rm -r %1$s/base; touch %1$s.halfway; exec sleep 600".formatted(DATA);
+        lab.db("set main replica-timeout=600");
+        try (var _ = wrap(old, "pg_rewind", halfway)) {
+            try (var _ = PortFilter.block(old, PORT, lab.replicas())) {
+                var _ = beginWaitingWrite(old, -25);
+                lab.signalServer(old, "KILL");
+            }
+            lab.cluster()
+                    .await("the rewind is halfway", () -> old.hasFile(Path.of(DATA + ".halfway")));
+        } finally {
+            lab.db("set main replica-timeout=5");
+        }
+        old.powerOff();
+        boot(old);
+
+        lab.awaitHealthy();
+        assertThat(asPostgres(old, "stat -c %i $0")).isNotEqualTo(inode);
+    }
+
+    @Test
+    void emptiedDataDirectory_isCloned() throws Exception {
+        LabMachine replica = lab.replicas().getFirst();
+        replica.powerOff();
+        replica.boot();
+        mountDisk(replica);
+        asPostgres(replica, "rm -r $0/*");
+        lab.cluster().startDaemon(replica);
+    }
+
+    @Test
+    void logicalSlot_isAnnouncedAsLost_andNotCreatedAnew() throws Exception {
+        LabMachine old = lab.primary();
+        psql(old, "SELECT pg_create_logical_replication_slot('subscriber', 'pgoutput')");
+        lab.await(
+                "it is announced",
+                now ->
+                        member(now, old)
+                                .problem()
+                                .contains("will lose the logical replication slots subscriber"));
+
+        new CommonScenarios(lab).killPrimaryServer();
+
+        String slot = "FROM pg_replication_slots WHERE slot_name = 'subscriber'";
+        assertThat(psql(lab.primary(), "SELECT count(*) " + slot)).isEqualTo("0");
+        psql(old, "SELECT pg_drop_replication_slot(slot_name) " + slot);
+    }
+
+    @Test
+    void switchover_keepsAPreparedTransaction_andLeavesNoSlotOnAStandby() throws Exception {
+        lab.execute(
+                lab.primary(), "BEGIN; INSERT INTO writes VALUES (-30); PREPARE TRANSACTION 'xa'");
+
+        new CommonScenarios(lab).switchover();
+
+        lab.execute(lab.primary(), "COMMIT PREPARED 'xa'");
+        assertThat(count(lab.primary(), -30)).isOne();
+        for (LabMachine replica : lab.replicas()) {
+            assertThat(psql(replica, "SELECT count(*) FROM pg_replication_slots")).isEqualTo("0");
+        }
     }
 
     @Test

@@ -30,12 +30,23 @@ public final class StateDisk {
         return directory(machine).resolve("filler");
     }
 
-    /** Creates and mounts an empty file system. The machine must not have mounted one yet. */
+    /**
+     * Creates and mounts a file system with a copy of what the directory holds, which is nothing on
+     * a new machine. The machine must not have mounted one yet.
+     */
     public static void create(LabMachine machine) throws IOException {
         String mkfs = RequiredTool.path("mkfs.ext4").toString();
         Files.deleteIfExists(image(machine));
         Files.createDirectories(directory(machine));
-        machine.runChecked(mkfs, "-q", "-m0", "-b4096", image(machine).toString(), SIZE);
+        machine.runChecked(
+                mkfs,
+                "-q",
+                "-m0",
+                "-b4096",
+                "-d",
+                directory(machine).toString(),
+                image(machine).toString(),
+                SIZE);
         mountIfCreated(machine);
     }
 
