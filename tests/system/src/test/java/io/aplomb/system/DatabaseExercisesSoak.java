@@ -1,5 +1,7 @@
 package io.aplomb.system;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.aplomb.lab.Lab;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.ProgramResult;
@@ -16,14 +18,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests the MariaDB topologies of the lab, and the exercise TP5 of docs/guides/databases.md on the
+ * Tests the MariaDB topologies of the lab, and the exercises of docs/guides/databases.md on the
  * servers that Debian's packages have created. See tests/soak/README.md.
  */
 @RunsClusters
 class DatabaseExercisesSoak {
     private static final String GUIDE = "docs/guides/databases.md";
     private static final String TP5 = "## Two servers: TP5";
+    private static final String MODULE16 = "## Servers that already replicate";
     private static final List<String> DATABASE_MACHINES = List.of("witness", "db2", "db1");
+    private static final String REPLICATION_CNF = "/etc/mysql/mariadb.conf.d/90-replication.cnf";
 
     @TempDir private Path directory;
 
@@ -55,6 +59,82 @@ class DatabaseExercisesSoak {
         }
     }
 
+    @Test
+    void module16_mariadbMadeByHand_isAdoptedOnceItsFilterIsRemoved() throws Exception {
+        try (Lab lab = bareMachines("module16")) {
+            LabMachine db1 = lab.machine("db1");
+            LabMachine db2 = lab.machine("db2");
+            formCluster(db1);
+            startMariadb(
+                    db1,
+                    "server-id = 1\nlog_bin = mysql-bin\nbinlog_format = ROW\nbinlog_do_db = myapp");
+            startMariadb(db2, "server-id = 2\nrelay_log = relay-bin\nread_only = ON");
+            shell(
+                    db1,
+                    "mariadb -e \"CREATE USER repl IDENTIFIED BY 'password'; GRANT REPLICATION SLAVE ON *.* TO repl\"");
+            String[] log = shell(db1, "mariadb -Nse 'SHOW MASTER STATUS'").split("\\s", -1);
+            shell(
+                    db2,
+                    ("mariadb -e \"CHANGE MASTER TO MASTER_HOST='192.168.1.10', MASTER_USER='repl', MASTER_PASSWORD='password',"
+                                    + " MASTER_LOG_FILE='%s', MASTER_LOG_POS=%s; START SLAVE\"")
+                            .formatted(log[0], log[1]));
+            shell(
+                    db1,
+                    "mariadb -e 'CREATE DATABASE myapp; USE myapp; CREATE TABLE t AS SELECT 42 AS n'");
+            awaitOutput(db2, "mariadb -Nse 'SELECT n FROM myapp.t'", "42");
+            String adopt = commands(MODULE16).getFirst().replace("postgresql", "mariadb");
+
+            ProgramResult refused = db1.run("sh", "-c", adopt);
+            assertThat(refused.exitCode()).isEqualTo(1);
+            assertThat(refused.output()).contains("binlog_do_db leaves writes out");
+
+            shell(db1, "mariadb-admin shutdown && while pidof mariadbd; do sleep 0.1; done");
+            startMariadb(db1, "server-id = 1\nlog_bin = mysql-bin\nbinlog_format = ROW");
+            assertAdoptedWithoutACopy(lab, adopt, "/var/lib/mysql");
+            shell(db1, "mariadb -e 'INSERT INTO myapp.t VALUES (43)'");
+            db1.powerOff();
+            awaitOutput(
+                    db2, "mariadb -Nse 'SELECT SUM(n) FROM myapp.t WHERE NOT @@read_only'", "85");
+        }
+    }
+
+    @Test
+    void module16_postgresqlMadeByHand_isAdopted() throws Exception {
+        try (Lab lab = bareMachines("module16")) {
+            LabMachine db1 = lab.machine("db1");
+            LabMachine db2 = lab.machine("db2");
+            formCluster(db1);
+            String version = shell(db1, "ls /usr/lib/postgresql");
+            String data = "/var/lib/postgresql/%s/main".formatted(version);
+            String create =
+                    "cd /; pg_dropcluster %1$s main; rm -rf %2$s; pg_createcluster %1$s main"
+                            .formatted(version, data);
+            String start = "pg_ctlcluster %s main start".formatted(version);
+            String psql = "cd /; runuser -u postgres -- psql -Atc ";
+            shell(
+                    db1,
+                    create
+                            + " -o listen_addresses='*' -o wal_level=replica -o max_wal_senders=3 -o wal_keep_size=256MB");
+            shell(
+                    db1,
+                    "echo 'host replication repl 192.168.1.0/24 md5' >>/etc/postgresql/%s/main/pg_hba.conf"
+                            .formatted(version));
+            shell(db1, start);
+            shell(db1, psql + "\"CREATE USER repl WITH REPLICATION PASSWORD 'password'\"");
+            shell(db2, create + " && rm -r " + data);
+            shell(
+                    db2,
+                    "cd /; PGPASSWORD=password runuser -u postgres -- pg_basebackup -h 192.168.1.10 -U repl -c fast -R -D "
+                            + data);
+            shell(db2, start);
+
+            assertAdoptedWithoutACopy(lab, commands(MODULE16).getFirst(), data);
+            shell(db1, psql + "'CREATE TABLE t AS SELECT 42 AS n'");
+            db1.powerOff();
+            awaitOutput(db2, psql + "'SELECT n FROM t WHERE NOT pg_is_in_recovery()'", "42");
+        }
+    }
+
     private Lab up(Topology topology) throws IOException {
         return Lab.up(topology, Lab.Settings.of(directory, Launcher.built()));
     }
@@ -83,6 +163,33 @@ class DatabaseExercisesSoak {
             lab.machine(name).boot();
             lab.machine(name).services().awaitReady();
         }
+    }
+
+    private static void formCluster(LabMachine db1) throws IOException {
+        shell(
+                db1,
+                "aplomb cluster setup databases db1 addr=192.168.1.10 db2 addr=192.168.1.20 --start --enable");
+        shell(db1, "aplomb quorum witness add witness addr=192.168.1.30");
+        shell(db1, "aplomb property set stonith-enabled=false");
+    }
+
+    private static void startMariadb(LabMachine machine, String options) throws Exception {
+        machine.runChecked(
+                "sh",
+                "-ec",
+                "printf '[mysqld]\\nbind-address = 0.0.0.0\\n%s\\n' \"$1\" >$0; install -d -o mysql /run/mysqld",
+                REPLICATION_CNF,
+                options);
+        var _ = machine.start("mariadbd", "--user=mysql");
+        awaitOutput(machine, "mariadb -Nse 'SELECT 1'", "1");
+    }
+
+    private static void assertAdoptedWithoutACopy(Lab lab, String command, String data)
+            throws Exception {
+        String identify = "stat -c '%i %w' " + data;
+        String before = shell(lab.machine("db2"), identify);
+        shell(lab.machine("db1"), command);
+        assertThat(shell(lab.machine("db2"), identify)).isEqualTo(before);
     }
 
     private static void assertFailover(Lab lab, LabMachine client, String address)
