@@ -7,14 +7,19 @@ import io.aplomb.databases.cli.SetStatus;
 import io.aplomb.databases.model.Engine;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.system.cluster.AdminSocket.Result;
+import io.aplomb.system.database.CommonScenarios;
 import io.aplomb.system.database.DatabaseLab;
+import io.aplomb.testkit.Polling;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -127,6 +132,14 @@ class GaleraSoak {
         server.runChecked("sh", "-ec", script, server.directory() + "/disk.img");
     }
 
+    private void boot(LabMachine machine) throws IOException {
+        machine.boot();
+        if (lab.servers().contains(machine)) {
+            mountDisk(machine);
+        }
+        lab.cluster().startDaemon(machine);
+    }
+
     private static String shell(LabMachine server, String script) throws IOException {
         return server.runChecked("sh", "-ec", script, DATA).strip();
     }
@@ -223,6 +236,140 @@ class GaleraSoak {
     }
 
     @Test
+    void awayWriter_isAwaitedUnlessForced() throws Exception {
+        LabMachine writer = lab.primary();
+        LabMachine behind = replica();
+        fallBehind(behind);
+        behind.powerOff();
+        writer.powerOff();
+        boot(behind);
+        lab.cluster()
+                .await(
+                        "the position is reported",
+                        () -> explanation().contains("The data of " + behind.name()));
+        assertThat(explanation()).contains("Waiting for " + writer.name());
+        assertThat(lab.tryDb("failover main").succeeded()).isFalse();
+        assertThat(lab.tryDb("failover main --force").text())
+                .contains(
+                        "The position of %s is unknown".formatted(writer.name()),
+                        "may be lost",
+                        "nothing was changed");
+        long forcedNs = System.nanoTime();
+        lab.db("failover main --force --confirm " + behind.name());
+        assertThat(lab.acceptLoss(forcedNs)).isPositive();
+        boot(writer);
+        lab.awaitHealthy();
+        assertThat(lab.db("history main"))
+                .contains("forced failover", "was moved to " + DATA + ".diverged-");
+        shell(writer, "test -d $0.diverged-*/app; rm -r $0.diverged-*");
+    }
+
+    private String explanation() {
+        try {
+            return lab.tryDb("explain main").text();
+        } catch (IOException noQuorum) {
+            return noQuorum.toString();
+        }
+    }
+
+    @Test
+    void emptyServerThatIsSafeToBootstrap_isNotChosen_andAnInterruptedCloneIsRepeated()
+            throws Exception {
+        LabMachine writer = lab.primary();
+        LabMachine empty = replica();
+        lab.db("pause main");
+        lab.signalServer(empty, "KILL");
+        lab.signalServer(writer, "KILL");
+        shell(
+                empty,
+                "rm -r $0; mariadb-install-db --no-defaults --user=mysql --datadir=$0 --skip-test-db;"
+                        + " printf 'version: 2.1\\nuuid: 11111111-1111-1111-1111-111111111111\\nseqno: 999999\\nsafe_to_bootstrap: 1\\n' >$0/grastate.dat;"
+                        + " chown mysql $0/grastate.dat");
+        lab.db("resume main");
+        lab.await(
+                "the data is refused",
+                now ->
+                        CommonScenarios.member(now, empty)
+                                .problem()
+                                .contains("does not hold the data"));
+        assertThat(lab.awaitWrite()).isEqualTo(writer.name());
+
+        long transfers = fullTransfers(empty);
+        FutureTask<Result> clone = new FutureTask<>(() -> lab.tryDb("clone main " + empty.name()));
+        Thread _ = Thread.ofVirtual().start(clone);
+        lab.cluster().await("the transfer has begun", () -> fullTransfers(empty) > transfers);
+        lab.signalServer(empty, "KILL");
+        var _ = clone.get();
+        shell(empty, "test -d $0.aplomb-replaced/mysql");
+        lab.awaitHealthy();
+        shell(empty, "test ! -e $0.aplomb-replaced");
+    }
+
+    @Test
+    void cutReplica_getsNoSessions_andTheWriterGoesOn() throws Exception {
+        SetStatus before = lab.status();
+        LabMachine cut = replica();
+        shell(
+                cut,
+                "nft 'add table inet cut; add chain inet cut in { type filter hook input priority 0; }; add rule inet cut in tcp dport 4567 drop; add rule inet cut in tcp sport 4567 drop'");
+        try {
+            lab.await(
+                    "it gets no reads",
+                    now -> CommonScenarios.member(now, cut).state().equals("joining"));
+            assertThat(check(cut, "/replica")).isEqualTo("503");
+            assertThat(lab.awaitWrite()).isEqualTo(before.primary());
+        } finally {
+            shell(cut, "nft delete table inet cut");
+        }
+        assertThat(lab.awaitHealthy().epoch()).isEqualTo(before.epoch());
+    }
+
+    @Test
+    void hungDiskOfAReplica_takesItOut() throws Exception {
+        SetStatus before = lab.status();
+        LabMachine slow = replica();
+        slow.runChecked("fsfreeze", "-f", "/srv/disk");
+        try {
+            lab.cluster()
+                    .await(
+                            "it has left the component",
+                            () ->
+                                    explanation()
+                                            .contains(
+                                                    "consists of %s, db3."
+                                                            .formatted(before.primary())));
+            assertThat(lab.awaitWrite()).isEqualTo(before.primary());
+        } finally {
+            slow.runChecked("fsfreeze", "-u", "/srv/disk");
+        }
+        assertThat(lab.awaitHealthy().epoch()).isEqualTo(before.epoch());
+    }
+
+    @Test
+    void hungDiskOfTheWriter_causesAFailover() throws Exception {
+        LabMachine old = lab.primary();
+        old.runChecked("fsfreeze", "-f", "/srv/disk");
+        try {
+            lab.await("another node serves", now -> !now.primary().equals(old.name()));
+            assertThat(lab.awaitWrite()).isNotEqualTo(old.name());
+        } finally {
+            old.runChecked("fsfreeze", "-u", "/srv/disk");
+        }
+    }
+
+    @Test
+    void stoppedReplica_isTakenOut() throws Exception {
+        SetStatus before = lab.status();
+        LabMachine stopped = replica();
+        lab.signalServer(stopped, "STOP");
+        assertThat(lab.awaitWrite()).isEqualTo(before.primary());
+        lab.await(
+                "it is killed",
+                now -> !CommonScenarios.member(now, stopped).state().equals("streaming"));
+        assertThat(lab.awaitHealthy().epoch()).isEqualTo(before.epoch());
+    }
+
+    @Test
     void almostFullDisk_causesASwitchover() throws Exception {
         LabMachine old = lab.primary();
         shell(
@@ -234,5 +381,57 @@ class GaleraSoak {
         } finally {
             old.runChecked("rm", "/srv/disk/filler");
         }
+    }
+
+    @Test
+    void tooManyConnections_causeNoFailover() throws Exception {
+        SetStatus before = lab.status();
+        LabMachine writer = lab.primary();
+        List<Connection> all = new ArrayList<>();
+        try {
+            assertThatThrownBy(
+                            () -> {
+                                for (int i = 0; i < 200; i++) {
+                                    all.add(lab.connect(writer));
+                                }
+                            })
+                    .hasMessageContaining("Too many connections");
+            Polling.pause(25_000); // longer than the hang timeout
+            assertThat(lab.status().epoch()).isEqualTo(before.epoch());
+        } finally {
+            for (Connection each : all) {
+                each.close();
+            }
+        }
+    }
+
+    @Test
+    void openTransaction_cancelsASwitchoverUnlessItIsCut() throws Exception {
+        LabMachine old = lab.primary();
+        try (Connection connection = lab.connect(old);
+                Statement statement = connection.createStatement()) {
+            connection.setAutoCommit(false);
+            statement.execute("INSERT INTO writes VALUES (-1)");
+            assertThat(lab.tryDb("switchover main --drain 1").text())
+                    .contains("transactions were still open");
+            lab.db("switchover main --drain 1 --cut");
+            assertThatThrownBy(connection::commit).isInstanceOf(SQLException.class);
+        }
+        assertThat(sql(lab.primary(), "SELECT COUNT(*) FROM app.writes WHERE id = -1"))
+                .isEqualTo("0");
+    }
+
+    @Test
+    void rollingRestart_replacesEveryProcessWithoutABootstrap() throws Exception {
+        List<String> before = new ArrayList<>();
+        for (LabMachine server : lab.servers()) {
+            before.add(shell(server, "cat $0/mysqld.pid"));
+        }
+        String group = sql(lab.primary(), "SELECT @@wsrep_cluster_name");
+        lab.db("restart main");
+        for (LabMachine server : lab.servers()) {
+            assertThat(shell(server, "cat $0/mysqld.pid")).isNotEqualTo(before.removeFirst());
+        }
+        assertThat(sql(lab.primary(), "SELECT @@wsrep_cluster_name")).isEqualTo(group);
     }
 }
