@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -39,7 +38,8 @@ import org.jspecify.annotations.Nullable;
 public final class DatabaseLab implements AutoCloseable {
     private static final Duration WAIT_LIMIT = Duration.ofSeconds(150);
     private static final Duration SETUP_LIMIT = Duration.ofMinutes(5);
-    private static final int POLL_MS = 200;
+    private static final int POLL_MS = 400;
+    private static final int CHECK_ATTEMPTS = 3;
 
     private final ClusterLab lab;
     private final Engine engine;
@@ -254,32 +254,55 @@ public final class DatabaseLab implements AutoCloseable {
      * acknowledged and none that was refused, and only one node has acknowledged in each epoch.
      */
     public SetStatus awaitHealthy() throws Exception {
-        SetStatus status = await("all replicas stream and vote", DatabaseLab::isHealthy);
+        for (int attempt = 1; ; attempt++) {
+            SetStatus status = await("all replicas stream and vote", DatabaseLab::isHealthy);
+            try {
+                checkWrites(lab.machine(status.primary()));
+                assertThat(writes().writerChanges())
+                        .as(this::details)
+                        .isLessThan((int) status().epoch());
+                return status;
+            } catch (SQLException | AssertionError failure) {
+                // A former primary lacks its successor's writes. A real loss shows again.
+                if (attempt == CHECK_ATTEMPTS || !hasChangedSince(status)) {
+                    throw failure;
+                }
+                String reason = failure.toString().lines().findFirst().orElseThrow();
+                System.out.println("the set has changed during the check: " + reason);
+            }
+        }
+    }
+
+    private boolean hasChangedSince(SetStatus before) throws Exception {
+        SetStatus now = await("there is a status", _ -> true);
+        return now.epoch() != before.epoch() || !isHealthy(now);
+    }
+
+    private void checkWrites(LabMachine primary) throws Exception {
         String _ = awaitWrite();
-        Set<Long> expected =
-                writes().acknowledged().stream()
-                        .map(WriteChecker.Write::id)
-                        .collect(Collectors.toSet());
+        List<WriteChecker.Write> expected = writes().acknowledged();
         Set<Long> refused = writes().refused();
-        Set<Long> reference = ids(lab.machine(status.primary()));
-        Set<Long> lost = new TreeSet<>(expected);
-        lost.removeAll(reference);
-        assertThat(lost).as(() -> "lost writes\n" + details()).isEmpty();
-        assertThat(Collections.disjoint(reference, refused)).as("no refused write exists").isTrue();
-        for (LabMachine server : servers) {
+        Set<Long> reference = ids(primary);
+        assertThat(expected.stream().filter(each -> !reference.contains(each.id())).toList())
+                .as(() -> "lost writes\n" + details())
+                .isEmpty();
+        Set<Long> onReplicas = new HashSet<>();
+        for (LabMachine replica : servers.stream().filter(each -> each != primary).toList()) {
             Polling.await(
-                    server.name() + " has the primary's rows",
+                    replica.name() + " has the primary's rows",
                     WAIT_LIMIT,
                     POLL_MS,
-                    () -> ids(server).containsAll(reference),
+                    () -> {
+                        Set<Long> own = ids(replica);
+                        onReplicas.addAll(own);
+                        return own.containsAll(reference);
+                    },
                     this::details);
-            Set<Long> own = ids(server);
-            assertThat(ids(lab.machine(status.primary())).containsAll(own))
-                    .as("the primary has the rows of " + server.name())
-                    .isTrue();
         }
-        assertThat(writes().writerChanges()).as(this::details).isLessThan((int) status().epoch());
-        return status;
+        Set<Long> latest = ids(primary);
+        onReplicas.removeAll(latest);
+        assertThat(onReplicas).as("rows that only a replica has").isEmpty();
+        assertThat(Collections.disjoint(latest, refused)).as("no refused write exists").isTrue();
     }
 
     private static boolean isHealthy(SetStatus status) {
