@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -29,18 +28,22 @@ class DatabaseSoak {
         void inject(CommonScenarios scenarios) throws Exception;
     }
 
-    private static final List<Map.Entry<String, Fault>> KINDS =
+    /** A fault, and the number of times that it occurs in each round. */
+    private record Kind(String name, int weight, Fault fault) {}
+
+    /** The faults that move the primary are the most frequent, because they could lose a write. */
+    private static final List<Kind> KINDS =
             List.of(
-                    Map.entry("kill-primary-server", CommonScenarios::killPrimaryServer),
-                    Map.entry("power-off-primary", CommonScenarios::powerOffPrimary),
-                    Map.entry("partition-primary", CommonScenarios::partitionPrimary),
-                    Map.entry("kill-primary-and-replica", CommonScenarios::killPrimaryAndReplica),
-                    Map.entry("power-off-replica", CommonScenarios::powerOffReplica),
-                    Map.entry("restart-daemon", CommonScenarios::restartDaemon),
-                    Map.entry("switchover", CommonScenarios::switchover),
-                    Map.entry("standby", CommonScenarios::standby),
-                    Map.entry("hang-primary", CommonScenarios::hangPrimary),
-                    Map.entry("power-off-all", CommonScenarios::powerOffAll));
+                    new Kind("kill-primary-server", 5, CommonScenarios::killPrimaryServer),
+                    new Kind("kill-primary-and-replica", 3, CommonScenarios::killPrimaryAndReplica),
+                    new Kind("switchover", 4, CommonScenarios::switchover),
+                    new Kind("partition-primary", 2, CommonScenarios::partitionPrimary),
+                    new Kind("power-off-primary", 1, CommonScenarios::powerOffPrimary),
+                    new Kind("power-off-replica", 1, CommonScenarios::powerOffReplica),
+                    new Kind("restart-daemon", 1, CommonScenarios::restartDaemon),
+                    new Kind("standby", 1, CommonScenarios::standby),
+                    new Kind("hang-primary", 1, CommonScenarios::hangPrimary),
+                    new Kind("power-off-all", 1, CommonScenarios::powerOffAll));
 
     @TempDir private Path directory;
 
@@ -56,8 +59,7 @@ class DatabaseSoak {
 
     @Test
     void daemonRestart_afterAPowerLoss_causesNoElection() throws Exception {
-        Engine engine = Engine.of(ENGINE).orElseThrow();
-        try (DatabaseLab lab = DatabaseLab.boot(directory, Launcher.built(), engine, SERVERS)) {
+        try (DatabaseLab lab = DatabaseLab.boot(directory, Launcher.built(), engine(), SERVERS)) {
             lab.create("setup", OPTIONS);
             new CommonScenarios(lab).restartDaemonAfterPowerLoss();
         }
@@ -68,19 +70,19 @@ class DatabaseSoak {
         try (DatabaseLab lab = DatabaseLab.boot(directory, Launcher.built(), engine(), SERVERS)) {
             setUp(lab);
             Random random = new Random(SEED);
-            List<Map.Entry<String, Fault>> round = new ArrayList<>();
+            List<Kind> round = new ArrayList<>();
             for (int count = 1; count <= FAULTS; count++) {
                 if (round.isEmpty()) {
-                    round.addAll(KINDS);
+                    KINDS.forEach(each -> round.addAll(Collections.nCopies(each.weight(), each)));
                     Collections.shuffle(round, random);
                 }
-                Map.Entry<String, Fault> fault = round.removeLast();
+                Kind kind = round.removeLast();
                 long startNs = System.nanoTime();
-                fault.getValue().inject(new CommonScenarios(lab));
+                kind.fault().inject(new CommonScenarios(lab));
                 long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs);
                 System.out.printf(
                         "fault %d of %d: %s passed in %d s; writes paused for %d ms%n",
-                        count, FAULTS, fault.getKey(), seconds, lab.longestOutageMs(startNs));
+                        count, FAULTS, kind.name(), seconds, lab.longestOutageMs(startNs));
             }
             System.out.print(lab.db("history main"));
         }

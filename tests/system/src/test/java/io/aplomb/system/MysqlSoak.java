@@ -359,6 +359,13 @@ class MysqlSoak {
     }
 
     @Test
+    void longCrashRecovery_isShown_andDelaysNoFailover() throws Exception {
+        new CommonScenarios(lab)
+                .killPrimaryDuringARecovery(
+                        "grep -qE 'Starting crash recovery|InnoDB initialization has started' && echo $server");
+    }
+
+    @Test
     void foreignData_isReplacedOnlyWhenNamed() throws Exception {
         LabMachine replica = lab.replicas().getFirst();
         replica.runChecked("sh", "-c", "echo other >$0/aplomb-identity", MysqlLab.DATA);

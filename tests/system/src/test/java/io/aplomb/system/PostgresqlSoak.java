@@ -309,6 +309,17 @@ class PostgresqlSoak {
     }
 
     @Test
+    void longCrashRecovery_isShown_andDelaysNoFailover() throws Exception {
+        psql(lab.primary(), "CREATE TABLE filler AS SELECT generate_series(1, 300000)");
+        lab.awaitHealthy();
+
+        // The log's prefix has the ID of the process that replays.
+        new CommonScenarios(lab)
+                .killPrimaryDuringARecovery(
+                        "sed -n 's/.*\\[\\([0-9]*\\)\\].*entering standby mode/\\1/p' | grep .");
+    }
+
+    @Test
     void interruptedRewind_isFollowedByAClone() throws Exception {
         LabMachine old = lab.primary();
         String inode = asPostgres(old, "stat -c %i $0");

@@ -1,15 +1,20 @@
 package io.aplomb.databases.mysql;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Option;
+import io.aplomb.databases.model.Position;
 import io.aplomb.databases.model.Settings;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
@@ -26,6 +31,28 @@ final class MysqlServerSoak extends EngineScenarios {
         Path _ = RequiredTool.built(programs.resolve("mysqld"));
         return new Settings("db", Engine.MYSQL, Map.of())
                 .with(Option.PROGRAM_DIRECTORY, programs.toString());
+    }
+
+    /** MariaDB reports success instead. */
+    @Test
+    void killQueryLeavesACommitWaitingForAReplica() throws Exception {
+        for (TestNode each : replicas()) {
+            Position _ = each.server().freeze();
+        }
+        CompletableFuture<Boolean> waiting = waitingInsert(-4);
+        try (Session session = primary().administrator()) {
+            session.execute(
+                    "KILL QUERY "
+                            + session.text(
+                                    "SELECT id FROM performance_schema.processlist WHERE info LIKE 'INSERT%'"));
+        }
+
+        assertThatThrownBy(() -> waiting.get(3, TimeUnit.SECONDS))
+                .isInstanceOf(TimeoutException.class);
+        for (TestNode each : replicas()) {
+            follow(each, true);
+        }
+        boolean _ = waiting.get();
     }
 
     /** The receiver is likely to stop inside a transaction in one of the rounds. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.databases.cli.SetStatus;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.Signal;
+import io.aplomb.testkit.Polling;
 
 /**
  * Failures that every engine must survive. Each begins and ends with a healthy set, and ends with
@@ -106,6 +107,39 @@ public record CommonScenarios(DatabaseLab lab) {
         lab.signalServer(lab.primary(), "STOP");
         lab.await("a new epoch begins", now -> now.epoch() > before.epoch());
         lab.awaitHealthy();
+    }
+
+    /**
+     * The primary is killed while a replica's crash recovery lasts beyond the hang timeout. It
+     * needs three servers.
+     *
+     * @param findRecovery a shell command that prints the process which is recovering, or fails if
+     *     there is none yet. That process is suspended
+     */
+    public void killPrimaryDuringARecovery(String findRecovery) throws Exception {
+        LabMachine old = lab.primary();
+        LabMachine recovering = lab.replicas().getFirst();
+        String pid = lab.killAndSuspendRecovery(recovering, findRecovery);
+        try {
+            lab.await("the recovery is shown", now -> isRecovering(now, recovering));
+            lab.signalServer(old, "KILL");
+            lab.await(
+                    "the third node serves",
+                    now -> now.phase().equals("serving") && !now.primary().equals(old.name()));
+            assertThat(lab.awaitWrite()).isNotIn(old.name(), recovering.name());
+            Polling.pause(25_000); // longer than the hang timeout
+            assertThat(recovering.runChecked("cat", "/proc/" + pid + "/status"))
+                    .contains("T (stopped)");
+            lab.await("it is still shown", now -> isRecovering(now, recovering));
+        } finally {
+            recovering.run("sh", "-c", "kill -CONT " + pid);
+        }
+        lab.awaitHealthy();
+    }
+
+    private static boolean isRecovering(SetStatus status, LabMachine server) {
+        return !member(status, server).voter()
+                && member(status, server).progress().contains("recovering");
     }
 
     /** All machines lose power at once. */

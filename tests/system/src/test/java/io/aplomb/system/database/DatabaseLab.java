@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 public final class DatabaseLab implements AutoCloseable {
     private static final Duration WAIT_LIMIT = Duration.ofSeconds(150);
     private static final Duration SETUP_LIMIT = Duration.ofMinutes(5);
+    private static final Duration ANSWER_LIMIT = Duration.ofSeconds(5);
     private static final int POLL_MS = 400;
     private static final int CHECK_ATTEMPTS = 3;
 
@@ -134,11 +135,25 @@ public final class DatabaseLab implements AutoCloseable {
 
     private LabMachine memberWithQuorum() throws IOException {
         for (LabMachine machine : lab.machines().reversed()) {
-            if (machine.isOn() && ClusterLab.status(machine).contains("partition with quorum")) {
+            if (machine.isOn() && hasQuorum(machine)) {
                 return machine;
             }
         }
         throw new IOException("no machine has quorum");
+    }
+
+    /** The whole status of the cluster would cost more processor time than the test itself. */
+    private static boolean hasQuorum(LabMachine machine) {
+        try {
+            return AdminSocket.of(machine)
+                    .within(ANSWER_LIMIT)
+                    .ask("crm_node", "-q")
+                    .output()
+                    .strip()
+                    .equals("1");
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     public SetStatus status() throws IOException {
@@ -182,8 +197,41 @@ public final class DatabaseLab implements AutoCloseable {
 
     /** Sends a signal, such as {@code KILL}, to the main process of a machine's server. */
     public void signalServer(LabMachine machine, String signal) throws IOException {
-        String pidFile = machine.directory() + "/state/run/aplomb-database-main.pid";
-        machine.runChecked("sh", "-c", "kill -%s $(cat %s)".formatted(signal, pidFile));
+        machine.runChecked("sh", "-c", "kill -%s $(cat %s)".formatted(signal, pidFile(machine)));
+    }
+
+    private static String pidFile(LabMachine machine) {
+        return machine.directory() + "/state/run/aplomb-database-main.pid";
+    }
+
+    /**
+     * Kills a server, and suspends the process that a command prints. The command finds the next
+     * server's process ID in {@code $server}, and its output on the standard input.
+     */
+    String killAndSuspendRecovery(LabMachine machine, String findRecovery) throws IOException {
+        String script =
+                """
+                old=$(cat $0); size=$(stat -c %%s $1); kill -KILL $old
+                for i in $(seq 4000); do
+                  server=$(cat $0)
+                  if [ "${server:-$old}" != $old ] && pid=$(tail -c +$size $1 | { %s; }); then
+                    kill -STOP $pid; echo $pid; exit
+                  fi
+                  sleep 0.01
+                done 2>/dev/null
+                exit 1
+                """;
+        return machine.runChecked(
+                        "sh",
+                        "-c",
+                        script.formatted(findRecovery),
+                        pidFile(machine),
+                        log(machine).toString())
+                .strip();
+    }
+
+    private static Path log(LabMachine server) {
+        return server.directory().resolve("state/agent-logs/main.log");
     }
 
     /** Waits until the status meets a condition. */
@@ -216,7 +264,7 @@ public final class DatabaseLab implements AutoCloseable {
         Polling.await(
                 "a write is acknowledged",
                 WAIT_LIMIT,
-                POLL_MS,
+                POLL_MS / 4,
                 () -> found.get().isPresent(),
                 this::details);
         return found.get().orElseThrow().node();
@@ -359,7 +407,7 @@ public final class DatabaseLab implements AutoCloseable {
         try {
             text.append(tryDb("status").text()).append(tryDb("history main").text());
             for (LabMachine server : servers) {
-                Path log = server.directory().resolve("state/agent-logs/main.log");
+                Path log = log(server);
                 List<String> lines = Files.exists(log) ? Files.readAllLines(log) : List.of();
                 text.append("== the server on ").append(server.name()).append('\n');
                 lines.reversed().stream()
