@@ -50,6 +50,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /** For each problem, a machine that has it and a similar one that does not. */
 final class ProblemCases {
@@ -417,6 +418,7 @@ final class ProblemCases {
                                 false,
                                 safe,
                                 List.of(),
+                                Optional.empty(),
                                 List.of(member))));
     }
 

@@ -182,6 +182,7 @@ final class FakeCluster {
                 false,
                 true,
                 List.of(5432),
+                Optional.empty(),
                 members);
     }
 

@@ -47,6 +47,10 @@ public final class RequiredPorts {
                 String users = "clients and replicas of the database " + database.name();
                 database.ports().forEach(port -> all.add(new RequiredPort("tcp", port, users)));
             }
+            String servers = "the servers of the database " + database.name();
+            database.arbitrator()
+                    .filter(each -> each.node().equals(machine))
+                    .ifPresent(each -> all.add(new RequiredPort("tcp", each.port(), servers)));
         }
         TreeMap<String, RequiredPort> distinct = new TreeMap<>();
         all.forEach(each -> distinct.putIfAbsent(each.text(), each));

@@ -5,29 +5,34 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.doctor.facts.Configurations;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class RequiredPortsTest {
     @Test
-    void replicatedDatabase_needsItsPortsOnMembersOnly() {
+    void replicatedDatabase_needsItsPortsOnMembersAndTheArbitratorOnly() {
         var member = new DatabaseStatus.DatabaseMember("db1", "serving", false, "", 0, "", "");
         var database =
                 new DatabaseStatus(
                         "app",
-                        "postgresql",
+                        "galera",
                         1,
                         "serving",
                         "db1",
                         false,
                         true,
-                        List.of(5432, 8008),
+                        List.of(3306, 4567),
+                        Optional.of(new DatabaseStatus.DatabaseArbitrator("witness", 4567)),
                         List.of(member));
         var configurations =
                 new Configurations(List.of(), List.of(), List.of(), List.of(), List.of(database));
 
         assertThat(RequiredPorts.of(configurations, "db1"))
                 .map(each -> each.text())
-                .containsExactly("tcp 5432", "tcp 8008");
+                .containsExactly("tcp 3306", "tcp 4567");
+        assertThat(RequiredPorts.of(configurations, "witness"))
+                .map(each -> each.text())
+                .containsExactly("tcp 4567");
         assertThat(RequiredPorts.of(configurations, "lb1")).isEmpty();
     }
 }

@@ -108,8 +108,14 @@ final class GaleraElection implements Candidates {
         return safeNodes()
                 .filter(_ -> !isHeldOff())
                 .max(preference())
-                .map(winner -> bootstrapped(set, winner.node(), Kind.BOOTSTRAP))
+                .map(winner -> elected(winner.node()))
                 .orElse(set);
+    }
+
+    private ReplicaSet elected(String winner) {
+        Set<String> diverged = new TreeSet<>(component.diverged());
+        diverged.addAll(ahead(winner));
+        return bootstrapped(set.with(component.withDiverged(diverged)), winner, Kind.BOOTSTRAP);
     }
 
     /** Any server that is not known to be at or before the winner's position is copied again. */
@@ -154,8 +160,17 @@ final class GaleraElection implements Candidates {
     private Stream<Member> safeNodes() {
         return set.members().stream()
                 .filter(each -> unreported().isEmpty() && writersWithoutData().isEmpty())
-                .filter(each -> canBootstrap(each) && ahead(each.node()).isEmpty())
+                .filter(
+                        each ->
+                                canBootstrap(each)
+                                        && ahead(each.node()).stream()
+                                                .allMatch(this::mayBeOverruled))
                 .filter(each -> !isBehindLastBootstrap(each.node()));
+    }
+
+    /** The writes that only such a server has were never acknowledged, and it cannot take over. */
+    private boolean mayBeOverruled(String node) {
+        return !set.member(node).tags().promotable() && !component.writers().contains(node);
     }
 
     /** A server has gone back in time if it was restored from a snapshot, for example. */
@@ -241,7 +256,7 @@ final class GaleraElection implements Candidates {
                             .formatted(set.voters().floor().text()));
         } else {
             lines.add(
-                    "The server with the highest position is offline, or has the setting promote=never.");
+                    "The server with the highest position is offline, or was the writer and has the setting promote=never.");
         }
         return lines;
     }

@@ -16,7 +16,7 @@ import java.util.TreeSet;
  *     writers lack. A server is added before it starts
  * @param writers the last node that served, and those that have been elected since
  * @param view the servers and the arbitrator that the writer has last seen in the component
- * @param diverged the servers whose data may have writes that a forced bootstrap has given up
+ * @param diverged the servers whose data may have writes that a bootstrap has given up
  * @param returns counts the times that a server which was down has begun to return
  */
 public record Component(

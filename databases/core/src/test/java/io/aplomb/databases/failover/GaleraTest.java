@@ -92,6 +92,18 @@ class GaleraTest {
     }
 
     @Test
+    void unpromotableServerThatIsAheadOfTheWriter_isCopiedAgain() throws RefusedException {
+        apply(new Change.SetTags("c", new Member.Tags(false, true, true, 0)));
+        report("a", 7);
+        report("b", 6);
+        report("c", 8);
+
+        assertThat(set.component().generation()).isEqualTo(2);
+        assertThat(set.primary()).isEqualTo("a");
+        assertThat(set.component().diverged()).containsExactly("c");
+    }
+
+    @Test
     void winnerThatHasGoneBackInTime_isNotBootstrappedAgain() throws RefusedException {
         report("a", 9);
         report("b", 10);

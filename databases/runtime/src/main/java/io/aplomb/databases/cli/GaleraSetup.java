@@ -3,6 +3,8 @@ package io.aplomb.databases.cli;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.pki.HostIdentity;
+import io.aplomb.databases.model.Engine;
+import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Option;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.Settings;
@@ -10,11 +12,13 @@ import io.aplomb.databases.server.Inspection;
 import io.aplomb.host.security.Pem;
 import java.io.IOException;
 import java.security.cert.CertificateException;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The decisions of setup and adopt that only Galera needs. */
 final class GaleraSetup {
@@ -41,6 +45,29 @@ final class GaleraSetup {
         return needed && !others.isEmpty()
                 ? settings.with(Option.ARBITRATOR, others.getFirst())
                 : settings;
+    }
+
+    /** Returns whether a new set and another would use the same port of Galera on some node. */
+    static boolean sharesGroupPort(Settings settings, List<String> servers, ReplicaSet other) {
+        List<String> theirs = other.members().stream().map(Member::node).toList();
+        return !Collections.disjoint(
+                groupEndpoints(settings, servers), groupEndpoints(other.settings(), theirs));
+    }
+
+    /** A server uses two more ports for state transfers. */
+    private static List<String> groupEndpoints(Settings settings, List<String> servers) {
+        if (settings.engine() != Engine.GALERA) {
+            return List.of();
+        }
+        int port = settings.number(Option.GROUP_PORT);
+        return Stream.concat(
+                        servers.stream()
+                                .flatMap(
+                                        node ->
+                                                Stream.of(port, port + 1, port + 2)
+                                                        .map(each -> node + ":" + each)),
+                        settings.arbitrator().map(node -> node + ":" + port).stream())
+                .toList();
     }
 
     /** Examines the arbitrator's node, and returns the reasons why it is unsuitable. */

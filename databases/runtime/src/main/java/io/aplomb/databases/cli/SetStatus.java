@@ -1,13 +1,16 @@
 package io.aplomb.databases.cli;
 
 import io.aplomb.api.platform.DatabaseStatus;
+import io.aplomb.api.platform.DatabaseStatus.DatabaseArbitrator;
 import io.aplomb.api.platform.DatabaseStatus.DatabaseMember;
 import io.aplomb.base.TextTable;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Member;
+import io.aplomb.databases.model.Option;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.model.Settings;
 import io.aplomb.databases.node.MemberClient;
 import io.aplomb.databases.node.ServerStatus;
 import io.aplomb.databases.node.SetStore;
@@ -29,7 +32,7 @@ import java.util.stream.Stream;
  *
  * @param phase initializing, promoting, serving, switching-over or electing
  * @param primary the primary, which during an election is the former one
- * @param protectedByReplica whether the loss of the primary would lose no acknowledged write
+ * @param protectedByReplica whether a replica can take over automatically
  * @param ports the TCP ports on which the members must be reachable
  */
 public record SetStatus(
@@ -157,12 +160,12 @@ public record SetStatus(
                             .flatMap(member -> ask(local, set, member))
                             .map(own -> Map.of(node.self(), own))
                             .orElse(Map.of());
-            all.add(of(set, store.isPaused(), live).forPlatform());
+            all.add(of(set, store.isPaused(), live).forPlatform(set.settings()));
         }
         return all;
     }
 
-    private DatabaseStatus forPlatform() {
+    private DatabaseStatus forPlatform(Settings settings) {
         List<DatabaseMember> all =
                 members.stream()
                         .map(
@@ -176,8 +179,23 @@ public record SetStatus(
                                                 it.progress(),
                                                 it.problem()))
                         .toList();
+        Optional<DatabaseArbitrator> arbitrator =
+                settings.arbitrator()
+                        .map(
+                                node ->
+                                        new DatabaseArbitrator(
+                                                node, settings.number(Option.GROUP_PORT)));
         return new DatabaseStatus(
-                name, engine, epoch, phase, primary, paused, protectedByReplica, ports, all);
+                name,
+                engine,
+                epoch,
+                phase,
+                primary,
+                paused,
+                protectedByReplica,
+                ports,
+                arbitrator,
+                all);
     }
 
     /** Returns the status as a heading and a table. */

@@ -252,20 +252,15 @@ final class SetupCommand {
                             && theirs.text(Option.DATA_DIRECTORY)
                                     .equals(settings.text(Option.DATA_DIRECTORY));
             if (!name.equals(settings.name())
-                    && nodes.stream().anyMatch(node -> other.find(node).isPresent())
-                    && (sameData || theirs.port() == settings.port() || hasSameGroupPort(theirs))) {
+                    && (GaleraSetup.sharesGroupPort(settings, nodes, other)
+                            || (nodes.stream().anyMatch(node -> other.find(node).isPresent())
+                                    && (sameData || theirs.port() == settings.port())))) {
                 errors.add(
                         "the set '%s' has the same port or data directory on these nodes"
                                 .formatted(name));
             }
         }
         return errors;
-    }
-
-    private boolean hasSameGroupPort(Settings theirs) {
-        return theirs.engine() == Engine.GALERA
-                && settings.engine() == Engine.GALERA
-                && theirs.number(Option.GROUP_PORT) == settings.number(Option.GROUP_PORT);
     }
 
     private static boolean hasId(Element element, Set<String> ids) {

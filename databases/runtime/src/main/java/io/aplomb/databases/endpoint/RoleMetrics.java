@@ -28,8 +28,7 @@ public final class RoleMetrics {
                 "replica",
                 "Whether this node gets reads as a replica.",
                 role.kind() == NodeRole.Kind.REPLICA);
-        page.flag(
-                "protected", "Whether a replica has every acknowledged write.", set.isProtected());
+        page.flag("protected", "Whether a replica can take over automatically.", set.isProtected());
         page.gauge("epoch", "The number of the current election.", (double) set.epoch());
         if (observed instanceof Observation.Primary primary) {
             page.position(primary.position());

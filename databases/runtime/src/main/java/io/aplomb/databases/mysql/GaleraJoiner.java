@@ -67,9 +67,9 @@ final class GaleraJoiner {
         if (diverged) {
             environment.diverged(
                     Files.exists(kept)
-                            ? "its data may have writes that the forced bootstrap has given up, and was moved to "
+                            ? "its data may have writes that the bootstrap has given up, and was moved to "
                                     + kept
-                            : "it had no data to keep after the forced bootstrap");
+                            : "it had no data to keep after the bootstrap");
         }
     }
 

@@ -117,7 +117,7 @@ final class Arbitrators implements AutoCloseable {
     private void stopAllBut(List<String> names) throws InterruptedException {
         for (Arbitrator each : List.copyOf(running.values())) {
             if (!names.contains(each.name)) {
-                each.stop();
+                each.remove();
                 running.remove(each.name);
             }
         }
@@ -163,12 +163,8 @@ final class Arbitrators implements AutoCloseable {
 
         private void startOrStop(ReplicaSet set, boolean online)
                 throws IOException, InterruptedException {
-            Account account =
-                    Account.of(UserDatabase.user("mysql").isPresent() ? "mysql" : "nobody");
-            // The state directory is closed to other accounts.
-            Path directory =
-                    (account.switched() ? Path.of("/run") : paths.run())
-                            .resolve("aplomb-arbitrator-" + name);
+            Account account = account();
+            Path directory = directory(account);
             List<String> wanted = arguments(directory);
             adoptOnce(directory);
             boolean unused =
@@ -187,6 +183,26 @@ final class Arbitrators implements AutoCloseable {
                 account.write(directory.resolve("group.pem"), group.credentials());
                 processes.start(account, wanted);
                 arguments = wanted;
+            }
+        }
+
+        private static Account account() throws IOException {
+            return Account.of(UserDatabase.user("mysql").isPresent() ? "mysql" : "nobody");
+        }
+
+        /** The state directory is closed to other accounts. */
+        private Path directory(Account account) {
+            return (account.switched() ? Path.of("/run") : paths.run())
+                    .resolve("aplomb-arbitrator-" + name);
+        }
+
+        /** Stops the process, and removes the group's key. */
+        void remove() throws InterruptedException {
+            stop();
+            try {
+                boolean _ = Files.deleteIfExists(directory(account()).resolve("group.pem"));
+            } catch (IOException failed) {
+                LOG.warn("{}: cannot remove the arbitrator's key: {}", name, failed.getMessage());
             }
         }
 

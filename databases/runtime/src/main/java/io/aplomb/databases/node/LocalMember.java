@@ -167,6 +167,9 @@ final class LocalMember {
                                 hangLimit.dividedBy(TIMEOUTS_OF_A_HANG),
                                 set.settings().duration(Option.REPLICA_TIMEOUT));
                 worker.probed(stepCount, health == Health.UNACKNOWLEDGED);
+                if (health == Health.UNACKNOWLEDGED && set.isGalera()) {
+                    worker.cancelFollow(); // its planner then takes the server out
+                }
                 boolean managed = !store.isPaused() && !store.isPausedOn(node.self());
                 timeouts = health == Health.UNRESPONSIVE && managed ? timeouts + 1 : 0;
                 answeredNs = timeouts == 0 ? System.nanoTime() : answeredNs;

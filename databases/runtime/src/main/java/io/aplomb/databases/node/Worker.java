@@ -62,6 +62,7 @@ final class Worker {
     private @Nullable Thread busyThread;
 
     private @Nullable Term busyTerm;
+    private boolean following;
 
     Worker(
             ClusterNode node,
@@ -141,7 +142,7 @@ final class Worker {
         Optional<Change> result;
         long startMs = nowMs();
         try {
-            begin(Term.of(set));
+            begin(Term.of(set), step);
             result = execute(step, set);
         } catch (IOException failed) {
             if (end()) {
@@ -193,12 +194,13 @@ final class Worker {
         return Optional.ofNullable(result);
     }
 
-    private synchronized void begin(Term term) throws InterruptedException {
+    private synchronized void begin(Term term, Step step) throws InterruptedException {
         if (closed || !term.equals(Term.of(store.set()))) {
             throw new InterruptedException();
         }
         busyThread = Thread.currentThread();
         busyTerm = term;
+        following = step instanceof Step.Follow;
     }
 
     /** Ends a step, and returns whether it has run without being cancelled. */
@@ -214,6 +216,13 @@ final class Worker {
     /** Cancels a step that the latest state has made pointless. */
     synchronized void cancelOutdatedStep() {
         if (busyTerm != null && !busyTerm.equals(Term.of(store.set()))) {
+            cancelStep();
+        }
+    }
+
+    /** Cancels the step if it attaches the server, which may wait for a disk that hangs. */
+    synchronized void cancelFollow() {
+        if (following) {
             cancelStep();
         }
     }

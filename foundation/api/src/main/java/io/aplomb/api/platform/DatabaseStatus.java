@@ -1,14 +1,16 @@
 package io.aplomb.api.platform;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Immutable status of a replicated database.
  *
  * @param phase initializing, promoting, serving, switching-over or electing
  * @param primary the primary, which during an election is the former one
- * @param protectedByReplica whether the loss of the primary would lose no acknowledged write
+ * @param protectedByReplica whether a replica can take over automatically
  * @param ports the TCP ports on which the members must be reachable
+ * @param arbitrator the arbitrator of a Galera cluster, which is not a member
  */
 public record DatabaseStatus(
         String name,
@@ -19,6 +21,7 @@ public record DatabaseStatus(
         boolean paused,
         boolean protectedByReplica,
         List<Integer> ports,
+        Optional<DatabaseArbitrator> arbitrator,
         List<DatabaseMember> members) {
 
     public DatabaseStatus {
@@ -46,6 +49,9 @@ public record DatabaseStatus(
             String progress,
             String problem) {}
 
+    /** The node of an arbitrator, and the TCP port on which it must be reachable. */
+    public record DatabaseArbitrator(String node, int port) {}
+
     /** Returns whether the primary accepts writes, or is handing over on request. */
     public boolean hasPrimary() {
         return phase.equals("serving") || phase.equals("switching-over");
@@ -54,6 +60,15 @@ public record DatabaseStatus(
     /** Returns a copy with other members. */
     public DatabaseStatus withMembers(List<DatabaseMember> changed) {
         return new DatabaseStatus(
-                name, engine, epoch, phase, primary, paused, protectedByReplica, ports, changed);
+                name,
+                engine,
+                epoch,
+                phase,
+                primary,
+                paused,
+                protectedByReplica,
+                ports,
+                arbitrator,
+                changed);
     }
 }
