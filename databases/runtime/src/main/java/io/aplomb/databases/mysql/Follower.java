@@ -21,6 +21,12 @@ final class Follower {
     /** It includes a login with TLS, which takes seconds on a busy machine. */
     private static final Duration ACKNOWLEDGE_LIMIT = Duration.ofSeconds(30);
 
+    /**
+     * The servers' default, for a replica that acknowledges nothing. With a sync after each event,
+     * it would be slower than a primary that does not wait for it, and could never catch up.
+     */
+    private static final int EVENTS_PER_SYNC = 10_000;
+
     private final Instance instance;
     private final Dialect dialect;
     private final DataDirectory data;
@@ -123,7 +129,8 @@ final class Follower {
             session.execute(
                     dialect.forbidWrites(),
                     dialect.spell("SET GLOBAL rpl_semi_sync_replica_enabled = ")
-                            + (step.voter() ? "ON" : "OFF"));
+                            + (step.voter() ? "ON" : "OFF"),
+                    "SET GLOBAL sync_relay_log = " + (step.voter() ? 1 : EVENTS_PER_SYNC));
             return attach(session, primary);
         }
     }
