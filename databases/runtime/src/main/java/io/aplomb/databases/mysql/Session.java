@@ -1,5 +1,7 @@
 package io.aplomb.databases.mysql;
 
+import org.jspecify.annotations.Nullable;
+import java.nio.channels.SocketChannel;
 import io.aplomb.databases.server.UnixSocketFactory;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -17,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
-import javax.net.SocketFactory;
 import org.mariadb.jdbc.Configuration;
 import org.mariadb.jdbc.util.ConfigurableSocketFactory;
 
@@ -38,42 +39,42 @@ final class Session implements AutoCloseable {
 
     private final Connection connection;
 
-    /** The driver's access to a Unix socket. The driver creates it by reflection. */
-    public static final class LocalSockets extends ConfigurableSocketFactory {
-        private SocketFactory sockets = SocketFactory.getDefault();
+    /**
+     * The driver's sockets: a Unix socket, or a TCP socket that an interrupt closes. An election
+     * would otherwise wait for a replica that is connecting to the lost primary. The driver creates
+     * this factory by reflection, and connects each socket itself.
+     */
+    public static final class Sockets extends ConfigurableSocketFactory {
+        private @Nullable String path;
 
         @Override
         public void setConfiguration(Configuration configuration, String host) {
-            sockets =
-                    new UnixSocketFactory(
-                            configuration.nonMappedOptions().getProperty(SOCKET_PROPERTY));
+            path = configuration.nonMappedOptions().getProperty(SOCKET_PROPERTY);
         }
 
         @Override
         public Socket createSocket() throws IOException {
-            return sockets.createSocket();
+            return path == null ? SocketChannel.open().socket() : new UnixSocketFactory(path).createSocket();
         }
 
         @Override
-        public Socket createSocket(String host, int port) throws IOException {
-            return sockets.createSocket(host, port);
+        public Socket createSocket(String host, int port) {
+            throw new UnsupportedOperationException();
         }
 
         @Override
-        public Socket createSocket(String host, int port, InetAddress local, int localPort)
-                throws IOException {
-            return sockets.createSocket(host, port);
+        public Socket createSocket(String host, int port, InetAddress local, int localPort) {
+            throw new UnsupportedOperationException();
         }
 
         @Override
-        public Socket createSocket(InetAddress host, int port) throws IOException {
-            return sockets.createSocket(host, port);
+        public Socket createSocket(InetAddress host, int port) {
+            throw new UnsupportedOperationException();
         }
 
         @Override
-        public Socket createSocket(InetAddress host, int port, InetAddress local, int localPort)
-                throws IOException {
-            return sockets.createSocket(host, port);
+        public Socket createSocket(InetAddress host, int port, InetAddress local, int localPort) {
+            throw new UnsupportedOperationException();
         }
     }
 
@@ -99,7 +100,6 @@ final class Session implements AutoCloseable {
      */
     static Session local(Path socket, String user, Duration limit) throws IOException {
         Properties properties = new Properties();
-        properties.setProperty("socketFactory", LocalSockets.class.getName());
         properties.setProperty(SOCKET_PROPERTY, socket.toString());
         return open("127.0.0.1", user, properties, limit);
     }
@@ -117,6 +117,7 @@ final class Session implements AutoCloseable {
     private static Session open(String host, String user, Properties properties, Duration limit)
             throws IOException {
         properties.setProperty("user", user);
+        properties.setProperty("socketFactory", Sockets.class.getName());
         properties.setProperty(
                 "connectTimeout", Long.toString((limit.isZero() ? TIMEOUT : limit).toMillis()));
         properties.setProperty("socketTimeout", Long.toString(limit.toMillis()));
