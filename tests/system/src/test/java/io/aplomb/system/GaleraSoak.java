@@ -88,7 +88,7 @@ class GaleraSoak {
                         "two nodes stops when either fails, unless it has an arbitrator; Aplomb will run one on db3",
                         "wsrep_sst_method=xtrabackup-v2 will be overridden",
                         "innodb_flush_log_at_trx_commit=0 will be overridden with 1",
-                        "no server is synced in a Galera cluster on db2");
+                        "db1: its primary component has only 1 of the 2 servers");
 
         configure(second, second.address());
         startByHand(second, "");
