@@ -1,12 +1,11 @@
 package io.aplomb.databases.mysql;
 
-import org.jspecify.annotations.Nullable;
-import java.nio.channels.SocketChannel;
 import io.aplomb.databases.server.UnixSocketFactory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
+import org.jspecify.annotations.Nullable;
 import org.mariadb.jdbc.Configuration;
 import org.mariadb.jdbc.util.ConfigurableSocketFactory;
 
@@ -54,7 +54,9 @@ final class Session implements AutoCloseable {
 
         @Override
         public Socket createSocket() throws IOException {
-            return path == null ? SocketChannel.open().socket() : new UnixSocketFactory(path).createSocket();
+            return path == null
+                    ? SocketChannel.open().socket()
+                    : new UnixSocketFactory(path).createSocket();
         }
 
         @Override
