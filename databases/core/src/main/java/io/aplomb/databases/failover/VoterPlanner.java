@@ -37,7 +37,7 @@ final class VoterPlanner {
     Optional<Step> next(ReplicaSet set, Observation.Primary server, boolean stalled, long nowMs) {
         Voters voters = set.voters();
         boolean blocks = set.settings().blocksWithoutReplica();
-        noteDelays(voters, server, stalled, nowMs);
+        noteDelays(set, server, stalled, nowMs);
         Set<String> kept = new TreeSet<>(voters.nodes());
         kept.removeIf(node -> stalled || isLost(set, node, nowMs));
         Set<String> added = additions(set, server, kept.isEmpty() && blocks, nowMs);
@@ -74,10 +74,11 @@ final class VoterPlanner {
     }
 
     private void noteDelays(
-            Voters voters, Observation.Primary server, boolean stalled, long nowMs) {
+            ReplicaSet set, Observation.Primary server, boolean stalled, long nowMs) {
+        Voters voters = set.voters();
         detachedSinceMs.keySet().retainAll(voters.nodes());
         for (String node : voters.nodes()) {
-            if (server.attached().contains(node)) {
+            if (server.attached().contains(node) && !cannotAttach(set, node)) {
                 detachedSinceMs.remove(node);
             } else {
                 detachedSinceMs.putIfAbsent(node, nowMs);
@@ -87,6 +88,14 @@ final class VoterPlanner {
             }
         }
         stalledAtMs.values().removeIf(atMs -> nowMs - atMs >= HOLD_OFF_MS);
+    }
+
+    /** The primary goes on listing a replica that is cut off until its connection times out. */
+    private static boolean cannotAttach(ReplicaSet set, String node) {
+        Member.Status status = set.member(node).status();
+        return status.state() == State.JOINING
+                && status.epoch() == set.epoch()
+                && !status.problem().isEmpty();
     }
 
     private boolean isLost(ReplicaSet set, String node, long nowMs) {

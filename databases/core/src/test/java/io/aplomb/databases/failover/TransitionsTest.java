@@ -70,6 +70,17 @@ class TransitionsTest {
     }
 
     @Test
+    void voterThatCannotAttach_leavesTheQuorum_althoughThePrimaryStillListsIt() throws Exception {
+        var server = new Observation.Primary(Position.START, Quorum.of(set), Set.of("b", "c"), "");
+        VoterPlanner planner = new VoterPlanner();
+        apply(new Change.Report("b", 1, State.JOINING, "the connection has timed out"));
+
+        assertThat(planner.next(set, server, false, 0)).isEmpty();
+        assertThat(planner.next(set, server, false, 5_000))
+                .contains(new Step.SetQuorum(new Quorum(Set.of("c"), true)));
+    }
+
+    @Test
     void election_equalLogs_choosesTheHighestPriority() throws Exception {
         apply(new Change.SetTags("c", new Member.Tags(true, true, true, 1)));
         lose("a");
