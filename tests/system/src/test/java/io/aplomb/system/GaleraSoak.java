@@ -370,6 +370,33 @@ class GaleraSoak {
     }
 
     @Test
+    void longIncrementalTransfer_isNotInterrupted() throws Exception {
+        LabMachine absent = replica();
+        lab.cluster().pcs(absent, "node standby " + absent.name());
+        lab.await(
+                "it is offline",
+                now -> CommonScenarios.member(now, absent).state().equals("offline"));
+        lab.execute(lab.primary(), "CREATE TABLE unindexed SELECT seq AS n FROM seq_1_to_12000");
+        // Without a key, the replica scans the table for each row.
+        lab.execute(lab.primary(), "UPDATE unindexed SET n = -n");
+        long failures = failedJoins(absent);
+
+        lab.cluster().pcs(absent, "node unstandby " + absent.name());
+
+        lab.awaitHealthy();
+        assertThat(failedJoins(absent)).isEqualTo(failures);
+    }
+
+    private long failedJoins(LabMachine server) throws IOException {
+        return lab.cluster()
+                .daemon(server)
+                .log()
+                .lines()
+                .filter(line -> line.contains("does not reach"))
+                .count();
+    }
+
+    @Test
     void almostFullDisk_causesASwitchover() throws Exception {
         LabMachine old = lab.primary();
         shell(

@@ -14,8 +14,16 @@ import java.util.Optional;
 
 /** The start of a server in an existing primary component. Not thread-safe. */
 final class GaleraJoiner {
-    /** Time after which a server that stays outside the primary component is started again. */
+    /**
+     * Time after which a server that stays outside the primary component, and applies nothing, is
+     * started again.
+     */
     private static final Duration OUTSIDE_LIMIT = Duration.ofSeconds(15);
+
+    /**
+     * The same time for a server that is receiving a transfer, which may have a long transaction.
+     */
+    private static final Duration TRANSACTION_LIMIT = Duration.ofMinutes(10);
 
     private final Instance instance;
     private final Environment environment;
@@ -96,16 +104,22 @@ final class GaleraJoiner {
     private void awaitSynced() throws IOException, InterruptedException {
         Poll poll = new Poll(Instance.LONG_LIMIT);
         Poll outside = null;
+        long applied = -1;
         while (true) {
             GaleraState state = GaleraState.of(instance.await(instance::session));
             if (state.hasCaughtUp()) {
                 return;
             }
+            // A server shows the primary component only after it has applied an incremental
+            // transfer.
+            long before = applied;
+            applied = state.position(0).sequence();
             outside =
-                    state.isInPrimaryComponent()
+                    state.isInPrimaryComponent() || applied != before
                             ? null
                             : Objects.requireNonNullElseGet(outside, () -> new Poll(OUTSIDE_LIMIT));
-            if (outside != null && outside.elapsed().compareTo(OUTSIDE_LIMIT) >= 0) {
+            Duration limit = state.isJoining() ? TRANSACTION_LIMIT : OUTSIDE_LIMIT;
+            if (outside != null && outside.elapsed().compareTo(limit) >= 0) {
                 process.end();
                 throw new IOException("the server does not reach the primary component");
             }

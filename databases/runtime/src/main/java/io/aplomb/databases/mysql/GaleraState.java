@@ -42,6 +42,11 @@ record GaleraState(Map<String, String> variables) {
         return isSynced() && SYNCED_STATES.contains(get("local_state_comment"));
     }
 
+    /** Returns whether the server is receiving or applying a state transfer. */
+    boolean isJoining() {
+        return get("local_state_comment").startsWith("Joining");
+    }
+
     String uuid() {
         return get("cluster_state_uuid");
     }
