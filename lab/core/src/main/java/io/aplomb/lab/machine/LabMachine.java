@@ -136,7 +136,7 @@ public final class LabMachine {
 
     /** Returns its address on the first network, without the prefix length. */
     public String address() {
-        return address(0);
+        return address(networks().getFirst());
     }
 
     /** Returns its address on a network, without the prefix length. */
