@@ -37,6 +37,8 @@
         <module>databases/runtime</module>
         <module>storage/core</module>
         <module>storage/runtime</module>
+        <module>sites/core</module>
+        <module>sites/runtime</module>
         <module>monitoring/core</module>
         <module>monitoring/runtime</module>
         <module>doctor</module>
@@ -203,6 +205,16 @@
             <dependency>
                 <groupId>io.aplomb</groupId>
                 <artifactId>aplomb-storage-runtime</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.aplomb</groupId>
+                <artifactId>aplomb-sites-core</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.aplomb</groupId>
+                <artifactId>aplomb-sites-runtime</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

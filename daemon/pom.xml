@@ -58,6 +58,10 @@
         </dependency>
         <dependency>
             <groupId>io.aplomb</groupId>
+            <artifactId>aplomb-sites-runtime</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.aplomb</groupId>
             <artifactId>aplomb-monitoring-runtime</artifactId>
         </dependency>
         <dependency>

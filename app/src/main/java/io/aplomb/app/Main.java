@@ -17,6 +17,7 @@ import io.aplomb.host.process.ProgramVersion;
 import io.aplomb.host.process.TemporaryDirectory;
 import io.aplomb.monitoring.cli.MonRun;
 import io.aplomb.monitoring.cli.MoncmdRun;
+import io.aplomb.sites.cli.SiteUsage;
 import io.aplomb.storage.rsync.MirrorUsage;
 import io.aplomb.storage.volume.cli.VolumeTool;
 import io.aplomb.vip.cli.VrrpRun;
@@ -132,6 +133,7 @@ public final class Main {
         }
         addLocalUsage(commands, "db", arguments -> DatabaseUsage.print(arguments, out));
         addLocalUsage(commands, "volume", arguments -> VolumeTool.printUsage(arguments, out));
+        addLocalUsage(commands, "site", arguments -> SiteUsage.print(arguments, out));
         addLocalUsage(commands, "mirror", arguments -> MirrorUsage.print(arguments, out));
         ToIntFunction<List<String>> pcsStatus =
                 Objects.requireNonNull(commands.get(CommandLineProgram.STATUS));

@@ -22,6 +22,8 @@ import io.aplomb.host.process.StateDirectory;
 import io.aplomb.host.rpc.AdminRequest;
 import io.aplomb.host.rpc.AdminServer;
 import io.aplomb.host.rpc.Caller;
+import io.aplomb.sites.cli.SiteTool;
+import io.aplomb.sites.node.Sites;
 import io.aplomb.storage.rsync.MirrorClient;
 import io.aplomb.storage.rsync.MirrorTool;
 import io.aplomb.storage.volume.cli.StopGuard;
@@ -53,20 +55,31 @@ final class ClusterDaemon implements AutoCloseable {
     private final NodeRpcRouter platform;
     private final Map<String, String> environment;
     private final ClusterDocuments documents;
+
     private final EnrolServer enrolment;
     private final AdminServer server;
+
+    /**
+     * The parts of the machine that the daemon serves besides its node.
+     *
+     * @param services serves local and remote requests about this machine
+     */
+    record Extensions(MachineServices services, Sites sites) {}
 
     private ClusterDaemon(
             DaemonSettings settings,
             ClusterNodeFactory nodes,
             AgentCatalog agents,
-            MachineServices services,
+            Extensions extensions,
             InstantSource clock)
             throws IOException {
         StateDirectory state = settings.state();
+        MachineServices services = extensions.services();
+        Sites sites = extensions.sites();
+        this.clock = clock;
         this.lifecycle = new NodeLifecycle(state, nodes);
         this.saved = new SavedConfiguration(state.path());
-        this.clock = clock;
+
         EnrolTokens tokens =
                 new EnrolTokens(
                         state.path(), settings.provisioned(), settings.environment(), clock);
@@ -95,6 +108,9 @@ final class ClusterDaemon implements AutoCloseable {
                         .with(
                                 "mirror",
                                 new MirrorTool(new MirrorClient(this::forward), own.find("pcs")))
+                        .with(
+                                "site",
+                                new SiteTool(sites, others::authenticatedForeign, own.find("pcs")))
                         .with("pcs", new StopGuard(volumeServers(), own.find("pcs")));
         this.documents =
                 new ClusterDocuments(
@@ -104,7 +120,8 @@ final class ClusterDaemon implements AutoCloseable {
                         settings,
                         lifecycle,
                         others,
-                        services.with(ConfigRpc.NAME, documents::handle),
+                        services.with(ConfigRpc.NAME, documents::handle)
+                                .with(Sites.SERVICE, sites::handle),
                         this::execute,
                         clock);
         this.environment = settings.environment();
@@ -114,7 +131,8 @@ final class ClusterDaemon implements AutoCloseable {
                 enrolment(
                         settings,
                         tokens,
-                        new RemoteRequestHandler(machine, machines, platform, services.streams()));
+                        new RemoteRequestHandler(
+                                machine, machines, platform, services.streams(), sites));
         try {
             this.server = AdminServer.open(state.socket(), this::execute);
         } catch (IOException refused) {
@@ -141,7 +159,6 @@ final class ClusterDaemon implements AutoCloseable {
      * Opens the sockets and starts the node if it is enabled, or if an earlier daemon has left it
      * in the cluster.
      *
-     * @param services serves local and remote console requests about this machine
      * @throws IOException if another daemon is running on the directory or the directory is
      *     unusable; the message is suitable for the operator
      */
@@ -149,7 +166,7 @@ final class ClusterDaemon implements AutoCloseable {
             DaemonSettings settings,
             ClusterNodeFactory nodes,
             AgentCatalog agents,
-            MachineServices services,
+            Extensions extensions,
             InstantSource clock)
             throws IOException {
         StateDirectory state = settings.state();
@@ -159,7 +176,7 @@ final class ClusterDaemon implements AutoCloseable {
                     PosixFilePermissions.asFileAttribute(
                             PosixFilePermissions.fromString("rwx------")));
         }
-        ClusterDaemon daemon = new ClusterDaemon(settings, nodes, agents, services, clock);
+        ClusterDaemon daemon = new ClusterDaemon(settings, nodes, agents, extensions, clock);
         daemon.documents.start();
         try {
             if (daemon.lifecycle.isEnabled() || nodes.isDetached(state.path())) {
@@ -178,6 +195,11 @@ final class ClusterDaemon implements AutoCloseable {
 
     Peers peers() {
         return platform;
+    }
+
+    /** Returns a channel to the machines that keeps its connections. */
+    MemberClient.Transport pooledTransport(String self) {
+        return new PooledTransport(self, this::forward, platform);
     }
 
     ServerClient volumeServers() {

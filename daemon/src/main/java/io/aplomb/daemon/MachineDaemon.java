@@ -12,9 +12,12 @@ import io.aplomb.daemon.service.Components;
 import io.aplomb.daemon.watchdog.VrrpSupervisor;
 import io.aplomb.databases.node.Databases;
 import io.aplomb.host.control.ControlSocket;
+import io.aplomb.host.control.MachineServices;
 import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.control.RuntimeDirectory;
 import io.aplomb.host.process.ChildEnvironment;
+import io.aplomb.sites.node.Services;
+import io.aplomb.sites.node.Sites;
 import io.aplomb.storage.rsync.Mirrors;
 import io.aplomb.storage.volume.node.Volumes;
 import java.io.IOException;
@@ -38,6 +41,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
     private final Databases databases;
     private final Volumes volumes = new Volumes();
     private final Mirrors mirrors;
+    private final Sites sites;
     private final ClusterDaemon cluster;
     private final ControlSocket socket;
     private final AcmeSharing acme;
@@ -70,13 +74,17 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
         Path launcher = Path.of(System.getProperty("aplomb.program", "aplomb"));
         this.databases = new Databases(state);
         this.mirrors = new Mirrors(state);
+        this.sites = new Sites(state);
         NodeSettings node =
                 NodeSettings.defaults(launcher)
                         .withEventSink(events)
                         .withWatchdog(vrrp.program())
                         .withAgents(
                                 Stream.concat(
-                                                Stream.of(databases.agent(), mirrors.agent()),
+                                                Stream.of(
+                                                        databases.agent(),
+                                                        mirrors.agent(),
+                                                        sites.agent()),
                                                 volumes.agents().stream())
                                         .toList());
         this.cluster =
@@ -84,30 +92,40 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
                         settings,
                         new LiveNodeFactory(node),
                         LocalAgents.of(settings.state()),
-                        ConsoleRpcServices.of(environment)
-                                .with(Databases.SERVICE, databases::handle)
-                                .with(Volumes.SERVICE, volumes::handle)
-                                .with(Mirrors.SERVICE, mirrors::handle)
-                                .withStream(Mirrors.SERVICE, mirrors::serve)
-                                .with(CacheReplication.SERVICE, caches::handle)
-                                .with(
-                                        ComponentStatus.SERVICE,
-                                        _ ->
-                                                PlatformJson.write(
-                                                        components
-                                                                .statuses()
-                                                                .toArray(ComponentStatus[]::new))),
+                        new ClusterDaemon.Extensions(services(environment), sites),
                         InstantSource.system());
         cluster.lifecycle().followRoutes(components::routes);
         caches.start(cluster.peers());
         cluster.lifecycle().followNodes(databases::attach);
         volumes.start(cluster.lifecycle()::node, cluster.volumeServers());
-        cluster.lifecycle().followNodes(started -> mirrors.attach(started, cluster.streams()));
+        cluster.lifecycle()
+                .followNodes(started -> mirrors.attach(started, sites.streams(cluster.streams())));
+        Services forSites =
+                new Services(
+                        state,
+                        cluster.pooledTransport(settings.name()),
+                        databases,
+                        cluster.documents()::replace);
+        cluster.lifecycle().followNodes(started -> sites.attach(started, forSites));
         cluster.documents().host(components);
         this.socket = ControlSocket.openHosted(environment, "cluster", new ClusterDaemonService());
         this.acme = new AcmeSharing(state, cluster.lifecycle()::node, components::acmeBalancer);
         acme.start();
         LOG.info("the daemon is listening on {}", settings.state().socket());
+    }
+
+    private MachineServices services(Map<String, String> environment) {
+        return ConsoleRpcServices.of(environment)
+                .with(Databases.SERVICE, databases::handle)
+                .with(Volumes.SERVICE, volumes::handle)
+                .with(Mirrors.SERVICE, mirrors::handle)
+                .withStream(Mirrors.SERVICE, mirrors::serve)
+                .with(CacheReplication.SERVICE, caches::handle)
+                .with(
+                        ComponentStatus.SERVICE,
+                        _ ->
+                                PlatformJson.write(
+                                        components.statuses().toArray(ComponentStatus[]::new)));
     }
 
     /** Reads the configuration directory, and starts, reloads and stops components accordingly. */
@@ -152,6 +170,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
         databases.close();
         volumes.close();
         mirrors.close();
+        sites.close();
         cluster.lifecycle().detach();
     }
 
@@ -164,6 +183,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
         try (socket;
                 cluster;
                 caches;
+                sites;
                 databases) {
             acme.close();
             volumes.close();

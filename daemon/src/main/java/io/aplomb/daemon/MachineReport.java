@@ -5,6 +5,7 @@ import io.aplomb.api.platform.ClusterOverview.LinkStatus;
 import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.MirrorStatus;
+import io.aplomb.api.platform.SiteStatus;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -18,13 +19,15 @@ import org.jspecify.annotations.Nullable;
  * @param databases the replica sets as its node sees them, with the live state of its own servers
  *     only
  * @param mirrors likewise, with the live state of its own members only
+ * @param site null unless its node is the coordinator of a linked site
  */
 record MachineReport(
         MachineStatus machine,
         List<LinkStatus> links,
         @Nullable ClusterOverview cluster,
         List<DatabaseStatus> databases,
-        List<MirrorStatus> mirrors) {
+        List<MirrorStatus> mirrors,
+        @Nullable SiteStatus site) {
     /** Makes an immutable copy of the lists. */
     MachineReport {
         links = List.copyOf(links);
@@ -41,11 +44,13 @@ record MachineReport(
                 List.of(),
                 null,
                 List.of(),
-                List.of());
+                List.of(),
+                null);
     }
 
     /** Returns this status marked as unreachable. */
     MachineReport asUnreachable() {
-        return new MachineReport(machine.asUnreachable(), List.of(), null, List.of(), List.of());
+        return new MachineReport(
+                machine.asUnreachable(), List.of(), null, List.of(), List.of(), null);
     }
 }

@@ -7,6 +7,7 @@ import io.aplomb.api.platform.ClusterOverview.NodeStatus;
 import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.MirrorStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
+import io.aplomb.api.platform.SiteStatus;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.status.ClusterStatusMapper;
 import io.aplomb.cluster.controller.Member;
@@ -26,6 +27,7 @@ import io.aplomb.host.control.MachineStreams;
 import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.rpc.AdminHandler;
 import io.aplomb.host.rpc.Caller;
+import io.aplomb.sites.node.Sites;
 import io.aplomb.storage.rsync.MirrorClient;
 import io.aplomb.storage.rsync.MirrorStatuses;
 import io.aplomb.storage.volume.node.VolumeStore;
@@ -235,7 +237,13 @@ final class NodeRpcRouter implements Peers, MachineStreams, AutoCloseable {
                 links,
                 withCluster ? node.map(this::cluster).orElse(null) : null,
                 node.map(this::databases).orElse(List.of()),
-                node.map(this::mirrors).orElse(List.of()));
+                node.map(this::mirrors).orElse(List.of()),
+                site());
+    }
+
+    private @Nullable SiteStatus site() throws IOException {
+        String json = services.handle(List.of(Sites.SERVICE, Sites.OWN_STATUS));
+        return json.isEmpty() ? null : PlatformJson.read(json, SiteStatus.class);
     }
 
     private List<MirrorStatus> mirrors(ClusterNode node) {

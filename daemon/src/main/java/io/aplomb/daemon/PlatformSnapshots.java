@@ -7,6 +7,7 @@ import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.DatabaseStatus.DatabaseMember;
 import io.aplomb.api.platform.MirrorStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
+import io.aplomb.api.platform.SiteStatus;
 import io.aplomb.cluster.cli.status.ClusterStatusMapper;
 import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.controller.Membership;
@@ -40,7 +41,8 @@ final class PlatformSnapshots {
                         ? null
                         : withLinks(cluster(self, membership, reports), reports)
                                 .withDatabases(databases(reports))
-                                .withMirrors(mirrors(reports)),
+                                .withMirrors(mirrors(reports))
+                                .withSite(site(reports)),
                 reports.stream().map(MachineReport::machine).toList());
     }
 
@@ -93,7 +95,16 @@ final class PlatformSnapshots {
                 cluster.resources(),
                 cluster.databases(),
                 cluster.volumes(),
-                cluster.mirrors());
+                cluster.mirrors(),
+                cluster.site());
+    }
+
+    private static @Nullable SiteStatus site(List<MachineReport> reports) {
+        return reports.stream()
+                .map(MachineReport::site)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
     }
 
     private static List<MirrorStatus> mirrors(List<MachineReport> reports) {

@@ -85,6 +85,24 @@ final class RemoteMachineClient {
         }
     }
 
+    /**
+     * Proves a token to a machine of another site, and returns the connection, which the caller
+     * must close.
+     */
+    EnrolChannel authenticatedForeign(String host, ToolCall call) throws CommandFailure {
+        try {
+            String token = token(host, Optional.empty(), call.caller()).orElse("").strip();
+            if (token.isEmpty()) {
+                token =
+                        new String(call.caller().readFile(STANDARD_INPUT), StandardCharsets.UTF_8)
+                                .strip();
+            }
+            return client.authenticateForeign(host, socketAddress(host, List.of()), token);
+        } catch (IOException failed) {
+            throw failure(host, failed);
+        }
+    }
+
     private Optional<String> token(String host, Optional<String> explicit, Caller caller)
             throws IOException {
         boolean fromInput = explicit.equals(Optional.of(STANDARD_INPUT));

@@ -5,6 +5,7 @@ import io.aplomb.cluster.join.EnrolChannel;
 import io.aplomb.cluster.join.EnrolHandler;
 import io.aplomb.cluster.join.EnrolReply;
 import io.aplomb.cluster.join.EnrolRequest;
+import io.aplomb.cluster.join.ForeignMachines;
 import io.aplomb.host.control.MachineStreams;
 import java.io.IOException;
 import java.net.Socket;
@@ -26,13 +27,16 @@ final class RemoteRequestHandler implements EnrolHandler {
     private final LocalMachine machine;
     private final ClusterMachines cluster;
     private final NodeRpcRouter platform;
+    private final ForeignMachines foreign;
     private final Map<String, MachineStreams.Service> streams;
 
     RemoteRequestHandler(
             LocalMachine machine,
             ClusterMachines cluster,
             NodeRpcRouter platform,
-            Map<String, MachineStreams.Service> streams) {
+            Map<String, MachineStreams.Service> streams,
+            ForeignMachines foreign) {
+        this.foreign = foreign;
         this.streams = streams;
         this.platform = platform;
         this.machine = machine;
@@ -77,6 +81,11 @@ final class RemoteRequestHandler implements EnrolHandler {
         List<String> arguments = stream.arguments();
         Objects.requireNonNull(streams.get(arguments.getFirst()))
                 .serve(arguments.subList(1, arguments.size()), socket);
+    }
+
+    @Override
+    public ForeignMachines foreign() {
+        return foreign;
     }
 
     @Override

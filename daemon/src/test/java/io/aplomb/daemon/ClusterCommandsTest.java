@@ -20,6 +20,7 @@ import io.aplomb.doctor.facts.HeartbeatStatus;
 import io.aplomb.doctor.gather.RunningCluster;
 import io.aplomb.host.control.MachineServices;
 import io.aplomb.host.process.StateDirectory;
+import io.aplomb.sites.node.Sites;
 import io.aplomb.testkit.Polling;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -552,7 +553,7 @@ class ClusterCommandsTest {
                 settings(),
                 new OneNode(node),
                 AgentCatalog.none(),
-                MachineServices.of(Map.of()),
+                new ClusterDaemon.Extensions(MachineServices.of(Map.of()), new Sites(directory)),
                 InstantSource.system());
     }
 

@@ -10,6 +10,7 @@ import io.aplomb.doctor.check.HeartbeatChecks;
 import io.aplomb.doctor.check.MirrorChecks;
 import io.aplomb.doctor.check.PlatformChecks;
 import io.aplomb.doctor.check.Problem;
+import io.aplomb.doctor.check.SiteChecks;
 import io.aplomb.doctor.check.VolumeChecks;
 import io.aplomb.doctor.facts.Configurations;
 import io.aplomb.doctor.facts.HeartbeatStatus;
@@ -83,6 +84,7 @@ public final class Doctor {
         found.addAll(DatabaseChecks.of(data.databases()));
         found.addAll(VolumeChecks.of(data.volumes()));
         found.addAll(MirrorChecks.of(data.mirrors()));
+        data.site().ifPresent(site -> found.addAll(SiteChecks.of(site)));
         found.sort(Comparator.comparing(DetectedProblem::severity));
         return new Report(facts.card(), findings(facts.card().machine(), found));
     }

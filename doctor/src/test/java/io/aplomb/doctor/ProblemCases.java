@@ -2,6 +2,7 @@ package io.aplomb.doctor;
 
 import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.MirrorStatus;
+import io.aplomb.api.platform.SiteStatus;
 import io.aplomb.api.platform.VolumeStatus;
 import io.aplomb.api.platform.VolumeStatus.VolumeProblem;
 import io.aplomb.base.net.IpAddress;
@@ -18,6 +19,7 @@ import io.aplomb.doctor.check.MirrorChecks;
 import io.aplomb.doctor.check.NetworkChecks;
 import io.aplomb.doctor.check.PlatformChecks;
 import io.aplomb.doctor.check.Problem;
+import io.aplomb.doctor.check.SiteChecks;
 import io.aplomb.doctor.check.VolumeChecks;
 import io.aplomb.doctor.check.WeightChecks;
 import io.aplomb.doctor.facts.CertificateFile;
@@ -441,6 +443,21 @@ final class ProblemCases {
                                 List.of(problems))));
     }
 
+    private static List<DetectedProblem> site(String... problems) {
+        return SiteChecks.of(
+                new SiteStatus(
+                        "mesrs",
+                        "active",
+                        "cerist",
+                        "standby",
+                        0,
+                        "mesrs",
+                        1,
+                        "granted by hand",
+                        List.of(),
+                        List.of(problems)));
+    }
+
     private static List<DetectedProblem> mirror(String... problems) {
         return MirrorChecks.of(
                 List.of(
@@ -465,6 +482,7 @@ final class ProblemCases {
                 Problem.VOLUME_AT_RISK,
                 volume(new VolumeProblem("no-disk", false, "a disk is missing", "mount it")),
                 volume());
+        add(Problem.SITE_AT_RISK, site("cerist does not answer"), site());
         add(Problem.MIRROR_BEHIND, mirror("b:/srv is offline"), mirror());
         List<DetectedProblem> serving = database("serving", true, "");
         add(Problem.DATABASE_NO_PRIMARY, database("electing", true, ""), serving);

@@ -4,6 +4,7 @@
 import {html, nothing} from './lib/lit-html.js';
 import {databases} from './databases.js';
 import {mirrors} from './mirrors.js';
+import {sites} from './sites.js';
 import {volumes} from './volumes.js';
 import {bytes, count, duration, number} from './format.js';
 import {mark, statusLabel, tag, when} from './parts.js';
@@ -35,6 +36,7 @@ export function platformPage() {
     ${databases(state.snapshot.cluster?.databases ?? [])}
     ${volumes(state.snapshot.cluster?.volumes ?? [])}
     ${mirrors(state.snapshot.cluster?.mirrors ?? [])}
+    ${sites(state.snapshot.cluster?.site)}
     ${monitoredServices(overview.monitors)}
     ${machines(overview.hosts)}`;
 }

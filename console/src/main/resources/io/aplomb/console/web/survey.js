@@ -193,6 +193,7 @@ function problems(overview) {
     else if (!resource.managed) add(1, 'resource.unmanaged', [resource.id], sheet);
   }
   cluster?.databases?.forEach(database => checkDatabase(database, add));
+  cluster?.site?.problems.forEach(problem => add(2, 'site.problem', [cluster.site.name, problem], null));
   for (const mirror of cluster?.mirrors ?? []) {
     mirror.problems.forEach(problem => add(2, 'mirror.problem', [mirror.name, problem], null));
   }
@@ -218,9 +219,10 @@ function checkAddress(address, add) {
 }
 
 function checkDatabase(database, add) {
-  if (!['serving', 'switching-over'].includes(database.phase)) add(3, 'database.down', [database.name], null);
+  const passive = ['standby', 'suspended'].includes(database.phase);
+  if (!passive && !['serving', 'switching-over'].includes(database.phase)) add(3, 'database.down', [database.name], null);
   else if (database.paused) add(1, 'database.paused', [database.name], null);
-  else if (!database.protectedByReplica) add(2, 'database.alone', [database.name], null);
+  else if (!passive && !database.protectedByReplica) add(2, 'database.alone', [database.name], null);
   for (const member of database.members.filter(one => one.problem)) {
     add(2, 'database.member', [database.name, member.node, member.problem], null);
   }

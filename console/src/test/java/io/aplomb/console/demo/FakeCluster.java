@@ -11,6 +11,7 @@ import io.aplomb.api.platform.ClusterOverview.ResourceStatus;
 import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.DatabaseStatus.DatabaseMember;
 import io.aplomb.api.platform.MirrorStatus;
+import io.aplomb.api.platform.SiteStatus;
 import io.aplomb.api.platform.VolumeStatus;
 import io.aplomb.api.platform.VolumeStatus.BrickStatus;
 import java.util.ArrayList;
@@ -128,7 +129,18 @@ final class FakeCluster {
                                 "dr1",
                                 3000,
                                 "",
-                                List.of())));
+                                List.of())),
+                new SiteStatus(
+                        "mesrs",
+                        "active",
+                        "cerist",
+                        "standby",
+                        500,
+                        "mesrs",
+                        1,
+                        "granted by hand",
+                        List.of(new SiteStatus.SiteCopy("directory", "documents", 3000, "")),
+                        List.of()));
     }
 
     private VolumeStatus volume() {

@@ -1,5 +1,6 @@
 package io.aplomb.daemon.config;
 
+import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.ClusterVersion;
 import io.aplomb.cluster.document.Documents;
@@ -115,6 +116,38 @@ public final class ClusterDocuments implements AutoCloseable {
     public String handle(List<String> arguments) throws IOException {
         return ConfigRpc.handle(
                 new LocalDocuments(name, files, this::store, InstantSource.system()), arguments);
+    }
+
+    /**
+     * Rolls a text out to all members that have a file, and waits for the result.
+     *
+     * @throws IOException if it is refused or reverted
+     */
+    public void replace(String document, String text, String author) throws IOException {
+        ClusterState now =
+                node.get().orElseThrow(() -> new IOException("the node is not running")).state();
+        List<String> machines =
+                now.documents().find(document).stream()
+                        .flatMap(found -> found.current().texts().keySet().stream())
+                        .filter(machine -> now.membership().find(machine).isPresent())
+                        .toList();
+        ChangeRequest request =
+                new ChangeRequest(
+                        text,
+                        0,
+                        new ChangeRequest.Targets(machines, List.of()),
+                        new ChangeRequest.Options(0, false, ChangeRequest.Options.DEFAULT_WATCH_MS),
+                        author,
+                        "");
+        ActionOutcome outcome =
+                ConfigDocuments.change(
+                        new LocalDocuments(name, files, this::store, InstantSource.system()),
+                        document,
+                        request,
+                        _ -> {});
+        if (!outcome.done()) {
+            throw new IOException(outcome.text());
+        }
     }
 
     private DocumentStore store() throws IOException {

@@ -6,6 +6,7 @@ import io.aplomb.api.platform.DatabaseStatus.DatabaseMember;
 import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.MirrorStatus;
 import io.aplomb.api.platform.ProxyStatus;
+import io.aplomb.api.platform.SiteStatus;
 import io.aplomb.api.platform.VolumeStatus;
 import io.aplomb.daemon.service.ComponentStatus;
 import java.time.Duration;
@@ -57,6 +58,7 @@ final class StatusText {
         table("DATABASE NODE ROLE STATE POSITION LAG", databases().flatMap(StatusText::members));
         table("VOLUME STATE NODE BRICK BRICK-STATE HEALS", volumes().flatMap(StatusText::bricks));
         table("MIRROR PHASE SOURCE TARGET LAG", mirrors().map(StatusText::mirror));
+        table("SITE STEP EPOCH LAG", site().flatMap(StatusText::sites));
         table("PROBE MACHINE STATE SUMMARY", ofMachines(StatusText::probes));
         List<String> problems = problems();
         if (!problems.isEmpty()) {
@@ -193,6 +195,22 @@ final class StatusText {
         return cluster == null ? Stream.empty() : cluster.mirrors().stream();
     }
 
+    private Stream<SiteStatus> site() {
+        return cluster == null ? Stream.empty() : Stream.ofNullable(cluster.site());
+    }
+
+    private static Stream<List<String>> sites(SiteStatus it) {
+        String lags =
+                it.copies().stream()
+                        .map(each -> each.name() + " " + each.lagText())
+                        .collect(Collectors.joining(", "));
+        String epoch = Long.toString(it.epoch());
+        boolean holds = it.holder().equals(it.name());
+        return Stream.of(
+                List.of(it.name(), it.step(), epoch, holds ? "" : lags),
+                List.of(it.peer(), it.currentPeerStep(), epoch, holds ? lags : ""));
+    }
+
     private static List<String> mirror(MirrorStatus it) {
         return List.of(it.name(), it.phase(), it.source(), it.target(), it.lagText());
     }
@@ -220,11 +238,11 @@ final class StatusText {
 
     private static Stream<String> problems(DatabaseStatus database) {
         List<String> problems = new ArrayList<>();
-        if (!database.hasPrimary()) {
+        if (!database.hasPrimary() && !database.isPassive()) {
             problems.add("no primary; see: aplomb db explain " + database.name());
         } else if (database.paused()) {
             problems.add("paused, so there is no automatic failover");
-        } else if (!database.protectedByReplica()) {
+        } else if (database.hasPrimary() && !database.protectedByReplica()) {
             problems.add("no replica has every write, so there is no automatic failover");
         }
         database.members().stream()
@@ -272,6 +290,10 @@ final class StatusText {
                 .distinct()
                 .forEach(problems::add);
         databases().flatMap(StatusText::problems).forEach(problems::add);
+        site().forEach(
+                        site ->
+                                site.problems()
+                                        .forEach(each -> problems.add(site.name() + ": " + each)));
         mirrors()
                 .forEach(
                         mirror ->

@@ -15,9 +15,10 @@ public final class DatabaseChecks {
         List<DetectedProblem> found = new ArrayList<>();
         for (DatabaseStatus database : databases) {
             String name = database.name();
-            if (!database.hasPrimary()) {
+            if (!database.hasPrimary() && !database.isPassive()) {
                 found.add(DetectedProblem.of(Problem.DATABASE_NO_PRIMARY, "name", name));
-            } else if (database.paused() || !database.protectedByReplica()) {
+            } else if (database.hasPrimary()
+                    && (database.paused() || !database.protectedByReplica())) {
                 found.add(DetectedProblem.of(Problem.DATABASE_NO_FAILOVER, "name", name));
             }
             database.members().stream()

@@ -65,6 +65,7 @@ public enum Problem {
     VOLUME_FAILING(Severity.ERROR),
     VOLUME_AT_RISK(Severity.WARNING),
     MIRROR_BEHIND(Severity.WARNING),
+    SITE_AT_RISK(Severity.WARNING),
     DATABASE_NO_PRIMARY(Severity.ERROR),
     DATABASE_NO_FAILOVER(Severity.WARNING),
     DATABASE_SERVER(Severity.WARNING),

@@ -7,6 +7,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.MirrorStatus;
+import io.aplomb.api.platform.SiteStatus;
 import io.aplomb.api.platform.VolumeStatus;
 import io.aplomb.base.Diagnostics;
 import io.aplomb.cluster.cib.CibReader;
@@ -80,6 +81,16 @@ public final class RunningCluster {
         return run(environment, "mirror", "status", "--json")
                 .map(json -> List.of(new Gson().fromJson(json, MirrorStatus[].class)))
                 .orElse(List.of());
+    }
+
+    /**
+     * Returns the site; empty if no node runs here, or the cluster is not linked to another.
+     *
+     * @param environment locates the daemon
+     */
+    public static Optional<SiteStatus> site(Map<String, String> environment) {
+        return run(environment, "site", "status", "--json")
+                .map(json -> new Gson().fromJson(json, SiteStatus.class));
     }
 
     private static List<HeartbeatStatus> parseHeartbeats(String json) {

@@ -56,6 +56,10 @@ class ArchitectureTest {
                     entry("databases/runtime", List.of("databases/core", "cluster/runtime")),
                     entry("storage/core", FOR_CORE),
                     entry("storage/runtime", List.of("storage/core", "cluster/runtime")),
+                    entry("sites/core", FOR_CORE),
+                    entry(
+                            "sites/runtime",
+                            List.of("sites/core", "databases/runtime", "storage/runtime")),
                     entry("monitoring/core", FOR_CORE),
                     entry("monitoring/runtime", List.of("monitoring/core", HOST)),
                     entry("console", List.of(API)),
@@ -67,7 +71,7 @@ class ArchitectureTest {
                                     "databases/runtime",
                                     "storage/runtime",
                                     "monitoring/runtime")),
-                    entry("daemon", List.of("doctor", "console")),
+                    entry("daemon", List.of("doctor", "sites/runtime", "console")),
                     entry("lab/core", List.of(HOST)),
                     entry("lab/runtime", List.of("lab/core", "daemon")),
                     entry("app", List.of("lab/runtime", "cache/runtime")));
@@ -83,6 +87,7 @@ class ArchitectureTest {
                     "cluster/core",
                     "databases/core",
                     "storage/core",
+                    "sites/core",
                     "monitoring/core");
 
     /** Libraries that only compute. The build checks the use of the JDK with forbidden-apis. */

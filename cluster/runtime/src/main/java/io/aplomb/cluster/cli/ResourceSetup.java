@@ -3,8 +3,11 @@ package io.aplomb.cluster.cli;
 import io.aplomb.base.Suggestions;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.model.Element;
+import io.aplomb.host.control.BufferingCaller;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -75,6 +78,22 @@ public record ResourceSetup(ToolCall call, Tool pcs) {
                         .formatted(name, others)
                         .split(" "));
         run("resource", "enable", name + "-clone");
+    }
+
+    /** Like {@link #run}, but prints the command's messages only if it fails. */
+    public void runQuietly(String... arguments)
+            throws CommandFailure, IOException, InterruptedException {
+        BufferingCaller.CommandResult result =
+                BufferingCaller.run(
+                        quiet ->
+                                Tool.execute(
+                                        pcs,
+                                        new ToolCall(quiet, List.of(arguments), call.cluster())),
+                        List.of(arguments),
+                        Map.of());
+        if (result.code() != 0) {
+            throw new CommandFailure(result.code(), result.errors().lines().toList());
+        }
     }
 
     /** Runs a pcs command, which prints its own messages. */

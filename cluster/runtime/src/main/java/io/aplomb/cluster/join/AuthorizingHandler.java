@@ -3,6 +3,7 @@ package io.aplomb.cluster.join;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -12,7 +13,8 @@ import org.slf4j.LoggerFactory;
  * Authorizes each request of one connection by the known hosts and the members at that moment.
  *
  * <p>A machine that is not in a cluster serves all its known hosts. One that is in a cluster serves
- * the members; other known hosts may only ask for its status, or join with a token.
+ * the members; other known hosts may only ask for its status, or join with a token. The requests of
+ * other sites are left to {@link ForeignMachines}.
  *
  * @param fingerprint identifies the peer. The name that it gives for itself grants nothing
  * @param provedToken whether the peer proved a token on this connection
@@ -24,6 +26,10 @@ record AuthorizingHandler(
 
     @Override
     public EnrolReply handle(EnrolRequest request, String host) {
+        if (request instanceof EnrolRequest.Forward(List<String> arguments)
+                && arguments.indexOf(ForeignMachines.SERVICE) == 0) {
+            return handleForeign(arguments.subList(1, arguments.size()));
+        }
         try {
             if (isAllowed(request)) {
                 return handler.handle(request, host);
@@ -36,7 +42,20 @@ record AuthorizingHandler(
                 host + " is not a member of the cluster of the machine that it asked");
     }
 
+    private EnrolReply handleForeign(List<String> arguments) {
+        try {
+            return new EnrolReply.Output(
+                    0, handler.foreign().handle(fingerprint, provedToken, arguments), "");
+        } catch (IOException failed) {
+            return new EnrolReply.Output(1, "", String.valueOf(failed.getMessage()));
+        }
+    }
+
     private boolean isAllowed(EnrolRequest request) throws IOException {
+        if (request instanceof EnrolRequest.Stream(List<String> arguments)
+                && handler.foreign().mayOpen(fingerprint, arguments)) {
+            return true;
+        }
         Set<String> names = hosts.names(fingerprint);
         if (names.isEmpty()) {
             return false;

@@ -42,6 +42,11 @@ public final class EnrolChannel implements Closeable {
         return host;
     }
 
+    /** Returns the fingerprint of the peer's certificate. */
+    public String fingerprint() throws IOException {
+        return EnrolTls.fingerprint(socket);
+    }
+
     /** Returns the local address of the connection. */
     public InetAddress localAddress() {
         return socket.getLocalAddress();

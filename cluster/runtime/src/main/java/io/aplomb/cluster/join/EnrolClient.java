@@ -71,7 +71,7 @@ public final class EnrolClient {
                                         + ", then pcs host auth "
                                         + host);
                     }
-                    channel.identifyPeer(sendHello(channel, host, Optional.empty()));
+                    channel.identifyPeer(sendHello(channel, self, host, Optional.empty()));
                 });
     }
 
@@ -89,9 +89,51 @@ public final class EnrolClient {
         return open(
                 at,
                 channel -> {
-                    String _ = sendHello(channel, host, Optional.of(EnrolToken.name(token)));
+                    String _ = sendHello(channel, self, host, Optional.of(EnrolToken.name(token)));
                     channel.identifyPeer(prove(channel, host, token));
                     hosts.add(host, EnrolTls.fingerprint(channel.socket()));
+                });
+    }
+
+    /**
+     * Connects to a machine of another site.
+     *
+     * @throws EnrolException if its certificate has another fingerprint, or it does not know this
+     *     machine
+     */
+    public EnrolChannel connectForeign(String host, InetSocketAddress at, String fingerprint)
+            throws IOException {
+        return open(
+                at,
+                channel -> {
+                    if (!fingerprint.equals(channel.fingerprint())) {
+                        throw new EnrolException(
+                                Reason.OTHER_MACHINE,
+                                host + " presents a different certificate than before");
+                    }
+                    channel.identifyPeer(sendHello(channel, self, host, Optional.empty()));
+                });
+    }
+
+    /**
+     * Like {@link #authenticate}, for a machine of another site. Neither becomes a known host of
+     * the other.
+     */
+    public EnrolChannel authenticateForeign(String host, InetSocketAddress at, String token)
+            throws IOException {
+        if (token.isEmpty()) {
+            throw refusal(Reason.WRONG_TOKEN, host);
+        }
+        return open(
+                at,
+                channel -> {
+                    String _ =
+                            sendHello(
+                                    channel,
+                                    ForeignMachines.HOST,
+                                    host,
+                                    Optional.of(EnrolToken.name(token)));
+                    channel.identifyPeer(prove(channel, host, token));
                 });
     }
 
@@ -152,9 +194,10 @@ public final class EnrolClient {
     }
 
     /** Sends this machine's name and returns the peer's name. */
-    private String sendHello(EnrolChannel channel, String host, Optional<String> token)
+    private static String sendHello(
+            EnrolChannel channel, String name, String host, Optional<String> token)
             throws IOException {
-        channel.send(new EnrolHello(self, token).encoded());
+        channel.send(new EnrolHello(name, token).encoded());
         Verdict verdict = Verdict.decoded(channel.receive(EnrolChannel.PROOF_BYTES));
         if (verdict.refusal().isPresent()) {
             throw refusal(verdict.refusal().get(), host);

@@ -34,6 +34,11 @@ public interface EnrolHandler {
      */
     default void serve(EnrolRequest.Stream stream, Socket socket) throws IOException {}
 
+    /** Returns the policy for the machines of other sites. */
+    default ForeignMachines foreign() {
+        return ForeignMachines.NONE;
+    }
+
     /**
      * Returns the names of the members of this machine's cluster, or empty if it is in none. The
      * server calls this to authorize each request.

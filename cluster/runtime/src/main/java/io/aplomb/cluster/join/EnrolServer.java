@@ -181,7 +181,8 @@ public final class EnrolServer implements Closeable {
     }
 
     private Optional<Reason> authenticateByCertificate(EnrolChannel channel) throws IOException {
-        boolean known = !hosts.names(EnrolTls.fingerprint(channel.socket())).isEmpty();
+        String fingerprint = EnrolTls.fingerprint(channel.socket());
+        boolean known = !hosts.names(fingerprint).isEmpty() || handler.foreign().knows(fingerprint);
         return sendVerdict(channel, known ? Optional.empty() : Optional.of(Reason.UNKNOWN));
     }
 
@@ -213,7 +214,9 @@ public final class EnrolServer implements Closeable {
         if (!claim(token.get(), tokenName)) {
             return sendVerdict(channel, Optional.of(Reason.WRONG_TOKEN));
         }
-        hosts.add(host, EnrolTls.fingerprint(channel.socket()));
+        if (!host.equals(ForeignMachines.HOST)) {
+            hosts.add(host, EnrolTls.fingerprint(channel.socket()));
+        }
         succeeded(remote(channel));
         channel.send(new Verdict(Optional.empty(), self, proof.confirmation(key)).encoded());
         LOG.info("{} ({}) is now authenticated", host, remote(channel));

@@ -33,11 +33,11 @@ public final class ResourceStates {
     }
 
     /**
-     * Submits a compare-and-set and waits for the reply.
+     * Submits a command, such as a compare-and-set, and waits for the reply.
      *
      * @throws IOException if the outcome is unknown
      */
-    public static Reply submit(ClusterNode node, Command.SetResourceState command)
+    public static Reply submit(ClusterNode node, Command command)
             throws IOException, InterruptedException {
         try {
             return node.submit(command).get(COMMIT_LIMIT.toMillis(), TimeUnit.MILLISECONDS);

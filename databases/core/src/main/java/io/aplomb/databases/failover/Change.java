@@ -6,6 +6,7 @@ import io.aplomb.databases.model.Option;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
 import io.aplomb.databases.model.Voters;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -95,6 +96,28 @@ public sealed interface Change {
 
     /** Changes an option. */
     record SetOption(Option option, String value) implements Change {}
+
+    /** A consequence of the site's ticket, or of the other site's report. It may be repeated. */
+    sealed interface OfSite extends Change {}
+
+    /** The set has these servers at the other site, as IP addresses by node. */
+    record SetRemoteServers(Map<String, String> servers) implements OfSite {}
+
+    /**
+     * No member may accept writes.
+     *
+     * @param orderly whether the primary first ends its transactions, and reports its position
+     */
+    record Suspend(boolean orderly) implements OfSite {}
+
+    /** A suspended set may have a primary again. */
+    record Resume() implements OfSite {}
+
+    /** A server of the other site is the primary, in an epoch of that site's set. */
+    record FollowRemote(String primary, long epoch) implements OfSite {}
+
+    /** A member of a passive set becomes the primary, if its log includes the position. */
+    record Activate(String node, Position floor) implements OfSite {}
 
     /** Changes the settings of a node. */
     record SetTags(String node, Member.Tags tags) implements Change {}

@@ -42,7 +42,18 @@ public final class Explanation {
             case Phase.SwitchingOver it ->
                     lines.add(
                             "%s is ending its transactions, to hand over to %s."
-                                    .formatted(primary, it.target()));
+                                    .formatted(
+                                            primary,
+                                            it.target().isEmpty()
+                                                    ? "the other site"
+                                                    : it.target()));
+            case Phase.Suspended _ ->
+                    lines.add(
+                            "No server accepts writes, because this site does not hold the ticket. See: aplomb site status");
+            case Phase.Standby _ ->
+                    lines.add(
+                            "Every server is an asynchronous replica of %s, at the other site. See: aplomb site status"
+                                    .formatted(primary));
             case Phase.Serving _ -> lines.addAll(set.isGalera() ? galera(set) : serving(set));
             case Phase.Electing it ->
                     lines.addAll(

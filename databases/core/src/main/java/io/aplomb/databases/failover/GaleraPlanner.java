@@ -69,6 +69,7 @@ final class GaleraPlanner implements Planner {
             case Phase.Initializing _ ->
                     writer ? initialize(set, nowMs) : stopForAdoption(set, server, nowMs);
             case Phase.Electing it -> elect(set, it, server, nowMs);
+            case Phase.Suspended _, Phase.Standby _ -> WAIT;
             case Phase.Promoting _, Phase.Serving _, Phase.SwitchingOver _ ->
                     writer ? writer(set, server, nowMs) : replica(set, server, stalled, nowMs);
         };

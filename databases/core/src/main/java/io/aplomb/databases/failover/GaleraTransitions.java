@@ -69,6 +69,9 @@ final class GaleraTransitions {
     }
 
     private static void requireApplicable(Change change) throws RefusedException {
+        if (change instanceof Change.OfSite) {
+            throw new RefusedException("a Galera cluster cannot be replicated to another site");
+        }
         if (change instanceof Change.SetTags it && !it.tags().acknowledges()) {
             throw new RefusedException(
                     "acknowledge=never does not apply to Galera, where every server receives every write");

@@ -84,6 +84,11 @@ final class NodePlanner implements Planner {
                     primary ? formerPrimary(set, it, server, nowMs) : freeze(set, it, nowMs);
             case Phase.Promoting _, Phase.Serving _, Phase.SwitchingOver _ ->
                     primary ? primary(set, server, stalled, nowMs) : replica(set, server, nowMs);
+            case Phase.Suspended it -> suspended(set, it, server);
+            case Phase.Standby _ ->
+                    server instanceof Observation.Primary
+                            ? new Step.Kill()
+                            : replica(set, server, nowMs);
         };
     }
 
@@ -93,7 +98,8 @@ final class NodePlanner implements Planner {
             promoted = true;
         } else if (step instanceof Step.Follow follow) {
             following =
-                    new Step.Follow(follow.primary(), epoch, follow.voter(), Member.Request.NONE);
+                    new Step.Follow(
+                            follow.primary(), follow.epoch(), follow.voter(), Member.Request.NONE);
             attachedAtMs = nowMs;
             if (follow.request() != Member.Request.NONE) {
                 pending = new Change.Completed(self, follow.request());
@@ -139,6 +145,16 @@ final class NodePlanner implements Planner {
         return election.restartable() || deferred
                 ? WAIT
                 : new Step.Commit(new Change.Restartable(epoch));
+    }
+
+    /** After an orderly end, the primary's server may stay, so that the other site gets its log. */
+    private Step suspended(ReplicaSet set, Phase.Suspended phase, Observation server) {
+        if (!set.primary().equals(self) || phase.end().isPresent()) {
+            return WAIT;
+        }
+        return server instanceof Observation.Stopped
+                ? report(set, State.STOPPED, "").orElse(WAIT)
+                : new Step.Kill();
     }
 
     private Step freeze(ReplicaSet set, Phase.Electing election, long nowMs) {
@@ -214,7 +230,8 @@ final class NodePlanner implements Planner {
         if (server instanceof Observation.Replica it && it.streaming()) {
             attachedAtMs = nowMs;
         }
-        Step.Follow wanted = new Step.Follow(set.primary(), epoch, voter, member.request());
+        long primaryEpoch = set.phase() instanceof Phase.Standby it ? it.primaryEpoch() : epoch;
+        Step.Follow wanted = new Step.Follow(set.primary(), primaryEpoch, voter, member.request());
         if (server instanceof Observation.Stopped && isAttached(member)) {
             following = null;
             return report(set, State.STOPPED, "the server has exited").orElse(WAIT);

@@ -50,6 +50,9 @@ final class Requests {
     static ReplicaSet failover(ReplicaSet set, Change.Failover it, Facts facts)
             throws RefusedException {
         requireManaged(set, facts);
+        if (set.isPassive()) {
+            throw new RefusedException("this site is not the active one; see: aplomb site status");
+        }
         if (!(set.phase() instanceof Phase.Electing known) || it.epoch() != set.epoch()) {
             throw new RefusedException(
                     "the set has a primary; to move it: aplomb db switchover %s"
@@ -77,7 +80,9 @@ final class Requests {
         if (replica(set, it.node()).state() == Member.State.OFFLINE) {
             throw new RefusedException("%s is offline".formatted(it.node()));
         }
-        if (set.phase() instanceof Phase.Electing || set.phase() instanceof Phase.SwitchingOver) {
+        if (set.phase() instanceof Phase.Electing
+                || set.phase() instanceof Phase.SwitchingOver
+                || set.phase() instanceof Phase.Suspended) {
             throw new RefusedException(
                     "there is no primary now; see why: aplomb db explain %s".formatted(set.name()));
         }

@@ -9,6 +9,7 @@ import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.Voters;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * The state machine of a replica set. Pure.
@@ -69,6 +70,7 @@ public final class Transitions {
             case Change.Request it -> Requests.work(set, it, facts);
             case Change.Completed it -> set.withMember(it.node(), each -> completed(each, it));
             case Change.SetOption it -> set.with(set.settings().with(it.option(), it.value()));
+            case Change.OfSite it -> SiteTransitions.changed(set, it, nowMs);
             case Change.SetTags it -> set.withMember(it.node(), each -> each.with(it.tags()));
         };
     }
@@ -108,7 +110,7 @@ public final class Transitions {
 
     private static ReplicaSet primaryLost(ReplicaSet set, String reason, long nowMs) {
         return switch (set.phase()) {
-            case Phase.Initializing _, Phase.Electing _ -> set;
+            case Phase.Initializing _, Phase.Electing _, Phase.Suspended _, Phase.Standby _ -> set;
             case Phase.Promoting _, Phase.Serving _, Phase.SwitchingOver _ ->
                     set.with(new Phase.Electing(Phase.Cause.FAILURE, reason, "", Map.of(), false))
                             .withEvent(nowMs, Kind.PRIMARY_LOST, set.primary(), reason);
@@ -124,7 +126,7 @@ public final class Transitions {
     }
 
     private static ReplicaSet voters(ReplicaSet set, Change.SetVoters it, long nowMs) {
-        if (set.phase() instanceof Phase.Electing) {
+        if (set.phase() instanceof Phase.Electing || set.isPassive()) {
             return set;
         }
         Voters before = set.voters();
@@ -154,6 +156,9 @@ public final class Transitions {
         if (!(set.phase() instanceof Phase.SwitchingOver step)) {
             return set;
         }
+        if (step.target().isEmpty()) {
+            return set.with(new Phase.Suspended(Optional.of(it.position())));
+        }
         Map<String, Position> frozen = Map.of(set.primary(), it.position());
         return set.with(
                 new Phase.Electing(
@@ -170,6 +175,9 @@ public final class Transitions {
     static ReplicaSet withLostNodes(ReplicaSet set, Facts facts) {
         ReplicaSet current =
                 set.withMembers(each -> isOnline(each, facts) ? each : each.with(State.OFFLINE));
+        if (set.isPassive()) {
+            return current;
+        }
         Member primary = current.member(set.primary());
         if (primary.state() != State.OFFLINE) {
             return current;

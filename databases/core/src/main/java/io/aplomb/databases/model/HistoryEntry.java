@@ -33,6 +33,8 @@ public record HistoryEntry(
         PROTECTED,
         /** Writes that the primary does not have were saved. */
         DIVERGED,
+        /** The set has been suspended, follows the other site, or takes over from it. */
+        SITE,
         /** A node has reported a new problem. */
         PROBLEM
     }

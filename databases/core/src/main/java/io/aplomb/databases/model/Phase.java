@@ -2,6 +2,7 @@ package io.aplomb.databases.model;
 
 import java.util.Collections;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -12,6 +13,13 @@ import java.util.TreeMap;
  *                    ^   |         |              |
  *          new epoch |   v         v              v
  *                    '--------- Electing ---------'
+ * </pre>
+ *
+ * <p>A set that has a copy at another site also has these phases:
+ *
+ * <pre>
+ * any --the site gives up the ticket--&gt; Suspended --it has the ticket again--&gt; Electing
+ * any --the other site has a primary--&gt; Standby --this site gets the ticket--&gt; Promoting
  * </pre>
  */
 public sealed interface Phase {
@@ -27,6 +35,7 @@ public sealed interface Phase {
     /**
      * The primary lets its transactions finish, and then stops accepting writes.
      *
+     * @param target empty if the set is to be {@link Suspended}
      * @param drainMs the time that open transactions have
      * @param cut whether those that remain are rolled back; otherwise the switchover is cancelled
      */
@@ -58,6 +67,20 @@ public sealed interface Phase {
             return new Electing(cause, reason, preferred, all, restartable);
         }
     }
+
+    /**
+     * No server may accept writes, because the site does not hold the ticket.
+     *
+     * @param end the end of the primary's log, if it has ended its writes in order
+     */
+    record Suspended(Optional<Position> end) implements Phase {}
+
+    /**
+     * The primary is a server of the other site, and every member is its asynchronous replica.
+     *
+     * @param primaryEpoch the epoch of the primary, in the other site's set
+     */
+    record Standby(long primaryEpoch) implements Phase {}
 
     /** The origin of an election. */
     enum Cause {

@@ -15,7 +15,8 @@ import java.util.function.UnaryOperator;
  * @param identity the engine's identifier of the data, which all members share; empty until the
  *     first primary is initialized
  * @param epoch rises with every election
- * @param primary the primary of this epoch, which during an election is the former one
+ * @param primary the primary of this epoch, which during an election is the former one. In {@link
+ *     Phase.Standby} it is not a member
  * @param voters the replicas that may have acknowledged a write; none for Galera
  * @param component the primary component, for Galera only
  * @param history the latest events, oldest first
@@ -66,6 +67,11 @@ public record ReplicaSet(
     /** Returns whether the set is a Galera cluster, whose primary is its one writer. */
     public boolean isGalera() {
         return settings.engine() == Engine.GALERA;
+    }
+
+    /** Returns whether this site does not hold the ticket, so that no member may accept writes. */
+    public boolean isPassive() {
+        return phase instanceof Phase.Standby || phase instanceof Phase.Suspended;
     }
 
     /** Returns whether a replica would take over by itself if the primary were lost. */
@@ -170,6 +176,13 @@ public record ReplicaSet(
         Phase next = new Phase.Promoting();
         return new ReplicaSet(
                 settings, identity, epoch + 1, winner, next, voters, component, members, history);
+    }
+
+    /** Returns a copy in another epoch, with its primary and phase, and without voters. */
+    public ReplicaSet withEpoch(long next, String node, Phase first) {
+        Voters none = new Voters(Set.of(), false, Position.START);
+        return new ReplicaSet(
+                settings, identity, next, node, first, none, component, members, history);
     }
 
     /** Returns a copy with one more event. */

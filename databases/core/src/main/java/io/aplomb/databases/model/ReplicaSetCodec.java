@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.aplomb.databases.model.proto.ReplicaSetProto;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -18,6 +19,7 @@ public final class ReplicaSetCodec {
                         .setName(set.name())
                         .setEngine(set.settings().engine().name())
                         .putAllOptions(set.settings().options())
+                        .putAllRemoteServers(set.settings().remoteServers())
                         .setIdentity(set.identity())
                         .setEpoch(set.epoch())
                         .setPrimary(set.primary())
@@ -45,7 +47,11 @@ public final class ReplicaSetCodec {
             throw new IllegalArgumentException("malformed replica set", malformed);
         }
         return new ReplicaSet(
-                new Settings(it.getName(), Engine.valueOf(it.getEngine()), it.getOptionsMap()),
+                new Settings(
+                        it.getName(),
+                        Engine.valueOf(it.getEngine()),
+                        it.getOptionsMap(),
+                        it.getRemoteServersMap()),
                 it.getIdentity(),
                 it.getEpoch(),
                 it.getPrimary(),
@@ -70,6 +76,12 @@ public final class ReplicaSetCodec {
                                     .setDrainMs(it.drainMs())
                                     .setCut(it.cut()));
             case Phase.Electing it -> out.setElecting(write(it));
+            case Phase.Suspended it -> {
+                ReplicaSetProto.Suspended.Builder step = ReplicaSetProto.Suspended.newBuilder();
+                it.end().ifPresent(end -> step.setEnd(write(end)));
+                yield out.setSuspended(step);
+            }
+            case Phase.Standby it -> out.setStandbyOfEpoch(it.primaryEpoch());
         };
     }
 
@@ -83,6 +95,12 @@ public final class ReplicaSetCodec {
                 yield new Phase.SwitchingOver(step.getTarget(), step.getDrainMs(), step.getCut());
             }
             case ELECTING -> read(it.getElecting());
+            case SUSPENDED ->
+                    new Phase.Suspended(
+                            Optional.of(it.getSuspended())
+                                    .filter(ReplicaSetProto.Suspended::hasEnd)
+                                    .map(step -> read(step.getEnd())));
+            case STANDBY_OF_EPOCH -> new Phase.Standby(it.getStandbyOfEpoch());
             case PHASE_NOT_SET -> throw new IllegalArgumentException("unknown phase");
         };
     }

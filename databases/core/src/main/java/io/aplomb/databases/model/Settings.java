@@ -14,14 +14,30 @@ import java.util.stream.IntStream;
  *
  * @param name the name of the set, and of its cluster resource
  * @param options the valid values that were set, by {@link Option#label}
+ * @param remoteServers the IP addresses of the set's servers at the other site, by node
  */
-public record Settings(String name, Engine engine, Map<String, String> options) {
+public record Settings(
+        String name,
+        Engine engine,
+        Map<String, String> options,
+        Map<String, String> remoteServers) {
     private static final int PATRONI_PORT = 8008;
     private static final int CLUSTERCHECK_PORT = 9200;
 
-    /** Copies the map. */
+    /** Copies the maps. */
     public Settings {
         options = Collections.unmodifiableMap(new TreeMap<>(options));
+        remoteServers = Collections.unmodifiableMap(new TreeMap<>(remoteServers));
+    }
+
+    /** Creates the settings of a set that has no copy at another site. */
+    public Settings(String name, Engine engine, Map<String, String> options) {
+        this(name, engine, options, Map.of());
+    }
+
+    /** Returns a copy with other servers at the other site. */
+    public Settings withRemoteServers(Map<String, String> changed) {
+        return new Settings(name, engine, options, changed);
     }
 
     /** Returns the value of an option or its default, which may be empty. */
@@ -92,6 +108,6 @@ public record Settings(String name, Engine engine, Map<String, String> options) 
     public Settings with(Option option, String value) {
         Map<String, String> changed = new TreeMap<>(options);
         changed.put(option.label(), value);
-        return new Settings(name, engine, changed);
+        return new Settings(name, engine, changed, remoteServers);
     }
 }

@@ -3,6 +3,7 @@ package io.aplomb.databases.cli;
 import io.aplomb.base.Suggestions;
 import io.aplomb.cluster.cli.Arguments;
 import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.cli.ResourceSetup;
 import io.aplomb.cluster.cli.Tool;
 import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.cluster.node.ClusterNode;
@@ -83,6 +84,10 @@ final class Invocation {
                             : "  " + Suggestions.advice(name, names));
         }
         return new SetStore(node(), name);
+    }
+
+    ResourceSetup resources() {
+        return new ResourceSetup(call, pcs);
     }
 
     /** Runs a pcs command, and discards its output unless it fails. */

@@ -80,7 +80,7 @@ final class MemberCommands {
             set.replicas().stream()
                     .filter(each -> each.state() != Member.State.OFFLINE)
                     .forEach(each -> nodes.add(each.node()));
-            nodes.add(set.primary());
+            set.find(set.primary()).map(Member::node).ifPresent(nodes::add);
         }
         for (String node : nodes) {
             if (node.equals(store.set().primary())) {
@@ -120,6 +120,6 @@ final class MemberCommands {
         return isDone(member)
                 && (member.node().equals(set.primary())
                         || (member.state() == Member.State.STREAMING
-                                && (votes || !member.tags().mayVote())));
+                                && (votes || set.isPassive() || !member.tags().mayVote())));
     }
 }

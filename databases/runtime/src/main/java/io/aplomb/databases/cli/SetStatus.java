@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 /**
  * The status of a replica set, whose components are the fields of the JSON output. Immutable.
  *
- * @param phase initializing, promoting, serving, switching-over or electing
+ * @param phase initializing, promoting, serving, switching-over, electing, suspended or standby
  * @param primary the primary, which during an election is the former one
  * @param protectedByReplica whether a replica can take over automatically
  * @param ports the TCP ports on which the members must be reachable
@@ -105,7 +105,7 @@ public record SetStatus(
 
     /** Combines the committed state with the live states that are known, by node. */
     public static SetStatus of(ReplicaSet set, boolean paused, Map<String, ServerStatus> live) {
-        ServerStatus unknown = new ServerStatus(ServerStatus.Role.UNAVAILABLE, "", -1, "");
+
         return new SetStatus(
                 set.name(),
                 set.settings().engine().label(),
@@ -116,7 +116,13 @@ public record SetStatus(
                 set.isProtected(),
                 set.settings().ports(),
                 set.members().stream()
-                        .map(each -> member(set, each, live.getOrDefault(each.node(), unknown)))
+                        .map(
+                                each ->
+                                        member(
+                                                set,
+                                                each,
+                                                live.getOrDefault(
+                                                        each.node(), ServerStatus.UNKNOWN)))
                         .toList());
     }
 
@@ -146,6 +152,8 @@ public record SetStatus(
             case Phase.Serving _ -> "serving";
             case Phase.SwitchingOver _ -> "switching-over";
             case Phase.Electing _ -> "electing";
+            case Phase.Suspended _ -> "suspended";
+            case Phase.Standby _ -> "standby";
         };
     }
 
@@ -219,6 +227,9 @@ public record SetStatus(
                         ? "another server can take over"
                         : "every write is on a replica";
         String safety = protectedByReplica ? protection : "NO AUTOMATIC FAILOVER";
+        if (phase.equals("standby") || phase.equals("suspended")) {
+            safety = "this site does not hold the ticket";
+        }
         return "%s (%s): %s in epoch %d; %s\n%s"
                 .formatted(
                         name, engine, phase, epoch, paused ? "PAUSED" : safety, TextTable.of(rows));

@@ -4,11 +4,10 @@ import io.aplomb.base.Suggestions;
 import io.aplomb.cluster.cli.Arguments;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.LiveCluster;
+import io.aplomb.cluster.cli.ResourceSetup;
 import io.aplomb.cluster.controller.ClusterState;
-import io.aplomb.cluster.controller.Command;
-import io.aplomb.cluster.controller.StoredSecret;
 import io.aplomb.cluster.model.Element;
-import io.aplomb.cluster.pki.SecretCipher;
+import io.aplomb.cluster.node.SecretStore;
 import io.aplomb.databases.cli.Invocation.Operands;
 import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Member;
@@ -34,7 +33,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * The subcommands that create a replica set: setup and adopt. They examine every node first, and
@@ -244,7 +242,15 @@ final class SetupCommand {
         if (hasId(cluster.configuration(), ids)) {
             errors.add("the name '%s' is in use".formatted(settings.name()));
         }
-        for (String name : SetStore.names(cluster)) {
+        errors.addAll(sharedServers(it, settings, nodes));
+        return errors;
+    }
+
+    /** Describes the sets that would share a server with a new one. */
+    static List<String> sharedServers(Invocation it, Settings settings, List<String> nodes)
+            throws CommandFailure {
+        List<String> errors = new ArrayList<>();
+        for (String name : SetStore.names(it.node().state())) {
             ReplicaSet other = new SetStore(it.node(), name).set();
             Settings theirs = other.settings();
             boolean sameData =
@@ -282,7 +288,7 @@ final class SetupCommand {
         storePassword();
         SetStore store = new SetStore(it.node(), set.name());
         store.create(set);
-        createResource();
+        createResource(it.resources(), set);
         it.progress("preparing the primary on " + set.primary());
         it.await(store, MemberCommands.CLONE_LIMIT, SetupCommand::isServing);
         for (Member replica : set.replicas()) {
@@ -302,7 +308,7 @@ final class SetupCommand {
         return it.finish(store);
     }
 
-    private static boolean isServing(ReplicaSet set) throws CommandFailure {
+    static boolean isServing(ReplicaSet set) throws CommandFailure {
         if (set.phase() instanceof Phase.Initializing) {
             boolean _ = MemberCommands.isDone(set.member(set.primary()));
         } else if (set.phase() instanceof Phase.Electing electing) {
@@ -320,33 +326,23 @@ final class SetupCommand {
                     settings.engine() == Engine.GALERA
                             ? GaleraSetup.newCredentials()
                             : HexFormat.of().formatHex(bytes);
-            String ciphertext = SecretCipher.load(state).encrypt(name, value);
-            String author =
-                    LiveCluster.author(it.call().caller().request(), Optional.of(it.node()));
-            StoredSecret secret = new StoredSecret(ciphertext, author, System.currentTimeMillis());
-            LiveCluster.submit(it.node(), new Command.SetSecret(name, secret, null));
+            new SecretStore(it.node(), state)
+                    .set(
+                            name,
+                            value,
+                            LiveCluster.author(
+                                    it.call().caller().request(), Optional.of(it.node())));
         }
     }
 
-    private void createResource() throws CommandFailure, InterruptedException {
-        String clone = settings.name() + "-clone";
-        it.pcs(
-                "resource",
-                "create",
-                settings.name(),
+    /** Creates the cluster resource of a set whose state and secret exist. */
+    static void createResource(ResourceSetup resources, ReplicaSet set)
+            throws CommandFailure, InterruptedException {
+        resources.createClone(
+                set.name(),
+                set.members().stream().map(Member::node).toList(),
                 "aplomb:" + DatabaseAgent.TYPE,
-                "password={secret:%s}".formatted(settings.replicationSecret()),
-                "promotable",
-                "clone-max=" + nodes.size(),
-                "--disabled");
-        String others =
-                nodes.stream()
-                        .map(node -> "#uname ne " + node)
-                        .collect(Collectors.joining(" and "));
-        it.pcs(
-                "constraint location %s rule resource-discovery=never score=-INFINITY %s"
-                        .formatted(clone, others)
-                        .split(" "));
-        it.pcs("resource", "enable", clone);
+                "password={secret:%s}".formatted(set.settings().replicationSecret()),
+                "promotable");
     }
 }

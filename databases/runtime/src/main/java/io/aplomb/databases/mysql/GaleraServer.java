@@ -13,6 +13,7 @@ import io.aplomb.databases.server.Health;
 import io.aplomb.databases.server.Inspection;
 import io.aplomb.databases.server.Poll;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
@@ -269,6 +270,14 @@ public final class GaleraServer implements DatabaseServer {
         }
         new GaleraJoiner(instance, process).join(upstream.request());
     }
+
+    @Override
+    public Path copyData() throws IOException {
+        throw new IOException("a Galera cluster has no copy at another site");
+    }
+
+    @Override
+    public void removeCopy() {}
 
     /** A server that leaves in order takes its vote with it, so the others keep their quorum. */
     @Override

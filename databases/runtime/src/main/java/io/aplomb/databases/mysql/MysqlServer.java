@@ -8,11 +8,13 @@ import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
 import io.aplomb.databases.model.Settings;
 import io.aplomb.databases.mysql.DataDirectory.Marker;
+import io.aplomb.databases.server.DataCopy;
 import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.Environment;
 import io.aplomb.databases.server.Health;
 import io.aplomb.databases.server.Inspection;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.UUID;
 
@@ -169,6 +171,21 @@ public final class MysqlServer implements DatabaseServer {
     public void follow(Step.Follow upstream) throws IOException, InterruptedException {
         new Follower(instance, upstream).run();
         replica.attached();
+    }
+
+    @Override
+    public Path copyData() throws IOException, InterruptedException {
+        instance.requireMember();
+        return copy().create(environment::progress);
+    }
+
+    @Override
+    public void removeCopy() throws IOException, InterruptedException {
+        copy().remove();
+    }
+
+    private DataCopy copy() {
+        return new DataCopy(instance.data().account(), instance.data().path());
     }
 
     /**

@@ -106,14 +106,17 @@ final class Primary implements AutoCloseable {
     /** See {@link DatabaseServer#handOver}. */
     Position handOver(Phase.SwitchingOver switchover) throws IOException, InterruptedException {
         Session session = instance.session();
-        try (Session target = Upstream.of(instance.environment(), switchover.target()).connect()) {
+        try (Session target =
+                switchover.target().isEmpty()
+                        ? null
+                        : Upstream.of(instance.environment(), switchover.target()).connect()) {
             session.execute("SET GLOBAL event_scheduler = OFF");
             drain(session, switchover);
             ScheduledEvents.record(session);
             endWrites(session);
             Position end = dialect.applied(session);
             Poll poll = new Poll(Session.TIMEOUT);
-            while (!dialect.received(target).includes(end)) {
+            while (target != null && !dialect.received(target).includes(end)) {
                 poll.pauseOrFail(switchover.target() + " has not received the end of the log");
             }
             dialect.acceptLog(session);

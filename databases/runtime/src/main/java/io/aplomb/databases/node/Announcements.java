@@ -21,6 +21,7 @@ record Announcements(String set, List<HistoryEntry> entries) {
     List<ResourceNotice> notices() {
         return entries.stream()
                 .filter(each -> each.kind() != HistoryEntry.Kind.CREATED)
+                .filter(each -> each.kind() != HistoryEntry.Kind.SITE)
                 .filter(each -> each.kind() != HistoryEntry.Kind.SWITCHOVER_STARTED)
                 .map(
                         each ->
@@ -45,7 +46,7 @@ record Announcements(String set, List<HistoryEntry> entries) {
                         case FAILOVER, FORCED_FAILOVER, SWITCHOVER, RESTART, BOOTSTRAP ->
                                 EventKind.PRIMARY_ELECTED;
                         case SERVING, SWITCHOVER_CANCELLED -> EventKind.PRIMARY_SERVING;
-                        case CREATED, ALONE, PROTECTED, DIVERGED, PROBLEM -> null;
+                        case CREATED, SITE, ALONE, PROTECTED, DIVERGED, PROBLEM -> null;
                     };
             if (kind != null) {
                 sink.emit(

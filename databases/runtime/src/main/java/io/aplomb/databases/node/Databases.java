@@ -199,6 +199,14 @@ public final class Databases implements AutoCloseable {
         return all;
     }
 
+    /** Kills this node's server of a set if it accepts writes. It does not need the store. */
+    public void killIfWritable(String name) throws IOException, InterruptedException {
+        LocalMember member = members.get(name);
+        if (member != null) {
+            member.killIfWritable();
+        }
+    }
+
     /**
      * Serves a request that {@link MemberClient} has sent.
      *
@@ -212,6 +220,11 @@ public final class Databases implements AutoCloseable {
                         PlatformJson.write(inspect(MemberClient.decode(request.get(1))));
                 case MemberClient.PREPARE -> {
                     member(request.get(1)).prepareHandOver();
+                    yield "";
+                }
+                case MemberClient.COPY -> member(request.get(1)).copyData(request.get(2));
+                case MemberClient.REMOVE_COPY -> {
+                    member(request.get(1)).removeCopy();
                     yield "";
                 }
                 default -> throw new IOException("unknown request: " + request.getFirst());

@@ -6,6 +6,7 @@ import io.aplomb.databases.endpoint.NodeRole;
 import io.aplomb.databases.endpoint.RoleEndpoint;
 import io.aplomb.databases.endpoint.RoleMetrics;
 import io.aplomb.databases.failover.Change;
+import io.aplomb.databases.failover.Observation;
 import io.aplomb.databases.failover.RefusedException;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Option;
@@ -16,9 +17,11 @@ import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.Health;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -126,6 +129,25 @@ final class LocalMember {
 
     void prepareHandOver() throws IOException, InterruptedException {
         server.prepareHandOver();
+    }
+
+    /** Implements {@link MemberClient#copyData}. */
+    String copyData(String id) throws IOException {
+        CompletableFuture<Path> copy = worker.requestCopy(id);
+        if (copy.isCompletedExceptionally()) {
+            throw new IOException(copy.exceptionNow().getMessage(), copy.exceptionNow());
+        }
+        return copy.isDone() ? copy.resultNow().toString() : "";
+    }
+
+    void removeCopy() throws IOException, InterruptedException {
+        server.removeCopy();
+    }
+
+    void killIfWritable() throws IOException, InterruptedException {
+        if (worker.observation() instanceof Observation.Primary) {
+            server.kill();
+        }
     }
 
     /** Notes that the cluster's state has changed. It does not block. */

@@ -14,6 +14,8 @@ public record MemberClient(Transport transport) {
     static final String STATUS = "status";
     static final String INSPECT = "inspect";
     static final String PREPARE = "prepare";
+    static final String COPY = "copy";
+    static final String REMOVE_COPY = "remove-copy";
 
     /** The daemon's authenticated channel to the machines of the cluster, including itself. */
     public interface Transport {
@@ -36,6 +38,21 @@ public record MemberClient(Transport transport) {
     /** Has the primary do the work that would otherwise prolong a switchover. */
     public void prepareHandOver(String node, String set) throws IOException {
         String _ = call(node, PREPARE, set);
+    }
+
+    /**
+     * Has a member of a standby set copy its data. Its replication pauses meanwhile.
+     *
+     * @param id identifies the copy, so that the request can be repeated
+     * @return the directory of the copy, or an empty text while it is being made
+     */
+    public String copyData(String node, String set, String id) throws IOException {
+        return transport.call(node, List.of(Databases.SERVICE, COPY, set, id));
+    }
+
+    /** Removes the copy that {@link #copyData} has made, if there is one. */
+    public void removeCopy(String node, String set) throws IOException {
+        String _ = call(node, REMOVE_COPY, set);
     }
 
     static ReplicaSet decode(String encoded) {

@@ -59,7 +59,7 @@ final class NodeEnvironment implements Environment {
                 .membership()
                 .find(name)
                 .map(member -> member.addresses().getFirst())
-                .orElse("0.0.0.0");
+                .orElse(settings().remoteServers().getOrDefault(name, "0.0.0.0"));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.aplomb.databases.node;
 
 import io.aplomb.databases.failover.Observation;
+import io.aplomb.databases.model.Position;
 
 /**
  * The live state of one node's server, which is too changeable to be committed. Immutable.
@@ -8,8 +9,16 @@ import io.aplomb.databases.failover.Observation;
  * @param position the end of its log in the engine's notation; empty if unknown
  * @param lagMs the age of a replica's last heartbeat row; 0 for a primary, -1 if unknown
  * @param progress a description of the long work that is in progress, or empty
+ * @param sequence see {@link Position#sequence}; -1 if unknown
+ * @param lastWriteMs see {@link Position#lastWriteMs}
  */
-public record ServerStatus(Role role, String position, long lagMs, String progress) {
+public record ServerStatus(
+        Role role, String position, long lagMs, String progress, long sequence, long lastWriteMs) {
+
+    /** The state of a server that has not answered. */
+    public static final ServerStatus UNKNOWN =
+            new ServerStatus(Role.UNAVAILABLE, "", -1, "", -1, 0);
+
     /** The role that the server itself reports. */
     public enum Role {
         STOPPED,
@@ -20,12 +29,25 @@ public record ServerStatus(Role role, String position, long lagMs, String progre
 
     static ServerStatus of(Observation observation, String progress) {
         return switch (observation) {
-            case Observation.Stopped _ -> new ServerStatus(Role.STOPPED, "", -1, progress);
-            case Observation.Unavailable _ -> new ServerStatus(Role.UNAVAILABLE, "", -1, progress);
+            case Observation.Stopped _ -> new ServerStatus(Role.STOPPED, "", -1, progress, -1, 0);
+            case Observation.Unavailable _ ->
+                    new ServerStatus(Role.UNAVAILABLE, "", -1, progress, -1, 0);
             case Observation.Primary it ->
-                    new ServerStatus(Role.PRIMARY, it.position().text(), 0, progress);
+                    new ServerStatus(
+                            Role.PRIMARY,
+                            it.position().text(),
+                            0,
+                            progress,
+                            it.position().sequence(),
+                            it.position().lastWriteMs());
             case Observation.Replica it ->
-                    new ServerStatus(Role.REPLICA, it.received().text(), it.lagMs(), progress);
+                    new ServerStatus(
+                            Role.REPLICA,
+                            it.received().text(),
+                            it.lagMs(),
+                            progress,
+                            it.received().sequence(),
+                            it.received().lastWriteMs());
         };
     }
 }

@@ -32,6 +32,9 @@ public final class SetStore {
     /** Each refusal means that another node has committed, so few attempts are needed. */
     private static final int MAX_ATTEMPTS = 50;
 
+    /** A name that no node can have. */
+    private static final String NO_NODE = "(none)";
+
     private final ClusterNode node;
     private final String name;
 
@@ -165,11 +168,14 @@ public final class SetStore {
             throws IOException, InterruptedException {
         Map<String, Route.Role> roles = set.roles();
         boolean serves = roles.containsKey(set.primary());
+        // With an empty name, the state would have no roles.
+
+        String retained = set.isPassive() ? NO_NODE : promoted;
         ResourceState state =
                 new ResourceState(
                         version + 1,
                         ReplicaSetCodec.encode(set),
-                        serves ? set.primary() : promoted,
+                        serves ? set.primary() : retained,
                         serves,
                         roles.keySet().stream()
                                 .filter(each -> !each.equals(set.primary()))

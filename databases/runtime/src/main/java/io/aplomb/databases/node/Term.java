@@ -4,11 +4,13 @@ import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.ReplicaSet;
 
 /**
- * The period for which a node's steps stay valid: an epoch, or the election that ends it.
- * Immutable.
+ * The period for which a node's steps stay valid: an epoch, or the election or suspension that ends
+ * it. Immutable.
  */
 record Term(long epoch, boolean electing) {
     static Term of(ReplicaSet set) {
-        return new Term(set.epoch(), set.phase() instanceof Phase.Electing);
+        return new Term(
+                set.epoch(),
+                set.phase() instanceof Phase.Electing || set.phase() instanceof Phase.Suspended);
     }
 }

@@ -8,11 +8,15 @@ import io.aplomb.databases.failover.Quorum;
 import io.aplomb.databases.failover.RefusedException;
 import io.aplomb.databases.failover.Step;
 import io.aplomb.databases.model.Member;
+import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.server.DatabaseServer;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -54,6 +58,15 @@ final class Worker {
     private volatile long stalledAtStep = -1;
     private volatile Observation observation = new Observation.Unavailable("not yet observed");
     private volatile boolean closed;
+
+    /** The copy of the data that was last requested, and its identifier. Guarded by this. */
+    private CompletableFuture<Path> copy =
+            CompletableFuture.failedFuture(new IOException("no copy was requested"));
+
+    private String copyId = "";
+
+    /** The servers of the other site that the running server is known to admit. */
+    private Map<String, String> admitted = Map.of();
 
     /** Whether an earlier commit of this node may still take effect. */
     private boolean uncertain = true;
@@ -121,6 +134,11 @@ final class Worker {
                 server.kill(); // the main process may have left others that still serve clients
             }
             ReplicaSet set = store.set();
+            if (!lastCopy().isDone()) {
+                copyData(set);
+                return true;
+            }
+            admitRemoteServers(set, observed);
             boolean stalled = stalledAtStep == steps.get();
             return perform(planner.next(set, observed, stalled, nowMs()), set);
         } catch (IOException | RefusedException failed) {
@@ -128,6 +146,55 @@ final class Worker {
             uncertain = true;
             return false;
         }
+    }
+
+    private void admitRemoteServers(ReplicaSet set, Observation observed)
+            throws InterruptedException {
+        Map<String, String> wanted = set.settings().remoteServers();
+        boolean running =
+                observed instanceof Observation.Primary || observed instanceof Observation.Replica;
+        if (running && !wanted.equals(admitted) && !set.identity().isEmpty()) {
+            try {
+                server.admitRemoteServers();
+                admitted = wanted;
+            } catch (IOException failed) {
+                LOG.debug("{}: cannot admit the other site: {}", set.name(), failed.getMessage());
+            }
+        }
+    }
+
+    /** The planner starts the server again afterwards. A takeover cancels the copy. */
+    private void copyData(ReplicaSet set) {
+        CompletableFuture<Path> result = lastCopy();
+        try {
+            begin(Term.of(set), new Step.Stop());
+            if (!(set.phase() instanceof Phase.Standby)) {
+                throw new IOException("the set is not a standby");
+            }
+            server.stop();
+            result.complete(server.copyData());
+        } catch (IOException failed) {
+            result.completeExceptionally(failed);
+        } catch (InterruptedException _) {
+            result.completeExceptionally(new IOException("the set has changed during the copy"));
+        } finally {
+            boolean _ = end();
+        }
+    }
+
+    /** Has the server of a standby set stopped, and its data copied, once for each identifier. */
+    synchronized CompletableFuture<Path> requestCopy(String id) {
+        if (!copyId.equals(id) && copy.isDone()) {
+            copyId = id;
+            copy = new CompletableFuture<>();
+            cancelStep();
+            wakeUps.release();
+        }
+        return copy;
+    }
+
+    private synchronized CompletableFuture<Path> lastCopy() {
+        return copy;
     }
 
     /** Returns whether anything was done. An exception means that a commit has failed. */

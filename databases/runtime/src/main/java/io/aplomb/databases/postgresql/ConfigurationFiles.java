@@ -124,6 +124,7 @@ final class ConfigurationFiles {
             // Connections to any loopback address come from the first one.
             sources.add(address.startsWith("127.") ? "127.0.0.1" : address);
         }
+        sources.addAll(environment.settings().remoteServers().values());
         for (String address : sources) {
             rules.append(
                     "hostssl replication,postgres %s %s/%d scram-sha-256\n"
@@ -157,6 +158,38 @@ final class ConfigurationFiles {
         if (!wanted.equals(known)) {
             account.write(file, wanted);
         }
+    }
+
+    /**
+     * Gives a copy of the data directory files of its own, and switches off whatever would reach
+     * the original's archive or its publishers.
+     */
+    void isolate(Path copy) throws IOException, InterruptedException {
+        account.write(
+                copy.resolve("pg_hba.conf"),
+                account.read(Path.of(installation.configured("hba_file"))));
+        account.write(
+                copy.resolve("pg_ident.conf"),
+                account.read(Path.of(installation.configured("ident_file"))));
+        account.write(
+                copy.resolve("postgresql.conf"),
+                """
+                include '%s'
+                data_directory = '%2$s'
+                hba_file = '%2$s/pg_hba.conf'
+                ident_file = '%2$s/pg_ident.conf'
+                external_pid_file = '%2$s/external.pid'
+                """
+                        .formatted(installation.configuration(), copy));
+        Path parameters = copy.resolve("postgresql.auto.conf");
+        account.write(
+                parameters,
+                account.read(parameters)
+                        + """
+                archive_mode = 'off'
+                restore_command = ''
+                max_logical_replication_workers = '0'
+                """);
     }
 
     /** Sets parameters as ALTER SYSTEM does, without the server. */

@@ -5,12 +5,14 @@ import io.aplomb.databases.failover.Quorum;
 import io.aplomb.databases.failover.Step;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
+import io.aplomb.databases.server.DataCopy;
 import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.DiskSpace;
 import io.aplomb.databases.server.Environment;
 import io.aplomb.databases.server.Health;
 import io.aplomb.databases.server.Inspection;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -203,6 +205,28 @@ public final class PostgresqlServer implements DatabaseServer {
     @Override
     public void follow(Step.Follow upstream) throws IOException, InterruptedException {
         new Follower(environment, instance, upstream).follow();
+    }
+
+    @Override
+    public void admitRemoteServers() throws IOException, InterruptedException {
+        instance.install(false);
+    }
+
+    @Override
+    public Path copyData() throws IOException, InterruptedException {
+        instance.requireOwnData();
+        Path copy = copy().create(environment::progress);
+        new ConfigurationFiles(environment, instance.installation()).isolate(copy);
+        return copy;
+    }
+
+    @Override
+    public void removeCopy() throws IOException, InterruptedException {
+        copy().remove();
+    }
+
+    private DataCopy copy() {
+        return new DataCopy(instance.installation().account(), instance.installation().data());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.aplomb.databases.postgresql;
 
 import io.aplomb.databases.failover.Quorum;
+import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
 import io.aplomb.databases.server.Environment;
@@ -13,6 +14,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,9 +57,14 @@ final class Primary {
     /** A failure must not end the promotion. Each replica tries again, and reports it. */
     private void reserveSlots() {
         String slots =
-                environment.set().replicas().stream()
-                        .map(each -> "('" + Upstream.slot(each.node()) + "')")
+                Stream.concat(
+                                environment.set().replicas().stream().map(Member::node),
+                                environment.settings().remoteServers().keySet().stream())
+                        .map(node -> "('" + Upstream.slot(node) + "')")
                         .collect(Collectors.joining(", "));
+        if (slots.isEmpty()) {
+            return;
+        }
         try {
             instance.session()
                     .execute(
@@ -88,7 +95,7 @@ final class Primary {
                     .account()
                     .write(
                             data.resolve(TimelineHistory.file(timeline)),
-                            text + "# epoch " + epoch + "\n");
+                            text + "# epoch %d on %s\n".formatted(epoch, environment.node()));
         }
     }
 
@@ -178,7 +185,7 @@ final class Primary {
         String target =
                 "EXISTS (SELECT FROM pg_stat_replication WHERE state = 'streaming' AND application_name = %s)"
                         .formatted(Session.literal(switchover.target()));
-        if (!instance.session().holds(target)) {
+        if (!switchover.target().isEmpty() && !instance.session().holds(target)) {
             throw new IOException(switchover.target() + " is not streaming");
         }
         drain(switchover);

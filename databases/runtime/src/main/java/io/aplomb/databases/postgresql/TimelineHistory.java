@@ -8,7 +8,8 @@ import java.util.regex.Pattern;
  *
  * <p>Two standbys that are promoted without knowing of each other choose the same timeline number,
  * and may even leave their parent at the same position. Each promotion therefore appends its epoch
- * to the history file as a comment, and a timeline is identified by the whole text of that file.
+ * and node to the history file as a comment, and a timeline is identified by the whole text of that
+ * file.
  *
  * <p>Source: PostgreSQL manual, "Continuous Archiving", section "Timelines".
  *

@@ -5,7 +5,9 @@ import io.aplomb.databases.failover.Quorum;
 import io.aplomb.databases.failover.Step;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
+import io.aplomb.databases.model.Settings;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 
 /**
@@ -89,7 +91,7 @@ public interface DatabaseServer extends AutoCloseable {
 
     /**
      * Closes each client session of the primary as soon as it is outside a transaction. Then ends
-     * all writes, and waits until the target has received the whole log.
+     * all writes, and waits until the target, if there is one, has received the whole log.
      *
      * @return a position that a replica includes exactly if it has the whole log
      * @throws IOException if it fails; the server is then the primary as before, or is stopped
@@ -102,6 +104,19 @@ public interface DatabaseServer extends AutoCloseable {
      * and old data is removed only after the new copy works. A writable server is killed first.
      */
     void follow(Step.Follow upstream) throws IOException, InterruptedException;
+
+    /** Lets the {@linkplain Settings#remoteServers servers of the other site} connect. */
+    default void admitRemoteServers() throws IOException, InterruptedException {}
+
+    /**
+     * Copies the data of the stopped server, for a second server that affects nothing else.
+     *
+     * @return the directory of the copy
+     */
+    Path copyData() throws IOException, InterruptedException;
+
+    /** Removes the result of {@link #copyData}. Any thread may call it. */
+    void removeCopy() throws IOException, InterruptedException;
 
     /** Shuts the server down in order, without reporting success for a commit that is waiting. */
     void stop() throws IOException, InterruptedException;

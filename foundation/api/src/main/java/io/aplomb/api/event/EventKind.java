@@ -120,6 +120,14 @@ public enum EventKind {
     MIRROR_RESUMED(null, Significance.ORDINARY),
     /** The ends of a mirror have changed places. */
     MIRROR_REVERSED(Phase.TAKEOVER, Significance.MOVE),
+    /** A site begins to hand over to the other. The subject is the site. */
+    SITE_SWITCHOVER(Phase.DETECTION, Significance.MOVE),
+    /** A site has stopped writing, because it has lost its lease or the ticket. */
+    SITE_STOPPED(Phase.DETECTION, Significance.TROUBLE),
+    /** A site has received the ticket. */
+    SITE_GRANTED(Phase.TAKEOVER, Significance.MOVE),
+    /** A site serves, and clients are sent to it. */
+    SITE_ACTIVE(Phase.TAKEOVER, Significance.ORDINARY),
     /** Events were dropped because the disk was full or too slow. */
     EVENTS_LOST(null, Significance.ORDINARY);
 

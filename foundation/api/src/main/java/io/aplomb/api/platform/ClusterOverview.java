@@ -2,6 +2,7 @@ package io.aplomb.api.platform;
 
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Immutable status of the cluster's nodes and resources.
@@ -10,6 +11,7 @@ import java.util.Objects;
  * @param trouble why there is no quorum, or what else blocks the cluster; empty if nothing does
  * @param leader the current leader; empty if there is none
  * @param fencing whether lost nodes can be fenced
+ * @param site null unless the cluster is linked to another site
  */
 public record ClusterOverview(
         boolean quorum,
@@ -20,8 +22,8 @@ public record ClusterOverview(
         List<ResourceStatus> resources,
         List<DatabaseStatus> databases,
         List<VolumeStatus> volumes,
-        List<MirrorStatus> mirrors) {
-
+        List<MirrorStatus> mirrors,
+        @Nullable SiteStatus site) {
     public ClusterOverview {
         nodes = List.copyOf(nodes);
         resources = List.copyOf(resources);
@@ -39,25 +41,37 @@ public record ClusterOverview(
             boolean fencing,
             List<NodeStatus> nodes,
             List<ResourceStatus> resources) {
-        this(quorum, trouble, leader, fencing, nodes, resources, List.of(), List.of(), List.of());
+        this(
+                quorum, trouble, leader, fencing, nodes, resources, List.of(), List.of(), List.of(),
+                null);
     }
 
     /** Returns a copy with other databases. */
     public ClusterOverview withDatabases(List<DatabaseStatus> changed) {
         return new ClusterOverview(
-                quorum, trouble, leader, fencing, nodes, resources, changed, volumes, mirrors);
+                quorum, trouble, leader, fencing, nodes, resources, changed, volumes, mirrors,
+                site);
     }
 
     /** Returns a copy with other volumes. */
     public ClusterOverview withVolumes(List<VolumeStatus> changed) {
         return new ClusterOverview(
-                quorum, trouble, leader, fencing, nodes, resources, databases, changed, mirrors);
+                quorum, trouble, leader, fencing, nodes, resources, databases, changed, mirrors,
+                site);
     }
 
     /** Returns a copy with other mirrors. */
     public ClusterOverview withMirrors(List<MirrorStatus> changed) {
         return new ClusterOverview(
-                quorum, trouble, leader, fencing, nodes, resources, databases, volumes, changed);
+                quorum, trouble, leader, fencing, nodes, resources, databases, volumes, changed,
+                site);
+    }
+
+    /** Returns a copy with another site. */
+    public ClusterOverview withSite(@Nullable SiteStatus changed) {
+        return new ClusterOverview(
+                quorum, trouble, leader, fencing, nodes, resources, databases, volumes, mirrors,
+                changed);
     }
 
     /**

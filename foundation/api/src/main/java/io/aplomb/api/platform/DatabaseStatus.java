@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * Immutable status of a replicated database.
  *
- * @param phase initializing, promoting, serving, switching-over or electing
+ * @param phase initializing, promoting, serving, switching-over, electing, suspended or standby
  * @param primary the primary, which during an election is the former one
  * @param protectedByReplica whether a replica can take over automatically
  * @param ports the TCP ports on which the members must be reachable
@@ -55,6 +55,11 @@ public record DatabaseStatus(
     /** Returns whether the primary accepts writes, or is handing over on request. */
     public boolean hasPrimary() {
         return phase.equals("serving") || phase.equals("switching-over");
+    }
+
+    /** Returns whether the set is meant to have no primary, because its site is not active. */
+    public boolean isPassive() {
+        return phase.equals("standby") || phase.equals("suspended");
     }
 
     /** Returns a copy with other members. */

@@ -18,7 +18,7 @@ import java.util.function.Function;
 public final class Topologies {
     /** The names of the bundled topologies. */
     public static final List<String> SHIPPED =
-            List.of("tp5", "module16", "progres", "db-postgresql", "db-mariadb");
+            List.of("tp5", "module16", "progres", "db-postgresql", "db-mariadb", "two-sites");
 
     private static final String FILE = "topology.yaml";
 

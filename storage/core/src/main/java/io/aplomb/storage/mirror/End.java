@@ -37,6 +37,6 @@ public record End(int number, List<String> nodes, String directory) {
 
     /** Returns the form that {@link #parse} reads. */
     public String label() {
-        return String.join(",", nodes) + ":" + directory;
+        return nodes.isEmpty() ? "the other site" : String.join(",", nodes) + ":" + directory;
     }
 }

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
  * @param receiver the only node that may write to the target, while its session lasts
  * @param allowedDeletions what an administrator has allowed beyond the limit, for one run
  * @param lagging whether the alert about the lag has been sent and still applies
+ * @param remote present if one end is at another site
  * @param history the latest events, oldest first
  */
 public record Mirror(
@@ -24,7 +25,22 @@ public record Mirror(
         Optional<Receiver> receiver,
         long allowedDeletions,
         boolean lagging,
+        Optional<Remote> remote,
         List<MirrorEvent> history) {
+
+    /**
+     * The end at the other site. The site's ticket then decides the direction and the epoch.
+     *
+     * @param end its {@linkplain End#number number}
+     * @param online its nodes that were online at the last report
+     */
+    public record Remote(int end, List<String> online) {
+
+        /** Copies the list. */
+        public Remote {
+            online = List.copyOf(online);
+        }
+    }
 
     /** A node, in one session of its membership. */
     public record Receiver(String node, long session) {}
@@ -46,7 +62,34 @@ public record Mirror(
                 Optional.empty(),
                 0,
                 false,
+                Optional.empty(),
                 List.of(new MirrorEvent(1, nowMs, MirrorEvent.Kind.CREATED, text)));
+    }
+
+    /** Returns a copy of a new mirror in which the end with a number is at another site. */
+    public Mirror withRemoteEnd(int number) {
+        Optional<Remote> end = Optional.of(new Remote(number, List.of()));
+        return new Mirror(
+                settings,
+                epoch,
+                source,
+                target,
+                phase,
+                receiver,
+                allowedDeletions,
+                lagging,
+                end,
+                history);
+    }
+
+    /** Returns whether an end is at another site. */
+    public boolean isRemote(End end) {
+        return remote.filter(each -> each.end() == end.number()).isPresent();
+    }
+
+    /** Returns the ends in this cluster, the source first. */
+    public List<End> localEnds() {
+        return Stream.of(source, target).filter(each -> !isRemote(each)).toList();
     }
 
     /** Returns the name, which is also that of the cluster resource. */
@@ -56,17 +99,18 @@ public record Mirror(
 
     /** Returns the end that a node belongs to. */
     public Optional<End> endOf(String node) {
-        return Stream.of(source, target).filter(each -> each.nodes().contains(node)).findFirst();
+        return localEnds().stream().filter(each -> each.nodes().contains(node)).findFirst();
     }
 
-    /** Returns the nodes of both ends. */
+    /** Returns the nodes of the ends in this cluster. */
     public List<String> nodes() {
-        return Stream.concat(source.nodes().stream(), target.nodes().stream()).toList();
+        return localEnds().stream().flatMap(each -> each.nodes().stream()).toList();
     }
 
     /** Returns whether the direction is about to change, so that no node may be promoted. */
     public boolean isReversing() {
         return phase instanceof MirrorPhase.SwitchingOver
+                || phase instanceof MirrorPhase.Drained
                 || phase instanceof MirrorPhase.FailingOver;
     }
 

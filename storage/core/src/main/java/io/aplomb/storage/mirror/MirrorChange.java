@@ -1,5 +1,6 @@
 package io.aplomb.storage.mirror;
 
+import java.util.List;
 import java.util.Map;
 
 /** A change to a {@link Mirror}, which {@link MirrorTransitions} applies. */
@@ -36,6 +37,12 @@ public sealed interface MirrorChange {
 
     /** No change but those that follow from the nodes' sessions. */
     record Check() implements MirrorChange {}
+
+    /** The other site has reported its end, and those of its nodes that are online. */
+    record SeeRemote(End end, List<String> online) implements MirrorChange {}
+
+    /** The site's ticket, in an epoch, gives this cluster's end a part. */
+    record Direct(long epoch, Direction direction) implements MirrorChange {}
 
     /** An administrator sets options, by label. */
     record Configure(Map<String, String> options) implements MirrorChange {}

@@ -34,6 +34,7 @@ public final class MirrorCodec {
                                     .setAttempt(it.attempt())
                                     .setTimeoutSeconds(it.timeoutSeconds())
                                     .addAllFrozen(it.frozen()));
+            case MirrorPhase.Drained it -> out.setDrained(it.attempt());
             case MirrorPhase.FailingOver _ -> out.setFailingOver(true);
         }
         mirror.receiver()
@@ -43,6 +44,13 @@ public final class MirrorCodec {
                                         MirrorProto.Receiver.newBuilder()
                                                 .setNode(it.node())
                                                 .setSession(it.session())));
+        mirror.remote()
+                .ifPresent(
+                        it ->
+                                out.setRemote(
+                                        MirrorProto.Remote.newBuilder()
+                                                .setEnd(it.end())
+                                                .addAllOnline(it.online())));
         mirror.history().forEach(each -> out.addHistory(write(each)));
         return out.build().toByteString();
     }
@@ -69,6 +77,12 @@ public final class MirrorCodec {
                             : Optional.empty(),
                     it.getAllowedDeletions(),
                     it.getLagging(),
+                    it.hasRemote()
+                            ? Optional.of(
+                                    new Mirror.Remote(
+                                            it.getRemote().getEnd(),
+                                            it.getRemote().getOnlineList()))
+                            : Optional.empty(),
                     it.getHistoryList().stream().map(MirrorCodec::read).toList());
         } catch (InvalidProtocolBufferException damaged) {
             throw new IllegalArgumentException("not the state of a mirror", damaged);
@@ -85,6 +99,7 @@ public final class MirrorCodec {
                             it.getSwitchingOver().getAttempt(),
                             it.getSwitchingOver().getTimeoutSeconds(),
                             it.getSwitchingOver().getFrozenList());
+            case DRAINED -> new MirrorPhase.Drained(it.getDrained());
             case FAILING_OVER -> new MirrorPhase.FailingOver();
             case PHASE_NOT_SET ->
                     throw new IllegalArgumentException("a mirror has an unknown phase");

@@ -11,6 +11,9 @@ import java.util.List;
  *                           SwitchingOver --timeout--&gt; Following
  * any --failover--&gt; FailingOver --*no node is receiving--&gt; Rejoining
  * </pre>
+ *
+ * <p>Between two sites, the last run leads to {@link Drained}, and only a {@link Direction}
+ * reverses the ends.
  */
 public sealed interface MirrorPhase {
 
@@ -37,6 +40,9 @@ public sealed interface MirrorPhase {
         }
     }
 
+    /** The target has everything from the frozen source at the other site. */
+    record Drained(long attempt) implements MirrorPhase {}
+
     /** The target becomes the source as it is, once its receiver has stopped. */
     record FailingOver() implements MirrorPhase {}
 
@@ -46,7 +52,7 @@ public sealed interface MirrorPhase {
             case Following _ -> "following";
             case Rejoining _ -> "rejoining";
             case Held _ -> "held";
-            case SwitchingOver _ -> "switching-over";
+            case SwitchingOver _, Drained _ -> "switching-over";
             case FailingOver _ -> "failing-over";
         };
     }

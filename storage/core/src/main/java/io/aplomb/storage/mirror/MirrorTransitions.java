@@ -32,6 +32,7 @@ public final class MirrorTransitions {
     private Optional<Mirror.Receiver> receiver;
     private long allowedDeletions;
     private boolean lagging;
+    private Optional<Mirror.Remote> remote;
 
     private MirrorTransitions(Mirror mirror, Map<String, Long> sessions, long nowMs) {
         this.sessions = sessions;
@@ -45,6 +46,7 @@ public final class MirrorTransitions {
         this.receiver = mirror.receiver();
         this.allowedDeletions = mirror.allowedDeletions();
         this.lagging = mirror.lagging();
+        this.remote = mirror.remote();
     }
 
     /**
@@ -58,8 +60,8 @@ public final class MirrorTransitions {
             throws MirrorRefusedException {
         MirrorTransitions next = new MirrorTransitions(mirror, sessions, nowMs);
         next.apply(change);
-        if (next.phase instanceof FailingOver && !next.hasReceiver()) {
-            next.reverse(new Rejoining(), Kind.FAILOVER);
+        if (next.phase instanceof FailingOver && !next.hasReceiver() && next.remote.isEmpty()) {
+            next.reverse(next.epoch + 1, new Rejoining(), Kind.FAILOVER);
         }
         return next.state();
     }
@@ -77,6 +79,9 @@ public final class MirrorTransitions {
             case MirrorChange.Frozen(String node, long attempt) -> freeze(node, attempt);
             case MirrorChange.Cancel(long attempt, String reason) -> cancel(attempt, reason);
             case MirrorChange.Check() -> {}
+            case MirrorChange.SeeRemote(End end, List<String> online) -> seeRemote(end, online);
+            case MirrorChange.Direct(long siteEpoch, Direction direction) ->
+                    direct(siteEpoch, direction);
             case MirrorChange.Configure(Map<String, String> options) ->
                     settings = settings.with(options);
             case MirrorChange.Resume(long allowed) -> resume(allowed);
@@ -84,6 +89,54 @@ public final class MirrorTransitions {
             case MirrorChange.Switchover(long timeoutSeconds) -> switchOver(timeoutSeconds);
             case MirrorChange.Failover(long known) -> failOver(known);
         }
+    }
+
+    private void seeRemote(End end, List<String> online) {
+        if (state().isRemote(end)) {
+            remote = Optional.of(new Mirror.Remote(end.number(), online));
+            source = source.number() == end.number() ? end : source;
+            target = target.number() == end.number() ? end : target;
+        }
+    }
+
+    private void direct(long siteEpoch, Direction direction) {
+        if (remote.isEmpty() || siteEpoch < epoch) {
+            return;
+        }
+        boolean isSource = state().isRemote(target);
+        switch (direction) {
+            case Direction.Source _ when isSource -> phase = new Following();
+            case Direction.Source _ when hasReceiver() -> phase = new FailingOver();
+            case Direction.Source it ->
+                    reverse(
+                            siteEpoch,
+                            new Following(),
+                            it.lossless() ? Kind.SWITCHOVER : Kind.FAILOVER);
+            case Direction.Frozen(long attempt) -> {
+                if (isSource && !hasAttempt(attempt)) {
+                    phase = new SwitchingOver(attempt, 0, List.of());
+                }
+            }
+            case Direction.Target(boolean lossless) when isSource ->
+                    reverse(
+                            siteEpoch,
+                            lossless ? new Following() : new Rejoining(),
+                            lossless ? Kind.SWITCHOVER : Kind.FAILOVER);
+            case Direction.Target _ -> phase = state().isReversing() ? new Following() : phase;
+            case Direction.Draining(long attempt) -> {
+                if (!isSource
+                        && !hasAttempt(attempt)
+                        && (phase instanceof Following || state().isReversing())) {
+                    phase = new SwitchingOver(attempt, 0, source.nodes());
+                }
+            }
+        }
+        epoch = siteEpoch;
+    }
+
+    private boolean hasAttempt(long attempt) {
+        return (phase instanceof SwitchingOver it && it.attempt() == attempt)
+                || phase.equals(new MirrorPhase.Drained(attempt));
     }
 
     private void claim(Mirror.Receiver candidate) {
@@ -106,8 +159,10 @@ public final class MirrorTransitions {
                     "%d files of the copy had other contents than the source, and were copied again"
                             .formatted(report.repaired()));
         }
-        if (report.run().attempt() != 0) {
-            reverse(new Following(), Kind.SWITCHOVER);
+        if (report.run().attempt() != 0 && remote.isPresent()) {
+            phase = new MirrorPhase.Drained(report.run().attempt());
+        } else if (report.run().attempt() != 0) {
+            reverse(epoch + 1, new Following(), Kind.SWITCHOVER);
         } else if (report.run().setsAside()) {
             phase = new Following();
             if (report.diverged() > 0) {
@@ -153,7 +208,10 @@ public final class MirrorTransitions {
     }
 
     private void cancel(long attempt, String reason) {
-        if (phase instanceof SwitchingOver it && it.attempt() == attempt) {
+        // Only the site's ticket may make its source writable again.
+        if (phase instanceof SwitchingOver it
+                && it.attempt() == attempt
+                && !state().isRemote(target)) {
             phase = new Following();
             record(Kind.SWITCHOVER_CANCELLED, reason);
         }
@@ -177,6 +235,9 @@ public final class MirrorTransitions {
 
     private void switchOver(long timeoutSeconds) throws MirrorRefusedException {
         require(
+                remote.isEmpty(),
+                "the direction follows the active site; use: aplomb site switchover");
+        require(
                 phase instanceof Following,
                 "the mirror is %s; it must be following".formatted(phase.label()));
         require(hasReceiver(), "no node is receiving at " + target.label());
@@ -185,18 +246,22 @@ public final class MirrorTransitions {
     }
 
     private void failOver(long known) throws MirrorRefusedException {
+        require(
+                remote.isEmpty(),
+                "the direction follows the active site; use: aplomb site failover");
         require(known == epoch, "the direction has changed meanwhile");
         phase = new FailingOver();
     }
 
-    private void reverse(MirrorPhase next, Kind kind) {
+    private void reverse(long nextEpoch, MirrorPhase next, Kind kind) {
         End former = source;
         source = target;
         target = former;
-        epoch++;
+        epoch = nextEpoch;
         phase = next;
         receiver = Optional.empty();
         allowedDeletions = 0;
+        lagging &= remote.isEmpty(); // the other site watches the lag now
         record(kind, "%s is the source of epoch %d".formatted(source.label(), epoch));
     }
 
@@ -231,6 +296,7 @@ public final class MirrorTransitions {
                 receiver,
                 allowedDeletions,
                 lagging,
+                remote,
                 history);
     }
 }

@@ -36,7 +36,8 @@ public record Run(Mirror.Receiver receiver, long epoch, long attempt, boolean se
                                     mirror.epoch(),
                                     mirror.isFrozen(sessions) ? switching.attempt() : 0,
                                     false));
-            case MirrorPhase.Held _, MirrorPhase.FailingOver _ -> Optional.empty();
+            case MirrorPhase.Held _, MirrorPhase.Drained _, MirrorPhase.FailingOver _ ->
+                    Optional.empty();
         };
     }
 

@@ -90,6 +90,10 @@ final class CopyCommands {
         MirrorStore store = it.store();
         MirrorStore.View view = store.view();
         Mirror mirror = view.mirror();
+        if (mirror.remote().isPresent()) {
+            throw CommandFailure.because(
+                    "the direction follows the active site; use: aplomb site failover");
+        }
         String loss = loss(it, view);
         if (!it.arguments().has("--force")) {
             boolean sourceUp =

@@ -15,6 +15,8 @@ public record MirrorClient(Transport transport) {
     static final String INSPECT = "inspect";
     static final String MARK = "mark";
     static final String KEPT = "kept";
+    static final String COPY = "copy";
+    static final String REMOVE_COPY = "remove-copy";
 
     /** The daemon's authenticated channel to the machines of the cluster, including itself. */
     public interface Transport {
@@ -49,6 +51,20 @@ public record MirrorClient(Transport transport) {
 
     KeptFiles.Listing kept(String node, End end, String part) throws IOException {
         return call(KeptFiles.Listing.class, node, KEPT, end.directory(), part);
+    }
+
+    /**
+     * Has a node make a {@link DrillCopy}.
+     *
+     * @param id identifies the copy, so that the request can be repeated
+     * @return its directory, or an empty text while it is being made
+     */
+    String copy(String node, String mirror, String id) throws IOException {
+        return call(String.class, node, COPY, mirror, id);
+    }
+
+    void removeCopy(String node, String mirror) throws IOException {
+        Boolean _ = call(Boolean.class, node, REMOVE_COPY, mirror, "");
     }
 
     private <T> T call(

@@ -9,10 +9,13 @@ import io.aplomb.storage.mirror.Run;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +51,11 @@ final class MirrorMember {
     private volatile @Nullable Mark mark;
     private volatile String problem = "";
     private volatile String awaited = "";
+
+    /** The copy for a drill, and its identifier. Guarded by this. */
+    private FutureTask<Path> copy = new FutureTask<>(() -> Path.of(""));
+
+    private String copyId = "";
 
     MirrorMember(MirrorStore store, MirrorFiles files, MachineStreams streams) {
         this.store = store;
@@ -166,8 +174,10 @@ final class MirrorMember {
             throws IOException, InterruptedException {
         if (Files.exists(files.promoted())) {
             awaited = "the resources that use the source have not stopped";
-        } else if (!switching.frozen().contains(self)) {
-            protection.enable();
+            return;
+        }
+        protection.enable();
+        if (!switching.frozen().contains(self)) {
             awaited = String.join("; ", Writers.of(directory.path()));
             if (awaited.isEmpty()) {
                 commit(new MirrorChange.Frozen(self, switching.attempt()));
@@ -259,6 +269,26 @@ final class MirrorMember {
             running.verifyAfter(timeMs);
         }
         return timeMs;
+    }
+
+    /** Implements {@link MirrorClient#copy}. */
+    synchronized String copy(String id) throws IOException {
+        if (!id.equals(copyId)) {
+            copy.cancel(true);
+            copyId = id;
+            copy = new FutureTask<>(new DrillCopy(directory.path(), files.paths())::create);
+            Thread _ = Thread.ofPlatform().daemon().name("mirror-drill").start(copy);
+        }
+        if (copy.state() == Future.State.FAILED) {
+            throw new IOException(copy.exceptionNow().getMessage(), copy.exceptionNow());
+        }
+        return copy.state() == Future.State.SUCCESS ? copy.resultNow().toString() : "";
+    }
+
+    /** Implements {@link MirrorClient#removeCopy}. */
+    synchronized void removeCopy() throws IOException, InterruptedException {
+        copy.cancel(true);
+        new DrillCopy(directory.path(), files.paths()).remove();
     }
 
     /** Serves a run, if this node is a source. */

@@ -71,7 +71,8 @@ public final class MirrorStatuses {
                     "the lag exceeds %s s".formatted(mirror.settings().text(MirrorOption.MAX_LAG)));
         }
         for (End end : List.of(mirror.source(), mirror.target())) {
-            if (end.nodes().stream().noneMatch(view.sessions()::containsKey)) {
+            if (!end.nodes().isEmpty()
+                    && end.nodes().stream().noneMatch(view.sessions()::containsKey)) {
                 problems.add(end.label() + " is offline");
             }
         }

@@ -15,11 +15,11 @@ import io.aplomb.storage.mirror.MirrorEvent;
 import io.aplomb.storage.mirror.MirrorRefusedException;
 import io.aplomb.storage.mirror.MirrorTransitions;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** The committed state of one mirror, in the cluster's store. Thread-safe. */
 record MirrorStore(ClusterNode node, String name) {
@@ -44,12 +44,14 @@ record MirrorStore(ClusterNode node, String name) {
         ClusterState state = node.state();
         ResourceState stored = Objects.requireNonNull(state.resourceStates().get(name), name);
         Mirror mirror = MirrorCodec.decode(stored.value());
-        return new View(
-                stored.version(),
-                mirror,
-                mirror.nodes().stream()
-                        .filter(state::isUp)
-                        .collect(Collectors.toMap(each -> each, state::sessionId)));
+        Map<String, Long> sessions = new HashMap<>();
+        // The sessions of another site are unknown, and none of its nodes is a receiver here.
+        mirror.remote()
+                .ifPresent(remote -> remote.online().forEach(each -> sessions.put(each, 0L)));
+        mirror.nodes().stream()
+                .filter(state::isUp)
+                .forEach(each -> sessions.put(each, state.sessionId(each)));
+        return new View(stored.version(), mirror, sessions);
     }
 
     Mirror mirror() {
@@ -117,14 +119,17 @@ record MirrorStore(ClusterNode node, String name) {
 
     private Reply submit(long version, Mirror mirror, List<MirrorEvent> events)
             throws IOException, InterruptedException {
-        String promoted = mirror.isReversing() ? "" : mirror.source().nodes().getFirst();
+        String promoted =
+                mirror.isReversing() || mirror.remote().isPresent()
+                        ? ""
+                        : mirror.source().nodes().getFirst();
         ResourceState state =
                 new ResourceState(
                         version + 1,
                         MirrorCodec.encode(mirror),
                         promoted,
                         !promoted.isEmpty(),
-                        mirror.target().nodes());
+                        mirror.remote().isPresent() ? List.of() : mirror.target().nodes());
         List<ResourceNotice> notices =
                 events.stream()
                         .filter(each -> each.kind().isAlert())

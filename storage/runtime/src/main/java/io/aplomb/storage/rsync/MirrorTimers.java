@@ -82,7 +82,8 @@ final class MirrorTimers {
     }
 
     private Optional<MirrorChange> cancellation(MirrorStore.View view) {
-        if (!(view.mirror().phase() instanceof MirrorPhase.SwitchingOver it)) {
+        if (!(view.mirror().phase() instanceof MirrorPhase.SwitchingOver it)
+                || view.mirror().remote().isPresent()) {
             return Optional.empty();
         }
         String self = store.node().self();
@@ -105,6 +106,9 @@ final class MirrorTimers {
     }
 
     private Optional<MirrorChange> lag(MirrorStore.View view) {
+        if (view.mirror().isRemote(view.mirror().target())) {
+            return Optional.empty();
+        }
         long limitS = view.mirror().settings().number(MirrorOption.MAX_LAG);
         long epochS = epoch.seconds(view.mirror().epoch());
         long receiverS = receiver.seconds(view.receiver());

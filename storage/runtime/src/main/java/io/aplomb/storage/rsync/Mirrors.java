@@ -36,6 +36,7 @@ public final class Mirrors implements AutoCloseable {
     private final Path state;
     private final Map<String, MirrorMember> members = new ConcurrentHashMap<>();
     private volatile @Nullable Attachment attachment;
+    private volatile boolean caughtUp;
 
     private record Attachment(ClusterNode node, MachineStreams streams) {}
 
@@ -52,11 +53,13 @@ public final class Mirrors implements AutoCloseable {
     /** Follows a node that has just started, and resumes the members of an earlier daemon. */
     public void attach(ClusterNode node, MachineStreams streams) {
         close();
+        caughtUp = false;
         attachment = new Attachment(node, streams);
         AtomicBoolean resumed = new AtomicBoolean();
         var _ =
                 node.subscribeState(
                         now -> {
+                            caughtUp = true;
                             members.values().forEach(MirrorMember::wake);
                             if (!resumed.getAndSet(true)) {
                                 Thread _ =
@@ -106,7 +109,8 @@ public final class Mirrors implements AutoCloseable {
     /** Returns whether the resource is started, and runs its member if so. */
     synchronized boolean monitor(String name) throws IOException {
         boolean started = Files.exists(files(name).started());
-        if (started && hasMember(name)) {
+        // Until the node has caught up, its state may give it a part that it no longer has.
+        if (started && caughtUp && hasMember(name)) {
             start(name);
         }
         return started;
@@ -189,11 +193,23 @@ public final class Mirrors implements AutoCloseable {
                                 .initialize(PlatformJson.read(request.get(2), Mark.class));
                         yield true;
                     }
+                    case MirrorClient.COPY -> member(subject).copy(request.get(2));
+                    case MirrorClient.REMOVE_COPY -> removeCopy(subject);
                     case MirrorClient.KEPT ->
                             new KeptFiles(new MirrorDirectory(Path.of(subject)).metadata())
                                     .list(request.get(2));
                     default -> throw new IOException("unknown request: " + request.getFirst());
                 });
+    }
+
+    private boolean removeCopy(String name) throws IOException {
+        try {
+            member(name).removeCopy();
+            return true;
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new IOException("the daemon is shutting down", interrupted);
+        }
     }
 
     /** Serves the stream of a run. The arguments are the mirror's name and the run's attempt. */

@@ -70,7 +70,7 @@ final class ReportCommands {
         String part = it.arguments().operands().size() > 1 ? it.operand(1) : "";
         Map<String, KeptFiles.Listing> byNode = new TreeMap<>();
         List<List<String>> rows = new ArrayList<>(List.of(List.of("MODIFIED", "BYTES", "FILE")));
-        for (End end : List.of(view.mirror().target(), view.mirror().source())) {
+        for (End end : view.mirror().localEnds().reversed()) {
             Optional<String> node =
                     end.nodes().stream().filter(view.sessions()::containsKey).findFirst();
             if (node.isEmpty()) {

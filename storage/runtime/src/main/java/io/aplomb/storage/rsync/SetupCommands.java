@@ -10,6 +10,7 @@ import io.aplomb.storage.mirror.MirrorEvent;
 import io.aplomb.storage.mirror.MirrorOption;
 import io.aplomb.storage.mirror.MirrorPhase;
 import io.aplomb.storage.mirror.MirrorSettings;
+import io.aplomb.storage.mirror.MirrorSummary;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Stream;
 
 /** The subcommands that define a mirror. They examine every node before they change anything. */
 final class SetupCommands {
@@ -62,7 +62,37 @@ final class SetupCommands {
         return awaitCopy(it, store);
     }
 
-    private static int awaitCopy(MirrorCall it, MirrorStore store)
+    /**
+     * Creates this site's end of a mirror between sites, without waiting for a copy.
+     *
+     * @param source the other site's end, if that is the source
+     */
+    static void createEnd(MirrorCall it, String name, String text, Optional<MirrorSummary> source)
+            throws CommandFailure, IOException, InterruptedException {
+        it.resources().requireFreeName(name);
+        String identity = source.map(MirrorSummary::identity).orElse(UUID.randomUUID().toString());
+        MirrorSettings settings = new MirrorSettings(name, identity, Map.of());
+        End remote = source.map(MirrorSummary::end).orElse(new End(2, List.of(), ""));
+        End local = end(3 - remote.number(), text);
+        long nowMs = System.currentTimeMillis();
+        Mirror mirror =
+                (source.isPresent()
+                                ? Mirror.create(settings, remote, local, nowMs)
+                                : Mirror.create(settings, local, remote, nowMs))
+                        .withRemoteEnd(remote.number());
+        it.resources().requireOnline(local.nodes());
+        requireNoOverlap(it, mirror);
+        if (source.isPresent()) {
+            confirmIfNotEmpty(it, local);
+        } else {
+            boolean _ = hasFiles(it, local);
+        }
+        writeMark(it, mirror, local);
+        new MirrorStore(it.call().cluster().node(), name).create(mirror);
+        it.resources().createClone(name, local.nodes(), "aplomb:" + MirrorAgent.TYPE, "clone");
+    }
+
+    static int awaitCopy(MirrorCall it, MirrorStore store)
             throws CommandFailure, IOException, InterruptedException {
         Mirror before = store.mirror();
         it.await(store, () -> !(store.mirror().phase() instanceof MirrorPhase.Rejoining));
@@ -171,7 +201,7 @@ final class SetupCommands {
         MirrorStore store = it.store();
         Mirror mirror = store.mirror();
         End end =
-                Stream.of(mirror.source(), mirror.target())
+                mirror.localEnds().stream()
                         .filter(
                                 each ->
                                         End.parse(each.number(), it.operand(1))

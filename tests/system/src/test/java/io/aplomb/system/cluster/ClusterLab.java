@@ -139,11 +139,14 @@ public final class ClusterLab implements AutoCloseable {
     /** Starts the daemons, and makes all machines a cluster that starts at boot. */
     public void form(String name) throws Exception {
         startDaemons(machines());
-        LabMachine first = machines().getFirst();
+        form(name, machines());
+    }
+
+    /** Makes machines whose daemons are running a cluster that starts at boot. */
+    public void form(String name, List<LabMachine> nodes) throws Exception {
+        LabMachine first = nodes.getFirst();
         StringBuilder setup = new StringBuilder("cluster setup " + name);
-        machines()
-                .forEach(
-                        each -> setup.append(" %s addr=%s".formatted(each.name(), each.address())));
+        nodes.forEach(each -> setup.append(" %s addr=%s".formatted(each.name(), each.address())));
         pcs(first, setup.toString());
         pcs(first, "cluster start --all --wait=60");
         pcs(first, "cluster enable --all");

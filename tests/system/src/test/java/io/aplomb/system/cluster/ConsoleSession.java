@@ -2,6 +2,7 @@ package io.aplomb.system.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.cluster.cli.command.ClusterPrograms;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.testkit.ProjectDirectory;
 import java.io.IOException;
@@ -19,7 +20,7 @@ import java.util.regex.Pattern;
 public final class ConsoleSession {
 
     private static final Pattern BLOCK = Pattern.compile("```console\n(.*?)```", Pattern.DOTALL);
-    private static final Pattern PROMPT = Pattern.compile("(\\w+)# (.*)");
+    private static final Pattern PROMPT = Pattern.compile("([\\w,-]+)# (.*)");
     private static final String MAY_FAIL = " || true";
     private static final Duration LIMIT = Duration.ofMinutes(3);
 
@@ -36,10 +37,23 @@ public final class ConsoleSession {
         String output = "";
         for (String line : lines) {
             Matcher prompt = PROMPT.matcher(line);
-            if (prompt.matches()) {
+            if (prompt.matches() && prompt.group(1).contains(",")) {
+                switchPower(lab, prompt.group(1).split(","), prompt.group(2));
+            } else if (prompt.matches()) {
                 output = execute(lab, lab.machine(prompt.group(1)), prompt.group(2));
             } else {
                 assertThat(output).as(lab::logs).contains(line);
+            }
+        }
+    }
+
+    private static void switchPower(ClusterLab lab, String[] names, String event) throws Exception {
+        assertThat(event).isIn("(the machines lose power)", "(the machines start)");
+        for (String name : names) {
+            if (event.contains("start")) {
+                lab.bootAgain(lab.machine(name));
+            } else {
+                lab.machine(name).powerOff();
             }
         }
     }
@@ -53,7 +67,11 @@ public final class ConsoleSession {
             lab.awaitStatus(other, "OFFLINE: [ %s ]".formatted(machine.name()));
             return "";
         }
-        if (!command.startsWith("aplomb ")) {
+        // The daemon runs a command much faster than a new JVM, but has no shell and no status
+        // command.
+        if (!command.startsWith("aplomb ")
+                || command.contains(" < ")
+                || command.equals("aplomb status")) {
             return machine.runChecked(
                     "timeout",
                     Long.toString(LIMIT.toSeconds()),
@@ -62,6 +80,9 @@ public final class ConsoleSession {
                     "exec 2>&1; " + command);
         }
         String arguments = command.replace(MAY_FAIL, "").substring("aplomb ".length());
+        if (!ClusterPrograms.names().contains(arguments.split(" ")[0])) {
+            arguments = "pcs " + arguments;
+        }
         AdminSocket.Result result;
         try {
             result = AdminSocket.of(machine).within(LIMIT).ask(arguments.split(" "));

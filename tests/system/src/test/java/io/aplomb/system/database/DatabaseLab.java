@@ -175,16 +175,22 @@ public final class DatabaseLab implements AutoCloseable {
 
     /** Connects from the client machine as the application. */
     public Connection connect(LabMachine server) throws SQLException, IOException {
+        return connect(lab, engine, server, "app");
+    }
+
+    /** Connects from the client machine to a database whose user and password have its name. */
+    public static Connection connect(ClusterLab lab, Engine engine, LabMachine server, String name)
+            throws IOException {
         boolean postgresql = engine == Engine.POSTGRESQL;
         String url =
                 postgresql
-                        ? "jdbc:postgresql://%s/app?connectTimeout=2&socketTimeout=30&sslmode=disable"
-                        : "jdbc:mariadb://%s/app?connectTimeout=2000&socketTimeout=30000&allowPublicKeyRetrieval=true";
+                        ? "jdbc:postgresql://%s/%s?connectTimeout=2&socketTimeout=30&sslmode=disable"
+                        : "jdbc:mariadb://%s/%s?connectTimeout=2000&socketTimeout=30000&allowPublicKeyRetrieval=true";
         return lab.machine("client")
                 .call(
                         () ->
                                 DriverManager.getConnection(
-                                        url.formatted(server.address()), "app", "app"));
+                                        url.formatted(server.address(), name), name, name));
     }
 
     /** Runs a statement as the application. */

@@ -37,6 +37,7 @@ public final class ClusterUsage {
                     Map.entry("volume", "Replicated file volumes: create, status, grow, heal."),
                     Map.entry(
                             "mirror", "One-way copies of directories: create, status, switchover."),
+                    Map.entry("site", "The recovery site: status, switchover, failover, drill."),
                     Map.entry("secret", "Passwords that the cluster keeps encrypted."),
                     Map.entry("top", "Live view of the cluster status; q quits."),
                     Map.entry("crm_mon", "Cluster status in the format of Pacemaker's crm_mon."),
@@ -80,6 +81,6 @@ public final class ClusterUsage {
      */
     public static boolean isHidden(String command) {
         return PROGRAMS.containsKey(command)
-                && !List.of("top", "secret", "db", "volume", "mirror").contains(command);
+                && !List.of("top", "secret", "db", "volume", "mirror", "site").contains(command);
     }
 }

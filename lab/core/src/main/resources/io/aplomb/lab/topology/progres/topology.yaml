@@ -96,4 +96,4 @@ machines:
 left-out:
   percona1, percona2: PostgreSQL is used instead, and runs on the machines of the Tomcats
   glusterfs1, glusterfs2: file servers are not implemented yet; documents are in the database
-  cerist: the recovery site is not implemented yet
+  cerist: the recovery site is in the lab two-sites

@@ -1,0 +1,47 @@
+package io.aplomb.daemon;
+
+import io.aplomb.daemon.cache.Peers;
+import io.aplomb.databases.node.MemberClient;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Requests to the machines of the cluster, on one lasting connection for each. Thread-safe. */
+final class PooledTransport implements MemberClient.Transport {
+
+    private final String self;
+    private final MemberClient.Transport local;
+    private final Peers peers;
+    private final Map<String, Peers.Connection> connections = new ConcurrentHashMap<>();
+
+    /**
+     * Creates the pool. A request may be delivered twice.
+     *
+     * @param local serves the requests to this machine
+     */
+    PooledTransport(String self, MemberClient.Transport local, Peers peers) {
+        this.self = self;
+        this.local = local;
+        this.peers = peers;
+    }
+
+    @Override
+    public String call(String machine, List<String> request) throws IOException {
+        if (machine.equals(self)) {
+            return local.call(machine, request);
+        }
+        // A connection that is in use is not in the map, so a slow request delays no other.
+        Peers.Connection connection =
+                Objects.requireNonNullElseGet(
+                        connections.remove(machine), () -> peers.connection(machine));
+        try {
+            return connection.call(request);
+        } finally {
+            if (connections.putIfAbsent(machine, connection) != null) {
+                connection.close();
+            }
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package io.aplomb.databases.cli;
+
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.cli.LiveCluster;
+import io.aplomb.cluster.cli.ResourceSetup;
+import io.aplomb.cluster.controller.Command;
+import io.aplomb.cluster.node.SecretStore;
+import io.aplomb.databases.failover.Change;
+import io.aplomb.databases.failover.RefusedException;
+import io.aplomb.databases.model.Member;
+import io.aplomb.databases.model.Option;
+import io.aplomb.databases.model.Phase;
+import io.aplomb.databases.model.Position;
+import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.model.Settings;
+import io.aplomb.databases.node.MemberClient;
+import io.aplomb.databases.node.SetStore;
+import io.aplomb.databases.server.DataCopy;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * A writable server on a copy of a standby's data. It is the replica set {@code NAME-drill}, of one
+ * member, and knows nothing of the other site. Not thread-safe.
+ */
+public final class DrillServer {
+
+    /** The amount by which the server's port exceeds the set's. */
+    private static final int PORT_OFFSET = 10_000;
+
+    private static final Duration START_LIMIT = Duration.ofHours(1);
+
+    private final Invocation it;
+    private final SecretStore secrets;
+    private final SetStore original;
+    private final String name;
+
+    /** Creates the object for a set, and starts nothing. */
+    public DrillServer(
+            ResourceSetup resources, MemberClient peers, SecretStore secrets, String set) {
+        this.it = new Invocation(resources.call(), peers, resources.pcs());
+        this.secrets = secrets;
+        this.original = new SetStore(secrets.node(), set);
+        this.name = set + "-drill";
+    }
+
+    /** Returns the server's TCP port. */
+    public int port() {
+        int usual = original.set().settings().port();
+        return usual + PORT_OFFSET <= 0xFFFF ? usual + PORT_OFFSET : usual - PORT_OFFSET;
+    }
+
+    /** Copies a member's data, and returns the directory. */
+    public String copy(String node) throws CommandFailure, IOException, InterruptedException {
+        String id = UUID.randomUUID().toString();
+        String set = original.set().name();
+        it.await(original, MemberCommands.CLONE_LIMIT, _ -> !requestCopy(node, set, id).isEmpty());
+        return requestCopy(node, set, id);
+    }
+
+    private String requestCopy(String node, String set, String id) throws CommandFailure {
+        try {
+            return it.peers().copyData(node, set, id);
+        } catch (IOException failed) {
+            throw CommandFailure.because(node + ": " + failed.getMessage());
+        }
+    }
+
+    /** Starts the server on a copy, and waits until it accepts writes. */
+    public void start(String node, String directory)
+            throws CommandFailure, IOException, InterruptedException {
+        ReplicaSet source = original.set();
+        Map<String, String> options = new HashMap<>(source.settings().options());
+        options.keySet()
+                .removeAll(
+                        List.of(
+                                Option.CONFIGURATION_FILE.label(),
+                                Option.ON_LAST_REPLICA_LOST.label()));
+        Settings settings =
+                new Settings(name, source.settings().engine(), options)
+                        .with(Option.DATA_DIRECTORY, directory)
+                        .with(Option.PORT, Integer.toString(port()))
+                        .with(Option.ROLE_PORT, "off");
+        Member member =
+                new Member(node, Member.Tags.DEFAULT, Member.Status.UNKNOWN, Member.Request.NONE);
+        ReplicaSet set =
+                ReplicaSet.create(settings, node, List.of(member))
+                        .withIdentity(source.identity())
+                        .with(new Phase.Suspended(Optional.empty()));
+        secrets.set(settings.replicationSecret(), UUID.randomUUID().toString(), "drill");
+        SetStore store = new SetStore(it.node(), name);
+        store.create(set);
+        SetupCommand.createResource(it.resources(), set);
+        it.await(store, START_LIMIT, now -> now.member(node).state() != Member.State.OFFLINE);
+        try {
+            boolean _ = store.commit(new Change.Activate(node, Position.START));
+        } catch (RefusedException refused) {
+            throw new IOException(refused.getMessage(), refused);
+        }
+        it.await(store, START_LIMIT, SetupCommand::isServing);
+    }
+
+    /** Stops the server and removes the copies, if there are any. */
+    public void remove() throws CommandFailure, IOException, InterruptedException {
+        if (it.names().contains(name)) {
+            ReplicaSet set = new SetStore(it.node(), name).set();
+            if (!set.settings().text(Option.DATA_DIRECTORY).endsWith(DataCopy.SUFFIX)) {
+                throw CommandFailure.because(
+                        "the set '%s' does not belong to a drill".formatted(name));
+            }
+            it.resources().runQuietly("resource", "delete", name + "-clone");
+            LiveCluster.submit(
+                    it.node(), new Command.RemoveSecret(set.settings().replicationSecret()));
+        }
+        for (Member member : original.set().members()) {
+            if (member.state() != Member.State.OFFLINE) {
+                it.peers().removeCopy(member.node(), original.set().name());
+            }
+        }
+    }
+}

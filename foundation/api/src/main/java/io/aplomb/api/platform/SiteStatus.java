@@ -1,0 +1,62 @@
+package io.aplomb.api.platform;
+
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Immutable status of a site that is linked to another.
+ *
+ * @param step active or standby, or a step between them
+ * @param peerStep the other site's last reported step; empty if it has never reported
+ * @param silentMs the age of that report; -1 if there has been none
+ * @param holder the site that has the ticket
+ * @param lease a description of the ticket's terms
+ * @param copies the standby site's copies; empty if it has not reported them
+ * @param problems what needs attention
+ */
+public record SiteStatus(
+        String name,
+        String step,
+        String peer,
+        String peerStep,
+        long silentMs,
+        String holder,
+        long epoch,
+        String lease,
+        List<SiteCopy> copies,
+        List<String> problems) {
+
+    /** The age from which a report no longer shows the other site's state. */
+    private static final long SILENT_MS = 5_000;
+
+    /** Copies the lists. */
+    public SiteStatus {
+        copies = List.copyOf(copies);
+        problems = List.copyOf(problems);
+    }
+
+    /** Returns whether the other site has not reported for some seconds. */
+    public boolean isPeerSilent() {
+        return silentMs < 0 || silentMs >= SILENT_MS;
+    }
+
+    /** Returns the other site's step, or {@code silent}. */
+    public String currentPeerStep() {
+        return isPeerSilent() ? "silent" : peerStep;
+    }
+
+    /**
+     * The standby site's copy of one item.
+     *
+     * @param kind database, directory, file or secret
+     * @param lagMs the age of the oldest write that it may lack; -1 if unknown
+     * @param problem what needs attention, or empty
+     */
+    public record SiteCopy(String kind, String name, long lagMs, String problem) {
+
+        /** Returns the lag as users read it. */
+        public String lagText() {
+            return lagMs < 0 ? "unknown" : String.format(Locale.ROOT, "%.1f s", lagMs / 1000.0);
+        }
+    }
+}

@@ -1,0 +1,45 @@
+package io.aplomb.sites.model;
+
+import java.util.Locale;
+
+/**
+ * An entry in the history of a site. Immutable.
+ *
+ * @param number counts the entries, from 1
+ * @param timeMs milliseconds since 1970, on the clock of the node that committed it
+ */
+public record SiteEvent(long number, long timeMs, Kind kind, String text) {
+
+    /** The kind of event. */
+    public enum Kind {
+        CONFIGURED,
+        SWITCHOVER_STARTED,
+        SWITCHOVER_CANCELLED,
+        /** The site has given the ticket to the other. */
+        HANDED_OVER,
+        /** The site has received the ticket. */
+        GRANTED,
+        /** The site serves. */
+        ACTIVE,
+        /** The site's lease has expired. */
+        SUSPENDED,
+        /** The site has found that the other has taken the ticket. */
+        SUPERSEDED,
+        UNREACHABLE,
+        REACHABLE,
+        LAGGING,
+        CAUGHT_UP,
+        /** A drill has ended. */
+        DRILL;
+
+        /** Returns the name that alerts and the history show. */
+        public String label() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+
+        /** Returns whether an alert is sent. */
+        public boolean isAlert() {
+            return this != CONFIGURED && this != SWITCHOVER_STARTED && this != DRILL;
+        }
+    }
+}

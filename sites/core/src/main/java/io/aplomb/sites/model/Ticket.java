@@ -1,0 +1,27 @@
+package io.aplomb.sites.model;
+
+import java.util.Optional;
+
+/**
+ * The permission of one site to be active. Of two tickets, the {@linkplain #supersedes later} one
+ * counts. Immutable.
+ *
+ * @param epoch rises with each grant. It is odd for the main site and even for the other, so two
+ *     sites that cannot reach each other never choose the same
+ * @param revision rises within an epoch when the lease is added or removed
+ * @param lossless whether the former holder has handed over all its data
+ * @param lease empty if the ticket was granted by hand, and never expires
+ */
+public record Ticket(
+        long epoch, long revision, String holder, boolean lossless, Optional<Lease> lease) {
+
+    /** Returns whether this ticket is later than another. */
+    public boolean supersedes(Ticket other) {
+        return epoch > other.epoch || (epoch == other.epoch && revision > other.revision);
+    }
+
+    /** Returns the next revision, with other terms. */
+    public Ticket revised(Optional<Lease> terms) {
+        return new Ticket(epoch, revision + 1, holder, lossless, terms);
+    }
+}

@@ -1,0 +1,21 @@
+package io.aplomb.sites.ticket;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class SiteSimulationTest {
+
+    private static final int SEEDS = Integer.getInteger("aplomb.seeds", 1000);
+
+    @Test
+    void randomSchedules_neverHaveTwoWriters_andComeToRest() {
+        int takeovers = 0;
+        for (int seed = 0; seed < SEEDS; seed++) {
+            SiteSimulation simulation = new SiteSimulation(seed);
+            assertThat(simulation.run()).as("seed %d", seed).isEmpty();
+            takeovers += simulation.takeovers();
+        }
+        assertThat(takeovers).as("the schedules move the ticket").isGreaterThan(SEEDS / 2);
+    }
+}

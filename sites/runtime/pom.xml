@@ -1,0 +1,65 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+    <modelVersion>4.0.0</modelVersion>
+
+    <parent>
+        <groupId>io.aplomb</groupId>
+        <artifactId>aplomb</artifactId>
+        <version>0.1.0-SNAPSHOT</version>
+        <relativePath>../../pom.xml</relativePath>
+    </parent>
+
+    <artifactId>aplomb-sites-runtime</artifactId>
+    <description>The recovery site: the exchange between sites, the arbitrator and the command line.</description>
+
+    <dependencies>
+        <dependency>
+            <groupId>io.aplomb</groupId>
+            <artifactId>aplomb-base</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.aplomb</groupId>
+            <artifactId>aplomb-api</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.aplomb</groupId>
+            <artifactId>aplomb-host</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.aplomb</groupId>
+            <artifactId>aplomb-cluster-core</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.aplomb</groupId>
+            <artifactId>aplomb-cluster-runtime</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.aplomb</groupId>
+            <artifactId>aplomb-storage-core</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.aplomb</groupId>
+            <artifactId>aplomb-storage-runtime</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.aplomb</groupId>
+            <artifactId>aplomb-databases-core</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.aplomb</groupId>
+            <artifactId>aplomb-databases-runtime</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.aplomb</groupId>
+            <artifactId>aplomb-sites-core</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>com.google.protobuf</groupId>
+            <artifactId>protobuf-javalite</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.slf4j</groupId>
+            <artifactId>slf4j-api</artifactId>
+        </dependency>
+    </dependencies>
+</project>

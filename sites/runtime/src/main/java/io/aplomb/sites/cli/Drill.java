@@ -1,0 +1,263 @@
+package io.aplomb.sites.cli;
+
+import io.aplomb.api.platform.SiteStatus.SiteCopy;
+import io.aplomb.base.TextTable;
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.databases.cli.DrillServer;
+import io.aplomb.host.process.ProcessRunner;
+import io.aplomb.sites.model.Pairing;
+import io.aplomb.sites.model.SiteEvent;
+import io.aplomb.sites.model.SiteOption;
+import io.aplomb.sites.model.Step;
+import io.aplomb.sites.node.Application;
+import io.aplomb.sites.node.LocalItems;
+import io.aplomb.sites.node.SiteDatabase;
+import io.aplomb.sites.node.SiteStatuses;
+import io.aplomb.storage.rsync.SiteMirror;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/** The subcommand that rehearses a takeover on copies of a standby site's data. Not thread-safe. */
+final class Drill {
+
+    private static final Duration START_LIMIT = Duration.ofMinutes(10);
+    private static final long CHECK_LIMIT_S = 600;
+    private static final int OUTPUT_BYTES = 4000;
+
+    private final SiteCall it;
+    private final Pairing site;
+    private final LocalItems items;
+    private final String resource;
+
+    /**
+     * The result of a drill.
+     *
+     * @param copies the lag of each item when it was copied
+     * @param rpoMs the greatest of these lags
+     * @param copyMs the time for the copies, which a real takeover does not need
+     * @param rtoMs the time from then until the application served
+     * @param check the output of the check
+     */
+    record Result(
+            boolean passed,
+            List<SiteCopy> copies,
+            long rpoMs,
+            long copyMs,
+            long rtoMs,
+            String check) {}
+
+    Drill(SiteCall it) throws CommandFailure, IOException, InterruptedException {
+        this.it = it;
+        this.site = it.pairing();
+        this.items = it.items();
+        this.resource = site.configuration().text(SiteOption.DRILL_RESOURCE);
+    }
+
+    int run() throws CommandFailure, IOException, InterruptedException {
+        if (!resource.isEmpty()
+                && (items.application().find(resource).isEmpty()
+                        || items.application().resources().contains(resource))) {
+            throw CommandFailure.because(
+                    "drill-resource must name a resource that does not follow the ticket");
+        }
+        if (it.arguments().has("--end")) {
+            end();
+            return 0;
+        }
+        if (site.step() != Step.STANDBY) {
+            throw CommandFailure.because(
+                    "a drill runs at the standby site; this one is " + site.step().label());
+        }
+        end();
+        try {
+            Result result = rehearse();
+            String summary =
+                    "%s; RPO %s, RTO %s"
+                            .formatted(
+                                    result.passed() ? "passed" : "failed",
+                                    seconds(result.rpoMs()),
+                                    seconds(result.rtoMs()));
+            Pairing _ =
+                    it.store()
+                            .commit(
+                                    known ->
+                                            known.withEvent(
+                                                    System.currentTimeMillis(),
+                                                    SiteEvent.Kind.DRILL,
+                                                    summary));
+            int _ = it.print(result, text(result));
+            return result.passed() ? 0 : 1;
+        } finally {
+            if (it.arguments().has("--keep")) {
+                it.progress("The copies stay until: aplomb site drill --end");
+            } else {
+                end();
+            }
+        }
+    }
+
+    private Result rehearse() throws CommandFailure, IOException, InterruptedException {
+        List<SiteCopy> copies =
+                it.sites().member().measureNow(site).stream().filter(SiteStatuses::isData).toList();
+        for (SiteCopy each : copies) {
+            if (each.lagMs() < 0) {
+                throw CommandFailure.because(
+                        "there is no complete copy of %s %s".formatted(each.kind(), each.name()));
+            }
+        }
+        long startNs = System.nanoTime();
+        List<Start> starts = copy();
+        long copiedNs = System.nanoTime();
+        start(starts);
+        long servedNs = System.nanoTime();
+        Optional<ProcessRunner.Result> check = check();
+        return new Result(
+                check.stream().allMatch(each -> each.status() == 0),
+                copies,
+                copies.stream().mapToLong(SiteCopy::lagMs).max().orElse(0),
+                TimeUnit.NANOSECONDS.toMillis(copiedNs - startNs),
+                TimeUnit.NANOSECONDS.toMillis(servedNs - copiedNs),
+                check.map(each -> each.output().strip()).orElse(""));
+    }
+
+    private record Start(DrillServer server, String node, String directory) {}
+
+    /**
+     * The directories are copied meanwhile, so that they differ from the databases as in a
+     * takeover.
+     */
+    private List<Start> copy() throws CommandFailure, IOException, InterruptedException {
+        FutureTask<List<String>> directories = new FutureTask<>(this::copyDirectories);
+        Thread _ = Thread.ofVirtual().start(directories);
+        try {
+            List<Start> starts = new ArrayList<>();
+            for (Map.Entry<String, SiteDatabase> each : items.databases().entrySet()) {
+                String node =
+                        each.getValue()
+                                .best()
+                                .orElseThrow(
+                                        () -> new IOException(each.getKey() + " has gone offline"))
+                                .member()
+                                .node();
+                it.progress("copying database %s on %s".formatted(each.getKey(), node));
+                starts.add(
+                        new Start(server(each.getKey()), node, server(each.getKey()).copy(node)));
+            }
+            items.directories().keySet().forEach(name -> it.progress("copying directory " + name));
+            directories.get().forEach(copy -> it.progress("a copy is in " + copy));
+            return starts;
+        } catch (ExecutionException failed) {
+            throw new IOException(directories.exceptionNow().getMessage(), failed);
+        } finally {
+            directories.cancel(true);
+        }
+    }
+
+    private List<String> copyDirectories() throws IOException, InterruptedException {
+        List<String> copies = new ArrayList<>();
+        for (SiteMirror each : items.directories().values()) {
+            copies.addAll(each.copyForDrill());
+        }
+        return copies;
+    }
+
+    private void start(List<Start> starts)
+            throws CommandFailure, IOException, InterruptedException {
+        for (Start each : starts) {
+            each.server().start(each.node(), each.directory());
+            it.progress(
+                    "a server on the copy listens on %s:%d"
+                            .formatted(each.node(), each.server().port()));
+        }
+        if (!resource.isEmpty()) {
+            it.resources().run("resource", "enable", resource);
+            it.await(
+                    START_LIMIT,
+                    "the start of " + resource,
+                    () -> items.application().serves(resource));
+        }
+    }
+
+    private Optional<ProcessRunner.Result> check() throws IOException, InterruptedException {
+        String command = site.configuration().text(SiteOption.DRILL_CHECK);
+        if (command.isEmpty()) {
+            return Optional.empty();
+        }
+        it.progress("running the check");
+        return Optional.of(
+                new ProcessRunner(List.of("/bin/sh", "-c", command))
+                        .captureMerged(OUTPUT_BYTES)
+                        .run(CHECK_LIMIT_S, TimeUnit.SECONDS));
+    }
+
+    /** Removes whatever a drill has left, also one that was interrupted. */
+    private void end() throws CommandFailure, IOException, InterruptedException {
+        if (items.application()
+                .find(resource)
+                .filter(each -> !Application.isDisabled(each))
+                .isPresent()) {
+            it.resources().runQuietly("resource", "disable", resource, "--wait");
+        }
+        for (String name : items.databases().keySet()) {
+            server(name).remove();
+        }
+        for (SiteMirror each : items.directories().values()) {
+            each.removeDrillCopies();
+        }
+    }
+
+    private DrillServer server(String name) throws IOException {
+        return new DrillServer(
+                it.resources(),
+                it.sites().services().servers(),
+                it.sites().member().secrets(),
+                name);
+    }
+
+    private String text(Result result) {
+        List<List<String>> rows = new ArrayList<>();
+        boolean checked = !site.configuration().text(SiteOption.DRILL_CHECK).isEmpty();
+        rows.add(List.of("Drill:", result.passed() ? "passed" : "FAILED"));
+        rows.add(
+                List.of(
+                        "RPO:",
+                        seconds(result.rpoMs())
+                                + result.copies().stream()
+                                        .map(
+                                                each ->
+                                                        each.kind()
+                                                                + " "
+                                                                + each.name()
+                                                                + " "
+                                                                + each.lagText())
+                                        .collect(Collectors.joining(", ", " (", ")"))));
+        rows.add(
+                List.of(
+                        "RTO:",
+                        seconds(result.rtoMs())
+                                + (resource.isEmpty()
+                                        ? ", without the application; set drill-resource"
+                                        : ", without the entry point")));
+        rows.add(List.of("Copies:", seconds(result.copyMs())));
+        rows.add(
+                List.of(
+                        "Check:",
+                        checked
+                                ? String.join(" ", result.check().lines().toList())
+                                : "none; set drill-check"));
+        return TextTable.of(rows);
+    }
+
+    private static String seconds(long ms) {
+        return String.format(Locale.ROOT, "%.1f s", ms / 1000.0);
+    }
+}

@@ -1,0 +1,296 @@
+package io.aplomb.sites.cli;
+
+import io.aplomb.api.platform.SiteStatus;
+import io.aplomb.base.Suggestions;
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.cli.Subcommands;
+import io.aplomb.databases.cli.StandbySetup;
+import io.aplomb.databases.failover.Change;
+import io.aplomb.databases.model.SetSummary;
+import io.aplomb.databases.node.SetStore;
+import io.aplomb.sites.model.Item;
+import io.aplomb.sites.model.Pairing;
+import io.aplomb.sites.model.Step;
+import io.aplomb.sites.node.Application;
+import io.aplomb.sites.node.LocalItems;
+import io.aplomb.sites.node.Report;
+import io.aplomb.sites.node.SiteAgent;
+import io.aplomb.sites.node.SiteDatabase;
+import io.aplomb.sites.node.Sites;
+import io.aplomb.storage.mirror.MirrorSummary;
+import io.aplomb.storage.rsync.SiteMirror;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The subcommands that add an item to this site, and that remove one. Not thread-safe. */
+final class ItemCommands {
+
+    /** The resource that delays the others at startup; see {@link SiteAgent}. */
+    private static final String CHECK = "site-check";
+
+    private final SiteCall it;
+    private final Pairing site;
+    private final boolean active;
+
+    ItemCommands(SiteCall it) throws CommandFailure, IOException, InterruptedException {
+        this.it = it;
+        this.site = it.pairing();
+        this.active = site.step().holdsTicket();
+        if (site.step() != Step.ACTIVE
+                && site.step() != Step.STANDBY
+                && site.step() != Step.STARTING
+                && site.step() != Step.ACTIVATING) {
+            throw CommandFailure.because(
+                    "the site is %s; wait until it is active or standby"
+                            .formatted(site.step().label()));
+        }
+    }
+
+    private Item item() throws CommandFailure {
+        List<String> labels = Arrays.stream(Item.Kind.values()).map(Item.Kind::label).toList();
+        if (!labels.contains(it.operand(0))) {
+            throw CommandFailure.because(
+                    "there is no kind '%s'".formatted(it.operand(0)),
+                    "  " + Suggestions.advice(it.operand(0), labels));
+        }
+        return new Item(Item.Kind.values()[labels.indexOf(it.operand(0))], it.operand(1));
+    }
+
+    int add() throws CommandFailure, IOException, InterruptedException {
+        Item item = item();
+        if (site.configuration().items().contains(item)) {
+            throw CommandFailure.because(item.label() + " has been added already");
+        }
+        if ((it.arguments().operands().size() == 3) != (item.kind() == Item.Kind.DIRECTORY)) {
+            throw CommandFailure.because(
+                    "a directory, and nothing else, is followed by NODE[,NODE...]:DIRECTORY");
+        }
+        switch (item.kind()) {
+            case DATABASE -> {
+                if (active) {
+                    offerDatabase(item);
+                } else {
+                    copyDatabase(item);
+                }
+            }
+            case DIRECTORY -> addDirectory(item);
+            case FILE, SECRET -> addText(item);
+            case RESOURCE -> addResource(item);
+        }
+        return 0;
+    }
+
+    private void commit(Item item) throws CommandFailure, IOException, InterruptedException {
+        it.configure(known -> known.with(item), "added " + item.label());
+    }
+
+    /** Asks for a new report, because the item may have been added there just now. */
+    private Report source(Item item) throws CommandFailure, IOException, InterruptedException {
+        Report report = it.sites().member().callPeer(Sites.REPORT, "", Report.class);
+        if (!report.items().contains(item)) {
+            throw CommandFailure.because(
+                    "%s has not added %s".formatted(site.peerName(), item.label()),
+                    "  run this at the active site first");
+        }
+        return report;
+    }
+
+    private void offerDatabase(Item item) throws CommandFailure, IOException, InterruptedException {
+        List<String> names = SetStore.names(it.node().state());
+        if (!names.contains(item.name())) {
+            throw CommandFailure.because(
+                    "there is no replica set '%s'".formatted(item.name()),
+                    "  " + Suggestions.advice(item.name(), names));
+        }
+        if (it.arguments().options().keySet().stream()
+                .anyMatch(each -> !each.equals(Subcommands.JSON))) {
+            throw CommandFailure.because(
+                    "at the active site, the set exists already and takes no options");
+        }
+        SetStore store = new SetStore(it.node(), item.name());
+        if (store.set().isPassive()) {
+            throw CommandFailure.because(
+                    "the set '%s' has no primary at this site".formatted(item.name()));
+        }
+        new SiteDatabase(store, it.sites().services().servers())
+                .commit(new Change.SetRemoteServers(Map.of()));
+        orderAfterCheck(item.name() + "-clone");
+        commit(item);
+    }
+
+    private void copyDatabase(Item item) throws CommandFailure, IOException, InterruptedException {
+        SetSummary source = source(item).databases().get(item.name());
+        if (source == null || source.primary().isEmpty()) {
+            throw CommandFailure.because(
+                    "%s has no primary at %s now".formatted(item.name(), site.peerName()));
+        }
+        StandbySetup setup =
+                new StandbySetup(
+                        it.resources(),
+                        it.sites().services().servers(),
+                        it.arguments(),
+                        item.name(),
+                        source);
+        setup.check();
+        Item secret = new Item(Item.Kind.SECRET, setup.secret());
+        it.sites()
+                .member()
+                .secrets()
+                .set(
+                        secret.name(),
+                        it.sites().member().callPeer(Sites.TEXT, secret, String.class),
+                        "site " + site.peerName());
+        setup.start();
+        commit(item);
+        orderAfterCheck(item.name() + "-clone");
+        setup.awaitClones();
+    }
+
+    private void addDirectory(Item item) throws CommandFailure, IOException, InterruptedException {
+        Optional<MirrorSummary> source = Optional.empty();
+        if (!active) {
+            source = Optional.ofNullable(source(item).directories().get(item.name()));
+            if (source.isEmpty()) {
+                throw CommandFailure.because(
+                        "%s has no mirror '%s'".formatted(site.peerName(), item.name()));
+            }
+        }
+        SiteMirror mirror = it.sites().services().mirror(it.node(), item.name());
+        mirror.create(it.resources(), it.arguments(), it.operand(2), source);
+        commit(item);
+        if (!active) {
+            mirror.awaitCopy(it.resources(), it.arguments());
+        }
+    }
+
+    private void addText(Item item) throws CommandFailure, IOException, InterruptedException {
+        if (active || item.kind() == Item.Kind.FILE) {
+            String _ = it.items().text(item);
+        }
+        if (!active) {
+            Report _ = source(item);
+        }
+        commit(item);
+        if (!active) {
+            it.await(Duration.ofMinutes(10), "the copy", () -> isCopied(item));
+        }
+    }
+
+    private boolean isCopied(Item item) throws CommandFailure, IOException {
+        for (SiteStatus.SiteCopy each : it.sites().status().copies()) {
+            if (each.kind().equals(item.kind().label()) && each.name().equals(item.name())) {
+                if (!each.problem().isEmpty()) {
+                    throw CommandFailure.because(
+                            each.problem(), "  the cluster keeps trying; see: aplomb site status");
+                }
+                return each.lagMs() >= 0;
+            }
+        }
+        return false;
+    }
+
+    private void addResource(Item item) throws CommandFailure, IOException, InterruptedException {
+        if (it.items().application().find(item.name()).isEmpty()) {
+            throw CommandFailure.because(
+                    "there is no resource '%s' outside a group or a clone".formatted(item.name()),
+                    "  name the group or the clone; at a standby site, create it with --disabled, and enable it afterwards");
+        }
+        // Without the ticket, the constraint would stop a resource of the active site.
+        it.await(
+                SiteCall.CONTACT_LIMIT,
+                "the ticket",
+                () -> it.items().application().isGranted() == active);
+        orderAfterCheck(item.name());
+        if (!hasConstraint("site-ticket-" + item.name())) {
+            it.resources()
+                    .run(
+                            "constraint",
+                            "ticket",
+                            "add",
+                            Application.TICKET,
+                            item.name(),
+                            "loss-policy=stop",
+                            "id=site-ticket-" + item.name());
+        }
+        commit(item);
+    }
+
+    /** The order is optional, so that the check never restarts anything. */
+    private void orderAfterCheck(String resource)
+            throws CommandFailure, IOException, InterruptedException {
+        if (it.items().application().find(CHECK + "-clone").isEmpty()) {
+            it.resources().run("resource", "create", CHECK, "aplomb:" + SiteAgent.TYPE, "clone");
+        }
+        if (!hasConstraint("site-order-" + resource)) {
+            it.resources()
+                    .runQuietly(
+                            "constraint",
+                            "order",
+                            "start",
+                            CHECK + "-clone",
+                            "then",
+                            "start",
+                            resource,
+                            "kind=Optional",
+                            "symmetrical=false",
+                            "id=site-order-" + resource);
+        }
+    }
+
+    private boolean hasConstraint(String id) throws CommandFailure {
+        return it.node().state().configuration().childOrEmpty("constraints").children().stream()
+                .anyMatch(each -> each.id().equals(id));
+    }
+
+    int remove() throws CommandFailure, IOException, InterruptedException {
+        Item item = item();
+        List<String> names = site.configuration().names(item.kind());
+        if (!names.contains(item.name())) {
+            throw CommandFailure.because(
+                    item.label() + " has not been added",
+                    "  " + Suggestions.advice(item.name(), names));
+        }
+        remove(item);
+        return 0;
+    }
+
+    /** At a standby site, nothing may begin to serve because it no longer follows the ticket. */
+    void remove(Item item) throws CommandFailure, IOException, InterruptedException {
+        LocalItems items = it.items();
+        SiteDatabase database =
+                item.kind() == Item.Kind.DATABASE ? items.databases().get(item.name()) : null;
+        boolean isMirror =
+                item.kind() == Item.Kind.DIRECTORY && items.directories().containsKey(item.name());
+        if (isMirror || (database != null && !active)) {
+            it.resources().run("resource", "delete", item.name() + "-clone");
+        } else if (item.kind() == Item.Kind.RESOURCE
+                && !active
+                && items.application().find(item.name()).isPresent()) {
+            it.resources().run("resource", "disable", item.name());
+        }
+        it.configure(known -> known.without(item), "removed " + item.label());
+        if (database != null && active) {
+            database.commit(new Change.SetRemoteServers(Map.of()));
+            removeConstraint("site-order-" + item.name() + "-clone");
+        } else if (item.kind() == Item.Kind.RESOURCE) {
+            removeConstraint("site-order-" + item.name());
+            removeConstraint("site-ticket-" + item.name());
+        }
+    }
+
+    private void removeConstraint(String id) throws CommandFailure, InterruptedException {
+        if (hasConstraint(id)) {
+            it.resources().run("constraint", "remove", id);
+        }
+    }
+
+    void removeCheck() throws CommandFailure, IOException, InterruptedException {
+        if (it.items().application().find(CHECK + "-clone").isPresent()) {
+            it.resources().run("resource", "delete", CHECK + "-clone");
+        }
+    }
+}

@@ -1,0 +1,199 @@
+package io.aplomb.sites.cli;
+
+import io.aplomb.base.Suggestions;
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.controller.ClusterState;
+import io.aplomb.cluster.join.EnrolChannel;
+import io.aplomb.cluster.model.SafetySettings;
+import io.aplomb.host.control.PlatformJson;
+import io.aplomb.sites.model.Arbitration;
+import io.aplomb.sites.model.Configuration;
+import io.aplomb.sites.model.Item;
+import io.aplomb.sites.model.Lease;
+import io.aplomb.sites.model.Link;
+import io.aplomb.sites.model.Machine;
+import io.aplomb.sites.model.Pairing;
+import io.aplomb.sites.model.Site;
+import io.aplomb.sites.model.SiteOption;
+import io.aplomb.sites.model.Step;
+import io.aplomb.sites.node.Arbitrator;
+import io.aplomb.sites.node.EntryPoint;
+import io.aplomb.sites.node.ForeignConnection;
+import io.aplomb.sites.node.Report;
+import io.aplomb.sites.node.Sites;
+import io.aplomb.sites.ticket.LeaseClock;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The subcommands that link the sites, and that set their options. */
+final class LinkCommands {
+
+    private static final long DEFAULT_LEASE_S = 30;
+
+    /** A node must be able to try a few machines that are down, for 5 s each, within its lease. */
+    private static final long MIN_LEASE_S = 15;
+
+    /** The time in which a site whose lease has expired stops its application. */
+    private static final long STOP_MARGIN_S = 10;
+
+    private LinkCommands() {}
+
+    static int link(SiteCall it, SiteTool.Enrolment enrolment)
+            throws CommandFailure, IOException, InterruptedException {
+        ClusterState _ = it.call().cluster().committedState();
+        if (it.store().find().isPresent()) {
+            throw CommandFailure.because(
+                    "this cluster is already linked to " + it.pairing().peerName());
+        }
+        Site local = it.sites().localSite();
+        Link main;
+        try (EnrolChannel channel = enrolment.authenticate(it.operand(0), it.call())) {
+            main =
+                    PlatformJson.read(
+                            ForeignConnection.call(channel, Sites.LINK, local), Link.class);
+        }
+        it.store()
+                .create(
+                        Pairing.create(
+                                new Link(main.identity(), false, local, main.local()),
+                                System.currentTimeMillis()));
+        it.await(SiteCall.CONTACT_LIMIT, "the first report", () -> isHeard(it));
+        return it.finish();
+    }
+
+    private static boolean isHeard(SiteCall it) {
+        try {
+            return !it.sites().status().peerStep().isEmpty();
+        } catch (IOException notStarted) {
+            return false;
+        }
+    }
+
+    static int arbitrator(SiteCall it, SiteTool.Enrolment enrolment)
+            throws CommandFailure, IOException, InterruptedException {
+        Pairing site = it.pairing();
+        if (site.step() != Step.ACTIVE) {
+            throw CommandFailure.because("run this at the active site, " + site.ticket().holder());
+        }
+        Report peer = it.awaitReport("a report of " + site.peerName(), _ -> true);
+        boolean removes = it.operand(0).equals("none");
+        if (removes) {
+            it.configure(
+                    known -> known.withArbitration(Optional.empty()), "the arbitrator was removed");
+        } else if (site.configuration().arbitration().isPresent()
+                || site.ticket().lease().isPresent()) {
+            throw CommandFailure.because(
+                    "there is an arbitrator already",
+                    "  remove it first: aplomb site arbitrator none");
+        } else {
+            Lease lease = lease(it, peer);
+            Arbitration wanted =
+                    new Arbitration(
+                            enrol(it, enrolment, site), lease, it.arguments().has("--automatic"));
+            it.configure(
+                    known -> known.withArbitration(Optional.of(wanted)),
+                    wanted.machine().name() + " is the arbitrator");
+        }
+        Report _ =
+                it.awaitReport(
+                        "the ticket's new terms",
+                        theirs -> theirs.state().ticket().lease().isEmpty() == removes);
+        return it.finish();
+    }
+
+    /** A server runs on for the daemon timeout if its daemon dies just before the lease expires. */
+    private static Lease lease(SiteCall it, Report peer) throws CommandFailure {
+        String seconds = it.arguments().value("--lease").orElse(Long.toString(DEFAULT_LEASE_S));
+        if (!seconds.matches("\\d{1,5}") || Long.parseLong(seconds) < MIN_LEASE_S) {
+            throw CommandFailure.because("--lease takes a number of seconds, from " + MIN_LEASE_S);
+        }
+        long daemonTimeoutMs =
+                Math.max(
+                        peer.readiness().daemonTimeoutMs(),
+                        SafetySettings.of(it.node().state().cib()).settings().daemonTimeoutMs());
+        return new Lease(
+                Long.parseLong(seconds),
+                Math.ceilDiv(daemonTimeoutMs + LeaseClock.FIRST_RENEWAL_MS, 1000) + STOP_MARGIN_S);
+    }
+
+    private static Machine enrol(SiteCall it, SiteTool.Enrolment enrolment, Pairing site)
+            throws CommandFailure, IOException {
+        try (EnrolChannel channel = enrolment.authenticate(it.operand(0), it.call())) {
+            Machine machine =
+                    new Machine(
+                            channel.host(),
+                            channel.socket().getInetAddress().getHostAddress(),
+                            channel.fingerprint());
+            if (it.node().state().membership().find(machine.name()).isPresent()
+                    || site.link().peer().has(machine.fingerprint())) {
+                throw CommandFailure.because(
+                        machine.name()
+                                + " belongs to one of the sites; the arbitrator must be in a third place");
+            }
+            String _ = ForeignConnection.call(channel, Arbitrator.ENROL, Arbitrator.Pair.of(site));
+            return machine;
+        }
+    }
+
+    static int set(SiteCall it) throws CommandFailure, IOException, InterruptedException {
+        Pairing site = it.pairing();
+        Map<String, String> options = new TreeMap<>();
+        for (String assignment : it.arguments().operands()) {
+            String[] parts = assignment.split("=", 2);
+            if (parts.length < 2) {
+                throw CommandFailure.because(
+                        "'%s' is not of the form OPTION=VALUE".formatted(assignment));
+            }
+            requireNone(option(parts[0]).problem(parts[1]));
+            options.put(parts[0], parts[1]);
+        }
+        Configuration changed = site.configuration().withOptions(options);
+        requireNone(EntryPoint.problem(changed));
+        if (!changed.text(SiteOption.DNS_SECRET).isEmpty()) {
+            String _ = it.sites().member().secrets().value(changed.text(SiteOption.DNS_SECRET));
+        }
+        it.configure(
+                known -> known.withOptions(options), "set " + String.join(", ", options.keySet()));
+        return 0;
+    }
+
+    private static SiteOption option(String label) throws CommandFailure {
+        List<String> labels = Arrays.stream(SiteOption.values()).map(SiteOption::label).toList();
+        if (!labels.contains(label)) {
+            throw CommandFailure.because(
+                    "there is no option '%s'".formatted(label),
+                    "  " + Suggestions.advice(label, labels));
+        }
+        return SiteOption.values()[labels.indexOf(label)];
+    }
+
+    private static void requireNone(Optional<String> problem) throws CommandFailure {
+        if (problem.isPresent()) {
+            throw CommandFailure.because(problem.get());
+        }
+    }
+
+    /** With a lease, the other site would take the silence for a loss, or lose its renewals. */
+    static int unlink(SiteCall it) throws CommandFailure, IOException, InterruptedException {
+        Pairing site = it.pairing();
+        if (site.ticket().lease().isPresent()) {
+            throw CommandFailure.because(
+                    "the ticket is a lease",
+                    "  at the active site, first run: aplomb site arbitrator none");
+        }
+        ItemCommands items = new ItemCommands(it);
+        for (Item each : site.configuration().items().reversed()) {
+            items.remove(each);
+        }
+        items.removeCheck();
+        it.store().delete();
+        it.progress(
+                "No data was deleted. Run this at %s too, if it still exists."
+                        .formatted(site.peerName()));
+        return 0;
+    }
+}

@@ -1,0 +1,101 @@
+package io.aplomb.sites.cli;
+
+import io.aplomb.api.platform.SiteStatus;
+import io.aplomb.api.platform.SiteStatus.SiteCopy;
+import io.aplomb.base.TextTable;
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.host.metrics.PrometheusWriter;
+import io.aplomb.sites.model.Pairing;
+import io.aplomb.sites.model.SiteEvent;
+import io.aplomb.sites.model.Step;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The subcommands that show a site. */
+final class StatusCommands {
+
+    private StatusCommands() {}
+
+    static int status(SiteCall it) throws CommandFailure, IOException, InterruptedException {
+        Pairing _ = it.pairing();
+        if (it.arguments().has("--metrics")) {
+            it.call().print(metrics(it.sites().status()));
+            return 0;
+        }
+        return it.finish();
+    }
+
+    static String text(SiteStatus status) {
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("This site:", status.name() + ", " + status.step()));
+        String last =
+                status.isPeerSilent() && status.silentMs() >= 0
+                        ? " for %d s; it was %s"
+                                .formatted(status.silentMs() / 1000, status.peerStep())
+                        : "";
+        rows.add(List.of("Other site:", status.peer() + ", " + status.currentPeerStep() + last));
+        rows.add(
+                List.of(
+                        "Ticket:",
+                        "%s, epoch %d, %s"
+                                .formatted(status.holder(), status.epoch(), status.lease())));
+        status.copies()
+                .forEach(
+                        each ->
+                                rows.add(
+                                        List.of(
+                                                "Lag:",
+                                                "%s %s %s"
+                                                        .formatted(
+                                                                each.kind(),
+                                                                each.name(),
+                                                                each.lagText()))));
+        status.problems().forEach(each -> rows.add(List.of("Problem:", each)));
+        return TextTable.of(rows);
+    }
+
+    private static String metrics(SiteStatus status) {
+        PrometheusWriter page = new PrometheusWriter();
+        List<String> site = List.of("site", status.name());
+        page.gauge("aplomb_site_active", "1 if this site serves.")
+                .add(status.step().equals(Step.ACTIVE.label()) ? 1 : 0, site);
+        page.gauge("aplomb_site_epoch", "The number that rises with each grant of the ticket.")
+                .add((double) status.epoch(), site);
+        page.gauge("aplomb_site_problems", "The number of problems.")
+                .add(status.problems().size(), site);
+        var silence =
+                page.gauge(
+                        "aplomb_site_silence_seconds", "The age of the other site's last report.");
+        if (status.silentMs() >= 0) {
+            silence.add(status.silentMs() / 1000.0, site);
+        }
+        var lag =
+                page.gauge(
+                        "aplomb_site_lag_seconds",
+                        "The age of the oldest write that the standby site may lack.");
+        for (SiteCopy each : status.copies()) {
+            if (each.lagMs() >= 0) {
+                lag.add(
+                        each.lagMs() / 1000.0,
+                        List.of("site", status.name(), "kind", each.kind(), "name", each.name()));
+            }
+        }
+        return page.text();
+    }
+
+    static int history(SiteCall it) throws CommandFailure, IOException, InterruptedException {
+        List<SiteEvent> history = it.pairing().history();
+        List<List<String>> rows =
+                history.stream()
+                        .map(
+                                each ->
+                                        List.of(
+                                                Instant.ofEpochMilli(each.timeMs()).toString(),
+                                                each.kind().label(),
+                                                each.text()))
+                        .toList();
+        return it.print(history.toArray(SiteEvent[]::new), TextTable.of(rows));
+    }
+}

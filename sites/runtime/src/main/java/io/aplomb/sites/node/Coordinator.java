@@ -1,0 +1,143 @@
+package io.aplomb.sites.node;
+
+import io.aplomb.api.platform.SiteStatus.SiteCopy;
+import io.aplomb.sites.model.Pairing;
+import io.aplomb.sites.model.SiteEvent.Kind;
+import io.aplomb.sites.model.SiteOption;
+import io.aplomb.sites.model.Step;
+import io.aplomb.sites.ticket.Decisions;
+import io.aplomb.sites.ticket.LeaseState;
+import io.aplomb.sites.ticket.Situation;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The work of the one node that drives its site. All of its decisions are committed with a
+ * compare-and-set, so another node can continue at any point. For one thread.
+ */
+final class Coordinator {
+
+    /** The silence after which the other site is reported. */
+    private static final long UNREACHABLE_MS = 60_000;
+
+    /** The pause after a failed move of the entry point. */
+    private static final long ENTRY_RETRY_MS = 2_000;
+
+    private final SiteMember member;
+    private final SiteStore store;
+
+    private long entryFailedAtMs = SiteMember.nowMs() - ENTRY_RETRY_MS;
+    private String entryProblem = "";
+    private long lagKnownAtMs = SiteMember.nowMs();
+
+    Coordinator(SiteMember member, SiteStore store) {
+        this.member = member;
+        this.store = store;
+    }
+
+    /**
+     * Performs one round, if this node is the coordinator.
+     *
+     * @throws IOException with the reasons why the step does not advance
+     */
+    void run() throws IOException, InterruptedException {
+        Pairing site = store.pairing();
+        long stepAgeMs = member.stepAgeMs(site);
+        if (!member.isCoordinator()) {
+            return;
+        }
+        LeaseState lease = member.lease(site.ticket());
+        if (site.step().mayWrite() && lease != LeaseState.VALID) {
+            return;
+        }
+        Optional<Report> peer =
+                member.recentReport()
+                        .filter(each -> each.state().ticket().epoch() == site.ticket().epoch());
+        Reconciler round = new Reconciler(site, member.items(site), peer, stepAgeMs);
+        List<String> problems = new ArrayList<>(round.run());
+        Situation situation =
+                new Situation(
+                        lease,
+                        peer.map(Report::state),
+                        member.silentMs(),
+                        member.answerSince(SiteMember.nowMs() - stepAgeMs),
+                        stepAgeMs,
+                        round.isDone()
+                                && (site.step() != Step.STARTING || moveEntryPoint(site, problems)),
+                        round.drained(),
+                        member.isComplete(site));
+        Pairing next = withAlerts(Decisions.next(site, situation, System.currentTimeMillis()));
+        Pairing _ = store.commit(known -> known.equals(site) ? next : known);
+        if (!problems.isEmpty()) {
+            throw new IOException(String.join("; ", problems));
+        }
+    }
+
+    private boolean moveEntryPoint(Pairing site, List<String> problems)
+            throws InterruptedException {
+        if (SiteMember.nowMs() - entryFailedAtMs >= ENTRY_RETRY_MS) {
+            try {
+                new EntryPoint(site, member.secrets()).move();
+                return true;
+            } catch (IOException failed) {
+                entryFailedAtMs = SiteMember.nowMs();
+                entryProblem = String.valueOf(failed.getMessage());
+            }
+        }
+        problems.add(entryProblem);
+        return false;
+    }
+
+    private Pairing withAlerts(Pairing site) {
+        String peer = site.peerName();
+        Pairing next = site;
+        if (member.silentMs() >= UNREACHABLE_MS) {
+            next =
+                    raised(
+                            next,
+                            Kind.UNREACHABLE,
+                            "%s has not answered for %d s"
+                                    .formatted(peer, member.silentMs() / 1000));
+        } else if (member.recentReport().isPresent()) {
+            next = cleared(next, Kind.UNREACHABLE, Kind.REACHABLE, peer + " answers again");
+        }
+        List<SiteCopy> copies = member.ownCopies();
+        long limitMs = site.configuration().millis(SiteOption.MAX_LAG);
+        boolean known = copies.stream().allMatch(each -> each.lagMs() >= 0);
+        lagKnownAtMs = known ? SiteMember.nowMs() : lagKnownAtMs;
+        List<String> late =
+                copies.stream()
+                        .filter(
+                                each ->
+                                        (each.lagMs() < 0
+                                                        ? SiteMember.nowMs() - lagKnownAtMs
+                                                        : each.lagMs())
+                                                > limitMs)
+                        .map(
+                                each ->
+                                        "the lag of %s %s is %s"
+                                                .formatted(
+                                                        each.kind(), each.name(), each.lagText()))
+                        .toList();
+        if (!late.isEmpty()) {
+            return raised(next, Kind.LAGGING, String.join("; ", late));
+        }
+        return known && (!copies.isEmpty() || site.step().holdsTicket())
+                ? cleared(next, Kind.LAGGING, Kind.CAUGHT_UP, "no copy lags")
+                : next;
+    }
+
+    private static Pairing raised(Pairing site, Kind alert, String text) {
+        return site.alerts().contains(alert)
+                ? site
+                : site.withAlert(alert, true).withEvent(System.currentTimeMillis(), alert, text);
+    }
+
+    private static Pairing cleared(Pairing site, Kind alert, Kind end, String text) {
+        return site.alerts().contains(alert)
+                ? site.withAlert(alert, false).withEvent(System.currentTimeMillis(), end, text)
+                : site;
+    }
+}

@@ -1,0 +1,187 @@
+package io.aplomb.sites.node;
+
+import io.aplomb.cluster.controller.Command;
+import io.aplomb.cluster.controller.Reply;
+import io.aplomb.cluster.node.ResourceStates;
+import io.aplomb.databases.failover.Change;
+import io.aplomb.databases.model.SetSummary;
+import io.aplomb.sites.model.Pairing;
+import io.aplomb.sites.model.Progress;
+import io.aplomb.sites.model.Step;
+import io.aplomb.sites.ticket.Situation;
+import io.aplomb.storage.mirror.Direction;
+import io.aplomb.storage.mirror.MirrorSummary;
+import io.aplomb.storage.rsync.SiteMirror;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * One round in which the databases, the directories and the application are told what the site's
+ * step requires. It commits nothing if they already know. Not thread-safe.
+ */
+final class Reconciler {
+
+    /** The time for which a takeover waits for the position of a server that is online. */
+    private static final long POSITION_LIMIT_MS = 10_000;
+
+    private final long stepAgeMs;
+    private final Pairing site;
+    private final LocalItems items;
+    private final Optional<Report> peer;
+    private final List<String> problems = new ArrayList<>();
+
+    /**
+     * Creates the round.
+     *
+     * @param peer the other site's report, if it is recent and has the same epoch
+     */
+    Reconciler(Pairing site, LocalItems items, Optional<Report> peer, long stepAgeMs) {
+        this.stepAgeMs = stepAgeMs;
+        this.site = site;
+        this.items = items;
+        this.peer = peer;
+    }
+
+    /** Returns the problems. One item's problem does not hold up the others. */
+    List<String> run() throws InterruptedException {
+        attempt(this::setTicket);
+        for (Map.Entry<String, SiteMirror> each : items.directories().entrySet()) {
+            attempt(
+                    () ->
+                            direct(
+                                    each.getValue(),
+                                    peer.map(report -> report.directories().get(each.getKey()))));
+        }
+        for (Map.Entry<String, SiteDatabase> each : items.databases().entrySet()) {
+            attempt(() -> direct(each.getKey(), each.getValue()));
+        }
+        return problems;
+    }
+
+    private void attempt(Loop.Task task) throws InterruptedException {
+        try {
+            // This node may have been slow, and another may have advanced the site meanwhile.
+            if (new SiteStore(items.node()).pairing().progress().equals(site.progress())) {
+                task.run();
+            }
+        } catch (IOException failed) {
+            problems.add(String.valueOf(failed.getMessage()));
+        }
+    }
+
+    private void setTicket() throws IOException, InterruptedException {
+        boolean wanted = site.step().runsApplication();
+        if (items.application().isGranted() != wanted) {
+            Reply _ =
+                    ResourceStates.submit(
+                            items.node(),
+                            new Command.SetTicket(
+                                    Application.TICKET, "granted", Boolean.toString(wanted)));
+        }
+    }
+
+    private void direct(String name, SiteDatabase database)
+            throws IOException, InterruptedException {
+        Optional<SetSummary> remote = peer.map(report -> report.databases().get(name));
+        if (remote.isPresent()) {
+            database.commit(new Change.SetRemoteServers(remote.get().servers()));
+        }
+        switch (site.step()) {
+            case ACTIVATING, STARTING, ACTIVE, STOPPING ->
+                    database.activate(
+                            Optional.ofNullable(site.progress().floors().get(name)),
+                            stepAgeMs < POSITION_LIMIT_MS);
+            case FREEZING, SUSPENDED ->
+                    database.commit(new Change.Suspend(site.progress().lossless()));
+            case STANDBY, DRAINED, CLAIMING, REQUESTING -> database.follow(remote);
+        }
+    }
+
+    private void direct(SiteMirror mirror, Optional<MirrorSummary> remote)
+            throws IOException, InterruptedException {
+        if (remote.isPresent()) {
+            mirror.seeRemote(remote.get().end(), peer.orElseThrow().online());
+        } else {
+            mirror.seeNoRemote();
+        }
+        Progress progress = site.progress();
+        Direction direction =
+                switch (site.step()) {
+                    case ACTIVATING, STARTING, ACTIVE, STOPPING ->
+                            new Direction.Source(progress.lossless());
+                    case FREEZING, SUSPENDED -> new Direction.Frozen(progress.attempt());
+                    case DRAINED -> new Direction.Draining(progress.attempt());
+                    case STANDBY, CLAIMING, REQUESTING ->
+                            remote.map(MirrorSummary::frozenAttempt)
+                                    .filter(attempt -> frozenAttempt().equals(Optional.of(attempt)))
+                                    .<Direction>map(Direction.Draining::new)
+                                    .orElse(new Direction.Target(progress.lossless()));
+                };
+        mirror.direct(site.ticket().epoch(), direction);
+    }
+
+    /** Returns the attempt in which the other site is ending its writes for a switchover. */
+    private Optional<Long> frozenAttempt() {
+        return peer.map(report -> report.state().progress())
+                .filter(theirs -> theirs.step() == Step.FREEZING && theirs.lossless())
+                .map(Progress::attempt);
+    }
+
+    /** Returns whether the items have done the work of the step, apart from the entry point. */
+    boolean isDone() throws IOException {
+        return switch (site.step()) {
+            case ACTIVATING ->
+                    items.databases().values().stream().allMatch(SiteDatabase::isServing)
+                            && areWritable();
+            case STARTING ->
+                    items.application().isGranted() && items.application().missing().isEmpty();
+            case STOPPING -> items.application().isStopped();
+            case FREEZING ->
+                    items.databases().values().stream().allMatch(SiteDatabase::hasStopped)
+                            && (!site.progress().lossless()
+                                    || items.directorySummaries().values().stream()
+                                            .allMatch(each -> each.frozenAttempt() != 0));
+            case ACTIVE, SUSPENDED, STANDBY, DRAINED, CLAIMING, REQUESTING -> false;
+        };
+    }
+
+    private boolean areWritable() throws IOException {
+        for (SiteMirror each : items.directories().values()) {
+            if (!each.isWritable()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** See {@link Situation#drained}. */
+    Optional<Map<String, Long>> drained() {
+        if (frozenAttempt().isEmpty()
+                || site.step() != Step.STANDBY
+                || !SiteStatuses.missingItems(
+                                site.configuration().items(), peer.orElseThrow().items())
+                        .isEmpty()) {
+            return Optional.empty();
+        }
+        Map<String, MirrorSummary> directories = items.directorySummaries();
+        for (String name : peer.orElseThrow().directories().keySet()) {
+            if (!directories.containsKey(name)
+                    || directories.get(name).drainedAttempt() != frozenAttempt().orElseThrow()) {
+                return Optional.empty();
+            }
+        }
+        Map<String, Long> floors = new HashMap<>();
+        for (Map.Entry<String, SetSummary> each : peer.orElseThrow().databases().entrySet()) {
+            SiteDatabase copy = items.databases().get(each.getKey());
+            if (copy == null || !copy.hasEverything(each.getValue())) {
+                return Optional.empty();
+            }
+            floors.put(each.getKey(), each.getValue().end().orElseThrow().sequence());
+        }
+        return Optional.of(floors);
+    }
+}

@@ -1,0 +1,43 @@
+package io.aplomb.sites.node;
+
+import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.databases.node.Databases;
+import io.aplomb.databases.node.MemberClient;
+import io.aplomb.storage.rsync.MirrorClient;
+import io.aplomb.storage.rsync.SiteMirror;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/**
+ * The parts of the daemon that a site uses. Thread-safe.
+ *
+ * @param state the state directory
+ * @param transport the channel to the machines of this cluster
+ */
+public record Services(
+        Path state,
+        MemberClient.Transport transport,
+        Databases databases,
+        ConfigurationFiles files) {
+
+    /** The cluster's configuration files. */
+    public interface ConfigurationFiles {
+
+        /**
+         * Rolls a text out to all machines that have the file, and waits for the result.
+         *
+         * @throws IOException if it is refused or reverted
+         */
+        void replace(String name, String text, String author) throws IOException;
+    }
+
+    /** Returns the client of the database servers. */
+    public MemberClient servers() {
+        return new MemberClient(transport);
+    }
+
+    /** Returns this site's end of a mirror. */
+    public SiteMirror mirror(ClusterNode node, String name) {
+        return new SiteMirror(node, new MirrorClient(transport::call), name);
+    }
+}

@@ -1,0 +1,540 @@
+package io.aplomb.sites.node;
+
+import io.aplomb.api.platform.MirrorStatus;
+import io.aplomb.api.platform.SiteStatus.SiteCopy;
+import io.aplomb.cluster.controller.ClusterState;
+import io.aplomb.cluster.join.EnrolClient;
+import io.aplomb.cluster.model.SafetySettings;
+import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.cluster.node.NodeView;
+import io.aplomb.cluster.node.SecretStore;
+import io.aplomb.cluster.pki.HostIdentity;
+import io.aplomb.sites.model.Arbitration;
+import io.aplomb.sites.model.Item;
+import io.aplomb.sites.model.Machine;
+import io.aplomb.sites.model.Pairing;
+import io.aplomb.sites.model.Site;
+import io.aplomb.sites.model.Step;
+import io.aplomb.sites.model.Ticket;
+import io.aplomb.sites.ticket.Arbiter;
+import io.aplomb.sites.ticket.Decisions;
+import io.aplomb.sites.ticket.LeaseClock;
+import io.aplomb.sites.ticket.LeaseState;
+import io.aplomb.sites.ticket.Requests;
+import io.aplomb.sites.ticket.Situation;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/**
+ * One node's part in a linked site. Thread-safe.
+ *
+ * <p>Every node exchanges reports with the other site, renews the lease and enforces it, so that
+ * none depends on another for its safety. The first node that is online is also the {@link
+ * Coordinator}. Each task has its own thread, because each can block on the network.
+ */
+public final class SiteMember {
+
+    private static final long PAUSE_MS = 1_000;
+    private static final long GUARD_PAUSE_MS = 250;
+
+    /** The pause of the coordinator while clients wait. */
+    private static final long MOVING_PAUSE_MS = 50;
+
+    /** A step that takes longer is waiting for an administrator. */
+    private static final long MOVING_LIMIT_MS = 60_000;
+
+    /** The age beyond which a report or an answer no longer shows the present. */
+    private static final long RECENT_MS = 5_000;
+
+    /** The time for which a site that starts tries to reach the other before it serves. */
+    private static final long CONTACT_LIMIT_MS = 10_000;
+
+    private final ClusterNode node;
+    private final Services services;
+    private final SiteStore store;
+    private final EnrolClient client;
+    private final String fingerprint;
+    private final long startedAtMs = nowMs();
+    private final LeaseClock clock = new LeaseClock(); // guarded by itself
+    private final TextCopies texts = new TextCopies();
+    private final ForeignConnection toPeer;
+    private final ForeignConnection toArbitrator;
+    private final Loop exchange = new Loop("site-exchange", this::exchange, this::pauseMs);
+    private final Loop arbitration = new Loop("site-arbitration", this::arbitrate, () -> PAUSE_MS);
+    private final Loop coordination;
+    private final List<Loop> loops;
+    private volatile Pairing seen;
+    private volatile long stepSinceMs = nowMs();
+    private volatile Optional<Timed<Report>> report = Optional.empty();
+    private volatile Optional<Timed<Arbiter.Answer>> answer = Optional.empty();
+    private volatile Timed<List<SiteCopy>> copies = new Timed<>(List.of(), nowMs());
+
+    /** A value, and a time before it was obtained, on the monotonic clock. */
+    record Timed<T>(T value, long atMs) {
+
+        long ageMs() {
+            return nowMs() - atMs;
+        }
+    }
+
+    SiteMember(ClusterNode node, Services services, Pairing first) throws IOException {
+        this.node = node;
+        this.services = services;
+        this.store = new SiteStore(node);
+        this.seen = first;
+        this.client = new EnrolClient(node.self(), services.state());
+        this.fingerprint = HostIdentity.of(services.state()).fingerprint();
+        this.toPeer = new ForeignConnection(client);
+        this.toArbitrator = new ForeignConnection(client);
+        this.coordination =
+                new Loop("site-coordinator", new Coordinator(this, store)::run, this::pauseMs);
+        this.loops =
+                List.of(
+                        exchange,
+                        arbitration,
+                        coordination,
+                        new Loop("site-guard", this::guard, () -> GUARD_PAUSE_MS),
+                        new Loop("site-members", this::askMembers, () -> PAUSE_MS),
+                        new Loop("site-lag", this::measure, () -> PAUSE_MS),
+                        new Loop("site-texts", this::copyTexts, () -> PAUSE_MS));
+    }
+
+    /** Returns the milliseconds of a monotonic clock. */
+    static long nowMs() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+
+    void start() {
+        loops.forEach(Loop::start);
+    }
+
+    void stop() throws IOException {
+        loops.forEach(Loop::stop);
+        toPeer.close();
+        toArbitrator.close();
+    }
+
+    /**
+     * Notes every state that the node applies, so that no change of the step is missed. It does not
+     * block.
+     */
+    void changed(Pairing now) {
+        if (!now.progress().equals(seen.progress()) || !now.ticket().equals(seen.ticket())) {
+            stepSinceMs = nowMs();
+            List.of(exchange, arbitration, coordination).forEach(Loop::wake);
+        }
+        seen = now;
+    }
+
+    /** Returns the time since this node has seen a site's step begin, or 0 if it has not yet. */
+    long stepAgeMs(Pairing site) {
+        Pairing known = seen;
+        return known.progress().equals(site.progress()) && known.ticket().equals(site.ticket())
+                ? nowMs() - stepSinceMs
+                : 0;
+    }
+
+    private long pauseMs() {
+        boolean moving =
+                (seen.step().isMoving() && nowMs() - stepSinceMs < MOVING_LIMIT_MS)
+                        || (seen.step() == Step.STANDBY
+                                && recentReport()
+                                        .filter(
+                                                each ->
+                                                        each.state().progress().step()
+                                                                == Step.FREEZING)
+                                        .isPresent());
+        return moving && isCoordinator() ? MOVING_PAUSE_MS : PAUSE_MS;
+    }
+
+    /**
+     * Returns the nodes that are online, the coordinator first. One whose daemon is away comes
+     * last.
+     */
+    public List<String> online() {
+        ClusterState state = node.state();
+        Set<String> reachable =
+                node.view().members().stream()
+                        .filter(NodeView.MemberView::reachable)
+                        .map(NodeView.MemberView::name)
+                        .collect(Collectors.toSet());
+        return state.membership().members().stream()
+                .filter(each -> each.runsResources() && state.isUp(each.name()))
+                .map(each -> each.name())
+                .sorted(
+                        Comparator.comparing((String name) -> !reachable.contains(name))
+                                .thenComparing(Comparator.naturalOrder()))
+                .toList();
+    }
+
+    boolean isCoordinator() {
+        return online().indexOf(node.self()) == 0;
+    }
+
+    /** Returns the items of a state of this site. */
+    public LocalItems items(Pairing site) {
+        return new LocalItems(node, services, site.configuration());
+    }
+
+    /** Returns the cluster's secrets. */
+    public SecretStore secrets() {
+        return new SecretStore(node, services.state());
+    }
+
+    EnrolClient client() {
+        return client;
+    }
+
+    Report ownReport(Pairing site, boolean renewed) {
+        LocalItems items = items(site);
+        return new Report(
+                site.link().identity(),
+                node.self(),
+                site.link().local(),
+                online(),
+                Situation.Peer.of(site),
+                site.configuration().items(),
+                items.databaseSummaries(),
+                items.directorySummaries(),
+                items.texts().stream().collect(Collectors.toMap(Item::label, items::stamp)),
+                ownCopies(),
+                new Report.Readiness(
+                        !items.application().enabled().isEmpty(),
+                        SafetySettings.of(node.state().cib()).settings().daemonTimeoutMs()),
+                renewed);
+    }
+
+    /** A site without a quorum could not act on an answer, so it must not seem to be alive. */
+    private void exchange() throws IOException, InterruptedException {
+        Pairing site = store.current();
+        long sentAtMs = nowMs();
+        Report theirs =
+                toPeer.call(
+                        peerMachines(site), Sites.EXCHANGE, ownReport(site, false), Report.class);
+        if (theirs.renewed()) {
+            renewed(site.ticket(), sentAtMs);
+        }
+        receive(theirs, sentAtMs);
+        if (!theirs.isAuthoritative() && !theirs.online().isEmpty()) {
+            toPeer.prefer(theirs.online().getFirst());
+        }
+    }
+
+    /** Answers the other site's report. */
+    Report answer(Report theirs) throws IOException, InterruptedException {
+        long receivedAtMs = nowMs();
+        if (theirs.isAuthoritative()) {
+            receive(theirs, receivedAtMs);
+        } else {
+            learn(theirs);
+        }
+        // A renewal must follow every commit of a claim, on whichever node that was made.
+        Pairing site = store.current();
+        return ownReport(site, Decisions.renews(site, theirs.state().ticket()));
+    }
+
+    /** Any node may report the machines, because a new coordinator is not yet known here. */
+    private void learn(Report theirs) throws IOException, InterruptedException {
+        if (!theirs.identity().equals(store.pairing().link().identity())) {
+            throw new IOException(
+                    theirs.site().name()
+                            + " has been linked anew; unlink this site, and link it again");
+        }
+        Pairing _ = store.learn(theirs.state().ticket());
+        Pairing _ = store.commit(known -> known.withSites(known.link().local(), theirs.site()));
+    }
+
+    private void receive(Report theirs, long atMs) throws IOException, InterruptedException {
+        learn(theirs);
+        boolean advanced =
+                report.filter(known -> known.value().state().equals(theirs.state())).isEmpty();
+        if (report.filter(known -> known.atMs() > atMs).isEmpty()) {
+            report = Optional.of(new Timed<>(theirs, atMs));
+        }
+        if (advanced) {
+            coordination.wake();
+        }
+    }
+
+    /** Returns the other site's machines, in the order in which they are tried. */
+    private List<Machine> peerMachines(Pairing site) {
+        List<String> online = report.map(each -> each.value().online()).orElse(List.of());
+        return site.link().peer().machines().stream()
+                .sorted(
+                        Comparator.comparingInt(
+                                each ->
+                                        online.contains(each.name())
+                                                ? online.indexOf(each.name())
+                                                : online.size()))
+                .toList();
+    }
+
+    /** Sends one request to the other site, on a connection of its own. */
+    public <T> T callPeer(String operation, Object argument, Class<T> type) throws IOException {
+        try (ForeignConnection connection = new ForeignConnection(client)) {
+            return connection.call(peerMachines(store.pairing()), operation, argument, type);
+        }
+    }
+
+    private void arbitrate() throws IOException, InterruptedException {
+        Optional<Arbitration> wanted = store.pairing().configuration().arbitration();
+        if (wanted.isEmpty()) {
+            toArbitrator.close();
+            return;
+        }
+        long sentAtMs = nowMs();
+        Pairing site = store.current();
+        Arbitrator.Message message =
+                new Arbitrator.Message(
+                        site.link().identity(), site.link().local(), Requests.toArbitrator(site));
+        Arbiter.Answer given =
+                toArbitrator.call(
+                        List.of(wanted.get().machine()),
+                        Arbitrator.ARBITRATE,
+                        message,
+                        Arbiter.Answer.class);
+        if (given.renewed()) {
+            renewed(site.ticket(), sentAtMs);
+        }
+        Pairing _ = store.learn(given.ticket());
+        answer = Optional.of(new Timed<>(given, sentAtMs));
+        coordination.wake();
+    }
+
+    private void renewed(Ticket ticket, long requestedAtMs) {
+        synchronized (clock) {
+            ticket.lease()
+                    .ifPresent(
+                            lease ->
+                                    clock.renewed(
+                                            ticket.epoch(),
+                                            requestedAtMs + lease.seconds() * 1000));
+        }
+    }
+
+    LeaseState lease(Ticket ticket) {
+        synchronized (clock) {
+            return clock.state(ticket, nowMs());
+        }
+    }
+
+    long remainingLeaseMs(long epoch) {
+        synchronized (clock) {
+            return clock.remainingMs(epoch, nowMs());
+        }
+    }
+
+    /**
+     * Keeps this site's machines up to date, and takes over the renewals of the other nodes if its
+     * own fail.
+     */
+    private void askMembers() throws IOException, InterruptedException {
+        adoptRenewals(store.commit(this::withOwnMachine));
+    }
+
+    private void adoptRenewals(Pairing site) {
+        long epoch = site.ticket().epoch();
+        long halfMs = site.ticket().lease().map(lease -> lease.seconds() * 1000 / 2).orElse(0L);
+        for (String other : online()) {
+            if (site.step().holdsTicket()
+                    && !other.equals(node.self())
+                    && remainingLeaseMs(epoch) < halfMs) {
+                long untilMs = nowMs() + remainingLeaseMsOn(other, epoch);
+                synchronized (clock) {
+                    clock.renewed(epoch, untilMs);
+                }
+            }
+        }
+    }
+
+    private long remainingLeaseMsOn(String other, long epoch) {
+        try {
+            return Long.parseLong(
+                    services.transport()
+                            .call(
+                                    other,
+                                    List.of(Sites.SERVICE, Sites.LEASE, Long.toString(epoch))));
+        } catch (IOException _) {
+            return 0;
+        }
+    }
+
+    private Pairing withOwnMachine(Pairing site) {
+        List<Machine> machines = new ArrayList<>();
+        for (var each : node.state().membership().members()) {
+            if (each.name().equals(node.self())) {
+                machines.add(new Machine(each.name(), each.addresses().getFirst(), fingerprint));
+            } else {
+                site.link().local().find(each.name()).ifPresent(machines::add);
+            }
+        }
+        return site.withSites(new Site(site.name(), machines), site.link().peer());
+    }
+
+    /**
+     * The servers are killed before anything is committed, because the store may be unavailable.
+     */
+    private void guard() throws IOException, InterruptedException {
+        Pairing site = store.pairing();
+        boolean expired = site.step().mayWrite() && lease(site.ticket()) == LeaseState.EXPIRED;
+        if (expired || !site.step().mayWrite()) {
+            for (String name : site.configuration().names(Item.Kind.DATABASE)) {
+                services.databases().killIfWritable(name);
+            }
+        }
+        if (expired) {
+            // A node that was cut off from its own cluster has missed the renewals of the others.
+            adoptRenewals(store.current());
+        }
+        if (expired && lease(site.ticket()) == LeaseState.EXPIRED) {
+            Pairing _ =
+                    store.commit(
+                            known ->
+                                    known.ticket().equals(site.ticket())
+                                            ? Decisions.expired(known, System.currentTimeMillis())
+                                            : known);
+        }
+    }
+
+    private void measure() throws IOException {
+        Pairing site = store.pairing();
+        long startMs = nowMs();
+        copies =
+                new Timed<>(
+                        isCoordinator() && !site.step().holdsTicket()
+                                ? measureNow(site)
+                                : List.of(),
+                        startMs);
+    }
+
+    /** Asks the nodes of a standby site for the state of its copies. */
+    public List<SiteCopy> measureNow(Pairing site) {
+        LocalItems items = items(site);
+        List<SiteCopy> all = new ArrayList<>();
+        items.databases().values().forEach(each -> all.add(each.copy()));
+        items.directories()
+                .forEach(
+                        (name, each) -> {
+                            MirrorStatus status = each.status();
+                            all.add(
+                                    new SiteCopy(
+                                            Item.Kind.DIRECTORY.label(),
+                                            name,
+                                            status.lagMs(),
+                                            String.join("; ", status.problems())));
+                        });
+        items.texts().forEach(each -> all.add(texts.copy(each)));
+        return all;
+    }
+
+    /** Returns the last measurements of a standby site's coordinator, as of now. */
+    List<SiteCopy> ownCopies() {
+        return SiteStatuses.aged(copies.value(), copies.ageMs());
+    }
+
+    /** See {@link Situation#complete}. */
+    boolean isComplete(Pairing site) {
+        List<SiteCopy> data = ownCopies().stream().filter(SiteStatuses::isData).toList();
+        long wanted = site.configuration().items().stream().filter(Item::isData).count();
+        return data.size() == wanted
+                && data.stream().allMatch(each -> each.lagMs() >= 0)
+                && report.filter(each -> differences(site, each.value()).isEmpty()).isPresent();
+    }
+
+    /** Describes what one site has and the other lacks, so that a move would break the service. */
+    public List<String> differences(Pairing site, Report theirs) {
+        List<Item> own = site.configuration().items();
+        List<String> found = new ArrayList<>();
+        SiteStatuses.missingItems(own, theirs.items())
+                .forEach(each -> found.add(SiteStatuses.notAdded(each, site.peerName())));
+        SiteStatuses.missingItems(theirs.items(), own)
+                .forEach(each -> found.add(SiteStatuses.notAdded(each, site.name())));
+        boolean ownApplication = !items(site).application().enabled().isEmpty();
+        boolean theirApplication = theirs.readiness().hasApplication();
+        if (ownApplication != theirApplication && ownApplication == site.step().holdsTicket()) {
+            found.add(
+                    "%s has added no resource that is enabled, so it would serve nothing"
+                            .formatted(ownApplication ? site.peerName() : site.name()));
+        }
+        return found;
+    }
+
+    private void copyTexts() throws IOException, InterruptedException {
+        Pairing site = store.pairing();
+        Optional<Report> source =
+                recentReport().filter(each -> each.state().progress().step().holdsTicket());
+        if (source.isPresent() && isCoordinator() && !site.step().holdsTicket()) {
+            texts.update(
+                    items(site), source.get(), item -> callPeer(Sites.TEXT, item, String.class));
+        }
+    }
+
+    /** Returns the other site's last report, unless it is old. */
+    public Optional<Report> recentReport() {
+        return report.filter(each -> each.ageMs() < RECENT_MS).map(Timed::value);
+    }
+
+    Optional<Timed<Report>> lastReport() {
+        return report;
+    }
+
+    /** See {@link Situation#silentMs}. */
+    public long silentMs() {
+        return report.map(Timed::ageMs).orElse(nowMs() - startedAtMs);
+    }
+
+    /** Returns the arbitrator's last answer, if it is recent and was requested after a time. */
+    Optional<Arbiter.Answer> answerSince(long sinceMs) {
+        return answer.filter(each -> each.ageMs() < RECENT_MS && each.atMs() >= sinceMs)
+                .map(Timed::value);
+    }
+
+    /**
+     * Returns why the step does not advance, and why the other site or the arbitrator is not heard.
+     */
+    List<String> problems(Pairing site) {
+        List<String> problems = new ArrayList<>(List.of(coordination.problem()));
+        if (recentReport().isEmpty() && !exchange.problem().isEmpty()) {
+            problems.add("%s does not answer: %s".formatted(site.peerName(), exchange.problem()));
+        }
+        if (!arbitration.problem().isEmpty()) {
+            problems.add("the arbitrator does not answer: " + arbitration.problem());
+        }
+        long neededMs =
+                SafetySettings.of(node.state().cib()).settings().daemonTimeoutMs()
+                        + LeaseClock.FIRST_RENEWAL_MS;
+        if (site.ticket()
+                .lease()
+                .filter(lease -> lease.marginSeconds() * 1000 < neededMs)
+                .isPresent()) {
+            problems.add(
+                    "daemon-timeout exceeds the lease's margin; remove the arbitrator, and add it again");
+        }
+        problems.removeIf(String::isEmpty);
+        return problems;
+    }
+
+    /**
+     * Returns whether a site that starts may run its resources: it knows as well as it can whether
+     * it still has the ticket, and if not, they have been told.
+     */
+    boolean isSettled() throws IOException {
+        Pairing site = store.pairing();
+        if (!site.step().mayWrite()) {
+            LocalItems items = items(site);
+            return !items.application().isGranted()
+                    && items.databases().values().stream()
+                            .allMatch(each -> each.store().set().isPassive());
+        }
+        return site.ticket().lease().isPresent()
+                ? lease(site.ticket()) == LeaseState.VALID
+                : report.isPresent()
+                        || (!exchange.problem().isEmpty() && silentMs() >= CONTACT_LIMIT_MS);
+    }
+}

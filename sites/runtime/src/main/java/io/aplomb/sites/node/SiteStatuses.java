@@ -1,0 +1,96 @@
+package io.aplomb.sites.node;
+
+import io.aplomb.api.platform.SiteStatus;
+import io.aplomb.api.platform.SiteStatus.SiteCopy;
+import io.aplomb.sites.model.Arbitration;
+import io.aplomb.sites.model.Item;
+import io.aplomb.sites.model.Pairing;
+import io.aplomb.sites.model.SiteOption;
+import io.aplomb.sites.model.Step;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The status of a site, from its committed state and from what its coordinator has heard. */
+public final class SiteStatuses {
+
+    private SiteStatuses() {}
+
+    static SiteStatus of(Pairing site, SiteMember member) {
+        Optional<SiteMember.Timed<Report>> report = member.lastReport();
+        List<SiteCopy> copies =
+                site.step().holdsTicket()
+                        ? report.map(each -> aged(each.value().copies(), each.ageMs()))
+                                .orElse(List.of())
+                        : member.ownCopies();
+        List<String> problems = new ArrayList<>(member.problems(site));
+        if (site.step() == Step.SUSPENDED) {
+            problems.add("the lease has expired, so this site writes nothing");
+        } else if (site.step() == Step.STARTING) {
+            member.items(site)
+                    .application()
+                    .missing()
+                    .forEach(id -> problems.add("the resource %s has not started".formatted(id)));
+        }
+        report.ifPresent(each -> problems.addAll(member.differences(site, each.value())));
+        for (SiteCopy each : copies) {
+            if (!each.problem().isEmpty()) {
+                problems.add("%s %s: %s".formatted(each.kind(), each.name(), each.problem()));
+            } else if (each.lagMs() > site.configuration().millis(SiteOption.MAX_LAG)) {
+                problems.add(
+                        "%s %s: the lag is %s".formatted(each.kind(), each.name(), each.lagText()));
+            }
+        }
+        return new SiteStatus(
+                site.name(),
+                site.step().label(),
+                site.peerName(),
+                report.map(each -> each.value().state().progress().step().label()).orElse(""),
+                report.map(SiteMember.Timed::ageMs).orElse(-1L),
+                site.ticket().holder(),
+                site.ticket().epoch(),
+                terms(site),
+                copies,
+                problems);
+    }
+
+    static String notAdded(Item item, String site) {
+        return "%s is missing at %s; run there: aplomb site add %1$s".formatted(item.label(), site);
+    }
+
+    private static String terms(Pairing site) {
+        Optional<Arbitration> arbitration = site.configuration().arbitration();
+        if (site.ticket().lease().isEmpty() || arbitration.isEmpty()) {
+            return "granted by hand";
+        }
+        return "a lease of %d s from %s; failover is %s"
+                .formatted(
+                        site.ticket().lease().get().seconds(),
+                        arbitration.get().machine().name(),
+                        arbitration.get().automatic() ? "automatic" : "manual");
+    }
+
+    /** Returns the databases and directories of one site that the other lacks. */
+    static List<Item> missingItems(List<Item> one, List<Item> other) {
+        return one.stream().filter(each -> each.isData() && !other.contains(each)).toList();
+    }
+
+    /** Returns whether a copy is of a database or a directory. */
+    public static boolean isData(SiteCopy copy) {
+        return copy.kind().equals(Item.Kind.DATABASE.label())
+                || copy.kind().equals(Item.Kind.DIRECTORY.label());
+    }
+
+    /** Returns earlier measurements on the assumption that nothing has arrived since. */
+    static List<SiteCopy> aged(List<SiteCopy> copies, long ageMs) {
+        return copies.stream()
+                .map(
+                        each ->
+                                new SiteCopy(
+                                        each.kind(),
+                                        each.name(),
+                                        each.lagMs() < 0 ? -1 : each.lagMs() + ageMs,
+                                        each.problem()))
+                .toList();
+    }
+}

@@ -1,0 +1,359 @@
+package io.aplomb.sites.node;
+
+import io.aplomb.api.platform.SiteStatus;
+import io.aplomb.cluster.agent.ResourceAgent;
+import io.aplomb.cluster.controller.ClusterState;
+import io.aplomb.cluster.controller.Membership;
+import io.aplomb.cluster.join.EnrolChannel;
+import io.aplomb.cluster.join.EnrolReply;
+import io.aplomb.cluster.join.EnrolRequest;
+import io.aplomb.cluster.join.ForeignMachines;
+import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.cluster.pki.HostIdentity;
+import io.aplomb.host.control.MachineStreams;
+import io.aplomb.host.control.PlatformJson;
+import io.aplomb.sites.model.Item;
+import io.aplomb.sites.model.Link;
+import io.aplomb.sites.model.Machine;
+import io.aplomb.sites.model.Pairing;
+import io.aplomb.sites.model.Site;
+import io.aplomb.sites.ticket.Requests;
+import io.aplomb.storage.rsync.Mirrors;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * This machine's part in a pair of sites: its node's member, and the services for its own cluster,
+ * for the other site, and for sites of which it is the arbitrator. Thread-safe.
+ */
+public final class Sites implements ForeignMachines, AutoCloseable {
+
+    /** The name under which the machines of this cluster call {@link #handle(List)}. */
+    public static final String SERVICE = "sites";
+
+    /** The request of a cluster to become the recovery site of this one. It needs a token. */
+    public static final String LINK = "link";
+
+    /**
+     * The other site's request for the ticket. The argument says whether the move must be lossless.
+     */
+    public static final String HAND_OVER = "hand-over";
+
+    /** The other site's request for the text of a file or a secret. */
+    public static final String TEXT = "text";
+
+    /** The other site's request for a {@link Report}. */
+    public static final String REPORT = "report";
+
+    /** The request for the status of the site, to which only its coordinator gives a response. */
+    public static final String OWN_STATUS = "own-status";
+
+    static final String EXCHANGE = "exchange";
+    static final String LEASE = "lease";
+
+    private static final String STATUS = "status";
+    private static final String FINGERPRINT = "fingerprint";
+    private static final Duration STREAM_TIMEOUT = Duration.ofSeconds(10);
+    private static final Logger LOG = LoggerFactory.getLogger(Sites.class);
+
+    private final Path state;
+    private final Arbitrator arbitrator;
+    private volatile @Nullable Attachment attachment;
+    private volatile @Nullable SiteMember member;
+
+    private record Attachment(ClusterNode node, Services services) {}
+
+    /**
+     * Creates the object for a state directory, and reads the pairs for which the machine
+     * arbitrates.
+     */
+    public Sites(Path state) throws IOException {
+        this.state = state;
+        this.arbitrator = new Arbitrator(state);
+    }
+
+    /** Returns the resource agent that checks the ticket at startup. */
+    public ResourceAgent agent() {
+        return new SiteAgent(this);
+    }
+
+    /** Follows a node that has just started, in place of any earlier one. */
+    public void attach(ClusterNode node, Services services) {
+        close();
+        Attachment own = new Attachment(node, services);
+        attachment = own;
+        var _ = node.subscribeState(now -> changed(own, now));
+    }
+
+    private synchronized void changed(Attachment source, ClusterState now) {
+        if (!source.equals(attachment)) {
+            return;
+        }
+        boolean takesPart =
+                now.membership()
+                        .find(source.node().self())
+                        .filter(each -> each.runsResources())
+                        .isPresent();
+        Optional<Pairing> site = SiteStore.decode(now).filter(_ -> takesPart);
+        try {
+            SiteMember running = member;
+            if (site.isEmpty()) {
+                stopMember();
+            } else if (running == null) {
+                running = new SiteMember(source.node(), source.services(), site.get());
+                member = running;
+                running.start();
+            } else {
+                running.changed(site.get());
+            }
+        } catch (IOException failed) {
+            LOG.error("cannot take part in the site: {}", failed.getMessage());
+        }
+    }
+
+    private Attachment attachment() throws IOException {
+        Attachment known = attachment;
+        if (known == null) {
+            throw new IOException("the cluster is not running on this node");
+        }
+        return known;
+    }
+
+    /** Returns the parts of the daemon that a site uses. */
+    public Services services() throws IOException {
+        return attachment().services();
+    }
+
+    /** Returns this node's member. */
+    public SiteMember member() throws IOException {
+        SiteMember running = member;
+        if (running == null) {
+            Pairing _ = new SiteStore(attachment().node()).pairing();
+            throw new IOException(
+                    "this node is a witness, or has not reached its cluster; use another");
+        }
+        return running;
+    }
+
+    private Optional<Pairing> pairing() {
+        return Optional.ofNullable(attachment).flatMap(known -> new SiteStore(known.node()).find());
+    }
+
+    /** A site in which the check has passed on another node has not been down. */
+    boolean isSettled(String resource) throws IOException {
+        Attachment known = attachment;
+        SiteMember running = member;
+        return known != null
+                && (pairing().isEmpty()
+                        || new Application(known.node().state(), List.of()).serves(resource)
+                        || (running != null && running.isSettled()));
+    }
+
+    private Optional<SiteStatus> ownStatus() {
+        return Optional.ofNullable(member)
+                .filter(SiteMember::isCoordinator)
+                .flatMap(running -> pairing().map(site -> SiteStatuses.of(site, running)));
+    }
+
+    /** Asks the site's coordinator for its status. */
+    public SiteStatus status() throws IOException {
+        String coordinator =
+                member().online().stream().findFirst().orElse(attachment().node().self());
+        return PlatformJson.read(
+                services().transport().call(coordinator, List.of(SERVICE, STATUS)),
+                SiteStatus.class);
+    }
+
+    /** Returns this cluster as a site. Every member that can run resources must answer. */
+    public Site localSite() throws IOException {
+        Membership membership = attachment().node().state().membership();
+        List<Machine> machines = new ArrayList<>();
+        for (var each : membership.members()) {
+            if (each.runsResources()) {
+                String fingerprint =
+                        services().transport().call(each.name(), List.of(SERVICE, FINGERPRINT));
+                machines.add(new Machine(each.name(), each.addresses().getFirst(), fingerprint));
+            }
+        }
+        return new Site(membership.cluster(), machines);
+    }
+
+    /** Serves a request of a machine of this cluster. */
+    public String handle(List<String> request) throws IOException {
+        return switch (request.getFirst()) {
+            case FINGERPRINT -> HostIdentity.of(state).fingerprint();
+            case LEASE -> Long.toString(member().remainingLeaseMs(Long.parseLong(request.get(1))));
+            case OWN_STATUS -> ownStatus().map(PlatformJson::write).orElse("");
+            case STATUS ->
+                    PlatformJson.write(
+                            SiteStatuses.of(
+                                    new SiteStore(attachment().node()).pairing(), member()));
+            default -> throw new IOException("unknown request: " + request.getFirst());
+        };
+    }
+
+    @Override
+    public boolean knows(String fingerprint) {
+        return isPeer(fingerprint) || arbitrator.knows(fingerprint);
+    }
+
+    private boolean isPeer(String fingerprint) {
+        return pairing().filter(site -> site.link().peer().has(fingerprint)).isPresent();
+    }
+
+    @Override
+    public boolean mayOpen(String fingerprint, List<String> stream) {
+        return stream.size() > 1
+                && stream.getFirst().equals(Mirrors.SERVICE)
+                && isPeer(fingerprint)
+                && pairing()
+                        .filter(
+                                site ->
+                                        site.configuration()
+                                                .names(Item.Kind.DIRECTORY)
+                                                .contains(stream.get(1)))
+                        .isPresent();
+    }
+
+    @Override
+    public String handle(String fingerprint, boolean provedToken, List<String> request)
+            throws IOException {
+        String operation = request.size() == 2 ? request.getFirst() : "";
+        boolean allowed =
+                switch (operation) {
+                    case LINK, Arbitrator.ENROL -> provedToken;
+                    case Arbitrator.ARBITRATE -> true;
+                    default -> isPeer(fingerprint);
+                };
+        if (!allowed) {
+            throw new IOException("it does not know this machine as part of its other site");
+        }
+        try {
+            return PlatformJson.write(serve(fingerprint, operation, request.getLast()));
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new IOException("its daemon is shutting down", interrupted);
+        }
+    }
+
+    private Object serve(String fingerprint, String operation, String argument)
+            throws IOException, InterruptedException {
+        return switch (operation) {
+            case LINK -> link(PlatformJson.read(argument, Site.class));
+            case Arbitrator.ENROL -> {
+                arbitrator.enrol(PlatformJson.read(argument, Arbitrator.Pair.class));
+                yield true;
+            }
+            case Arbitrator.ARBITRATE ->
+                    arbitrator.arbitrate(
+                            fingerprint, PlatformJson.read(argument, Arbitrator.Message.class));
+            case EXCHANGE -> member().answer(PlatformJson.read(argument, Report.class));
+            case REPORT -> member().ownReport(new SiteStore(attachment().node()).current(), false);
+            case HAND_OVER -> handOver(PlatformJson.read(argument, Boolean.class));
+            case TEXT -> text(PlatformJson.read(argument, Item.class));
+            default -> throw new IOException("unknown request: " + operation);
+        };
+    }
+
+    /** Begins to give the ticket to the other site, and returns the attempt. */
+    public long handOver(boolean lossless) throws IOException, InterruptedException {
+        return new SiteStore(attachment().node())
+                .commit(known -> Requests.handOver(known, lossless, System.currentTimeMillis()))
+                .progress()
+                .attempt();
+    }
+
+    private String text(Item item) throws IOException {
+        LocalItems items = member().items(new SiteStore(attachment().node()).pairing());
+        if (!items.isShared(item)) {
+            throw new IOException("%s has not been added there".formatted(item.label()));
+        }
+        return items.text(item);
+    }
+
+    /** A repeated request gets the same answer, in case the first one was lost. */
+    private Link link(Site recovery) throws IOException, InterruptedException {
+        Site local = localSite();
+        if (local.name().equals(recovery.name())) {
+            throw new IOException("both clusters are named '%s'".formatted(local.name()));
+        }
+        for (Machine each : recovery.machines()) {
+            if (attachment().node().state().membership().find(each.name()).isPresent()) {
+                throw new IOException(
+                        "both clusters have a node named '%s'".formatted(each.name()));
+            }
+        }
+        SiteStore store = new SiteStore(attachment().node());
+        if (store.find()
+                .filter(
+                        known ->
+                                known.link().peer().equals(recovery)
+                                        && known.ticket().epoch() == 1
+                                        && known.link().main())
+                .isEmpty()) {
+            store.create(
+                    Pairing.create(
+                            new Link(UUID.randomUUID().toString(), true, local, recovery),
+                            System.currentTimeMillis()));
+        }
+        return store.pairing().link();
+    }
+
+    /** Returns streams that also reach the machines of the other site. */
+    public MachineStreams streams(MachineStreams local) {
+        return (name, request) -> {
+            Optional<Machine> foreign = pairing().flatMap(site -> site.link().peer().find(name));
+            boolean isMember = attachment().node().state().membership().find(name).isPresent();
+            return foreign.isPresent() && !isMember
+                    ? open(foreign.get(), request)
+                    : local.open(name, request);
+        };
+    }
+
+    private Socket open(Machine machine, List<String> request) throws IOException {
+        EnrolChannel channel =
+                member().client()
+                        .connectForeign(
+                                machine.name(),
+                                ForeignConnection.socketAddress(machine.address()),
+                                machine.fingerprint());
+        try {
+            if (channel.call(new EnrolRequest.Stream(request), STREAM_TIMEOUT)
+                    instanceof EnrolReply.Done) {
+                return channel.socket();
+            }
+            throw new IOException("its site has not added the directory");
+        } catch (IOException failed) {
+            channel.close();
+            throw failed;
+        }
+    }
+
+    private void stopMember() throws IOException {
+        SiteMember running = member;
+        member = null;
+        if (running != null) {
+            running.stop();
+        }
+    }
+
+    /** Ends the member's threads. The arbitrator goes on. */
+    @Override
+    public synchronized void close() {
+        attachment = null;
+        try {
+            stopMember();
+        } catch (IOException failed) {
+            LOG.debug("cannot close a connection: {}", failed.getMessage());
+        }
+    }
+}

@@ -1,0 +1,136 @@
+package io.aplomb.storage.rsync;
+
+import io.aplomb.api.platform.MirrorStatus;
+import io.aplomb.cluster.cli.Arguments;
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.cli.ResourceSetup;
+import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.storage.mirror.Direction;
+import io.aplomb.storage.mirror.End;
+import io.aplomb.storage.mirror.Mirror;
+import io.aplomb.storage.mirror.MirrorChange;
+import io.aplomb.storage.mirror.MirrorPhase;
+import io.aplomb.storage.mirror.MirrorSummary;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** A site's end of a mirror whose other end is at another site. Thread-safe; its calls block. */
+public final class SiteMirror {
+
+    private static final long COPY_POLL_MS = 200;
+
+    private final MirrorStore store;
+    private final MirrorClient peers;
+
+    /** Creates the view of an end that exists, or is about to be {@linkplain #create created}. */
+    public SiteMirror(ClusterNode node, MirrorClient peers, String name) {
+        this.store = new MirrorStore(node, name);
+        this.peers = peers;
+    }
+
+    /** Returns whether the end exists. */
+    public boolean exists() {
+        return MirrorStore.names(store.node().state()).contains(store.name())
+                && store.mirror().remote().isPresent();
+    }
+
+    /**
+     * Examines and marks the directory, and creates the resource.
+     *
+     * @param end the directory, as {@code NODE[,NODE...]:DIRECTORY}
+     * @param source the other site's end; empty if this one is the source
+     */
+    public void create(
+            ResourceSetup resources,
+            Arguments arguments,
+            String end,
+            Optional<MirrorSummary> source)
+            throws CommandFailure, IOException, InterruptedException {
+        SetupCommands.createEnd(
+                new MirrorCall(resources.call(), arguments, peers, resources),
+                store.name(),
+                end,
+                source);
+    }
+
+    /** Waits for the first copy of a target, and prints the progress. */
+    public void awaitCopy(ResourceSetup resources, Arguments arguments)
+            throws CommandFailure, IOException, InterruptedException {
+        new MirrorCall(resources.call(), arguments, peers, resources)
+                .await(store, () -> !(store.mirror().phase() instanceof MirrorPhase.Rejoining));
+    }
+
+    /** Returns the committed state of the end. */
+    public MirrorSummary summary() {
+        MirrorStore.View view = store.view();
+        return MirrorSummary.of(view.mirror(), view.sessions());
+    }
+
+    /** Commits the other site's end, and those of its nodes that are online. */
+    public void seeRemote(End end, List<String> online) throws IOException, InterruptedException {
+        Mirror _ =
+                store.commit(
+                        new MirrorChange.SeeRemote(
+                                end, end.nodes().stream().filter(online::contains).toList()));
+    }
+
+    /** Commits that the other site does not answer. */
+    public void seeNoRemote() throws IOException, InterruptedException {
+        Mirror mirror = store.mirror();
+        seeRemote(mirror.isRemote(mirror.source()) ? mirror.source() : mirror.target(), List.of());
+    }
+
+    /**
+     * Commits the part of the end. A reversal needs further calls, until the receiver has stopped.
+     */
+    public void direct(long epoch, Direction direction) throws IOException, InterruptedException {
+        Mirror _ = store.commit(new MirrorChange.Direct(epoch, direction));
+    }
+
+    /** Returns whether the end is the source, and no online node still protects it from writes. */
+    public boolean isWritable() throws IOException {
+        if (!summary().writable()) {
+            return false;
+        }
+        for (String node : onlineNodes()) {
+            if (peers.isProtected(node, store.name())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Asks the nodes of the end for the lag and for their problems. */
+    public MirrorStatus status() {
+        return MirrorStatuses.collect(store, peers);
+    }
+
+    /** Makes a writable copy on each online node, and returns them as {@code NODE:DIRECTORY}. */
+    public List<String> copyForDrill() throws IOException, InterruptedException {
+        String id = UUID.randomUUID().toString();
+        List<String> copies = new ArrayList<>();
+        for (String node : onlineNodes()) {
+            // The node limits the duration of the copy.
+            while (peers.copy(node, store.name(), id).isEmpty()) {
+                Thread.sleep(COPY_POLL_MS);
+            }
+            copies.add(node + ":" + peers.copy(node, store.name(), id));
+        }
+        return copies;
+    }
+
+    /** Removes the results of {@link #copyForDrill} from the online nodes. */
+    public void removeDrillCopies() throws IOException {
+        for (String node : onlineNodes()) {
+            peers.removeCopy(node, store.name());
+        }
+    }
+
+    private List<String> onlineNodes() {
+        MirrorStore.View view = store.view();
+        return view.mirror().nodes().stream().filter(view.sessions()::containsKey).toList();
+    }
+}

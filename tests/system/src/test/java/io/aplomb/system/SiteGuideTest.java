@@ -1,0 +1,43 @@
+package io.aplomb.system;
+
+import io.aplomb.lab.machine.LabMachine;
+import io.aplomb.system.cluster.ClusterLab;
+import io.aplomb.system.cluster.ConsoleSession;
+import io.aplomb.system.site.SiteLab;
+import io.aplomb.testkit.ProjectDirectory;
+import io.aplomb.testkit.RequiredTool;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the examples of docs/guides/sites.md. */
+@RunsClusters
+class SiteGuideTest {
+
+    @Test
+    void examples_workAsDocumented(@TempDir Path directory) throws Exception {
+        for (String tool : List.of("rsync", "psql", "nsupdate", "dig", "knotd")) {
+            Path _ = RequiredTool.path(tool);
+        }
+        List<String> names = List.of("srv1", "srv2", "dr-app", "dr-bdd", "ns");
+        try (ClusterLab lab =
+                ClusterLab.boot(directory, Launcher.built(), names, List.of("192.168.1."))) {
+            Path script =
+                    ProjectDirectory.root()
+                            .resolve(
+                                    "lab/core/src/main/resources/io/aplomb/lab/topology/two-sites/name-server.sh");
+            var _ = lab.machine("ns").start("sh", script.toString());
+            for (LabMachine each : lab.machines().subList(0, 4)) {
+                each.setVariable("PGPASSWORD", "progres");
+                each.runChecked(
+                        "sh", "-c", "printf YSBrZXkgb2YgdGhpcyBsYWIgYWxvbmU= >/etc/update.key");
+            }
+            lab.startDaemons(lab.machines().subList(0, 4));
+            lab.form("mesrs", lab.machines().subList(0, 2));
+            lab.form("cerist", lab.machines().subList(2, 4));
+            SiteLab.createDatabase(lab, "postgresql", "srv1,srv2", "");
+            ConsoleSession.run(lab, "docs/guides/sites.md");
+        }
+    }
+}

@@ -1,0 +1,254 @@
+package io.aplomb.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.lab.machine.LabMachine;
+import io.aplomb.lab.machine.Signal;
+import io.aplomb.system.site.SiteLab;
+import io.aplomb.system.site.SiteWrites;
+import io.aplomb.system.site.SiteWrites.Write;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Tests two sites with real servers, under clients that write to both. See tests/soak/README.md.
+ */
+@RunsClusters
+class SiteSoak {
+
+    private static final Pattern SHOWN_LAG =
+            Pattern.compile("The copy of (database|directory) \\w+ may lack .*, ([\\d.]+) s ago");
+
+    private SiteLab lab;
+    private SiteWrites writes;
+
+    @BeforeEach
+    void boot(@TempDir Path directory) throws Exception {
+        lab =
+                SiteLab.boot(
+                        directory,
+                        Launcher.built(),
+                        System.getProperty("aplomb.faults.engine", "postgresql"),
+                        System.getProperty("aplomb.faults.options", ""));
+        writes = new SiteWrites(lab);
+        lab.awaitHealthy("a1");
+    }
+
+    @AfterEach
+    void shutDown() throws IOException {
+        Optional.ofNullable(writes).ifPresent(SiteWrites::close);
+        if (lab != null) {
+            lab.close();
+        }
+    }
+
+    /** Storage scenario 16. */
+    @Test
+    void plannedMoves_loseNothing_whateverInterruptsThem() throws Exception {
+        lab.run("a1", "db switchover progres");
+        lab.awaitHealthy("a1");
+        assertThat(lab.run("b1", "site drill")).contains("passed");
+        lab.awaitHealthy("a1");
+        cancelledByAnOpenFile();
+
+        lab.run("b1", "site switchover");
+        writes.awaitWrites(false);
+        assertThat(writes.lost(false)).isEmpty();
+        lab.awaitHealthy("b1");
+
+        failbackWithKilledDaemons();
+        writes.awaitWrites(true);
+        assertThat(writes.lost(true)).isEmpty();
+        lab.awaitHealthy("a1");
+        assertThat(List.of(writes.moves(true), writes.moves(false))).containsOnly(2L);
+        assertThat(lab.run("a1", "db history progres") + lab.run("a1", "mirror history documents"))
+                .doesNotContain("diverged");
+
+        lab.run("b1", "site unlink");
+        lab.run("a1", "site unlink");
+        writes.awaitWrites(true);
+        assertThat(lab.run("a1", "pcs status")).containsPattern("portal.*Started");
+        assertThat(lab.run("b1", "pcs status")).containsPattern("portal.*Stopped");
+    }
+
+    private void cancelledByAnOpenFile() throws Exception {
+        lab.run("a1", "site set switchover-timeout=10");
+        var holder =
+                lab.cluster()
+                        .machine("a3")
+                        .start("sh", "-c", "exec sleep 600 >/srv/documents/open");
+        assertThat(lab.attempt("a1", "site switchover").text())
+                .contains("the switchover was cancelled");
+        holder.killAll();
+        lab.run("a1", "site set switchover-timeout=120");
+        writes.awaitWrites(true);
+        lab.awaitHealthy("a1");
+    }
+
+    private void failbackWithKilledDaemons() throws Exception {
+        Thread command =
+                Thread.ofVirtual()
+                        .start(new FutureTask<>(() -> lab.attempt("b1", "site failback")));
+        lab.await("b1", "the failback has begun", it -> !it.step().equals("active"));
+        lab.cluster().restartDaemon(lab.cluster().machine("b1"), Signal.KILL);
+        command.join();
+        lab.await("a2", "the main site has the ticket", it -> it.holder().equals("mesrs"));
+        lab.cluster().restartDaemon(lab.cluster().machine("a1"), Signal.KILL);
+    }
+
+    /** Storage scenarios 13, 17 and 18, and database scenario 28. */
+    @Test
+    void cutSite_isNotReplacedUnlessForced_andSetsItsWritesAside() throws Exception {
+        lab.cutMainSiteFrom("b1");
+        lab.await("b1", "43 s of silence", it -> it.silentMs() >= 43_000);
+        writes.awaitWrites(true);
+        assertThat(writes.all()).allMatch(Write::atMainSite);
+        assertThat(lab.attempt("b1", "site failover").text()).contains("--confirm-off mesrs");
+
+        long commandNs = System.nanoTime();
+        String shown = lab.run("b1", "site failover --confirm-off mesrs");
+        writes.awaitWrites(false);
+        assertLossWithinShownLag(shown, commandNs);
+
+        lab.cluster().heal();
+        lab.awaitHealthy("b1");
+        long followedNs = System.nanoTime();
+        writes.awaitWrites(false);
+        assertThat(writes.all())
+                .noneMatch(each -> each.atMainSite() && each.beginNs() > followedNs);
+        List<Write> lost = writes.lost(false);
+        assertThat(lost).allMatch(Write::atMainSite);
+        assertThat(lab.run("a1", "db history progres")).contains("diverged");
+        String kept =
+                lab.cluster()
+                        .machine("a3")
+                        .runChecked(
+                                "find",
+                                "/srv/documents/.aplomb-mirror/diverged",
+                                "-type",
+                                "f",
+                                "-printf",
+                                " %f ");
+        assertThat(lost.stream().filter(each -> !each.row()))
+                .isNotEmpty()
+                .allMatch(each -> kept.contains(" " + each.id() + " "));
+
+        lab.run("a1", "site failback");
+        writes.awaitWrites(true);
+        assertThat(writes.lost(true)).containsExactlyElementsOf(lost);
+    }
+
+    private void assertLossWithinShownLag(String shown, long commandNs) throws Exception {
+        Map<Boolean, Long> lagsNs =
+                SHOWN_LAG
+                        .matcher(shown)
+                        .results()
+                        .collect(
+                                Collectors.toMap(
+                                        each -> each.group(1).equals("database"),
+                                        each ->
+                                                (long)
+                                                        ((Double.parseDouble(each.group(2)) + 0.05)
+                                                                * 1e9)));
+        assertThat(lagsNs).hasSize(2);
+        assertThat(writes.lost(false))
+                .isNotEmpty()
+                .allMatch(each -> each.endNs() >= commandNs - lagsNs.getOrDefault(each.row(), 0L));
+    }
+
+    /** Storage scenario 13, after a loss of power. */
+    @Test
+    void returningSite_acceptsNoRow_andStartsNoApplication() throws Exception {
+        List<LabMachine> main = lab.cluster().machines().subList(0, 3);
+        for (LabMachine each : main) {
+            each.powerOff();
+        }
+        lab.run("b1", "site failover --confirm-off mesrs");
+        long returnNs = System.nanoTime();
+        for (LabMachine each : main) {
+            lab.cluster().bootAgain(each);
+        }
+        lab.awaitHealthy("b1");
+
+        assertThat(writes.all())
+                .noneMatch(each -> each.row() && each.atMainSite() && each.beginNs() > returnNs);
+        assertThat(lab.run("a1", "pcs resource operations portal")).doesNotContain("start");
+    }
+
+    @Test
+    void lease_survivesEitherVoter_andEndsBeforeTheOtherSiteWrites() throws Exception {
+        LabMachine arbiter = lab.cluster().machine("arbiter");
+        lab.cluster().startDaemons(List.of(arbiter));
+        assertThat(lab.run("a1", "site arbitrator arbiter --automatic"))
+                .contains("a lease of 30 s");
+
+        lab.cutMainSiteFrom("b1");
+        lab.await("b1", "the lease and its margin have passed", it -> it.silentMs() >= 100_000);
+        lab.cluster().heal();
+        lab.awaitHealthy("a1");
+        arbiter.powerOff();
+        long lostNs = System.nanoTime();
+        lab.await(
+                "a1",
+                "a lease has passed",
+                _ -> System.nanoTime() - lostNs > TimeUnit.SECONDS.toNanos(45));
+        lab.cluster().bootAgain(arbiter);
+        lab.awaitHealthy("a1");
+        assertThat(lab.run("a1", "site history")).doesNotContain("suspended");
+        assertThat(writes.all()).allMatch(Write::atMainSite);
+
+        lab.cutMainSiteFrom("b1", "arbiter");
+        lab.await("b1", "the automatic takeover", it -> it.step().equals("active"));
+        writes.awaitWrites(false);
+        assertThat(lab.status("a1").step()).isEqualTo("suspended");
+        assertThat(List.of(writes.moves(true), writes.moves(false))).containsOnly(1L);
+
+        lab.cluster().heal();
+        lab.awaitHealthy("b1");
+        assertThat(lab.run("b1", "site arbitrator none")).contains("granted by hand");
+    }
+
+    @Test
+    void configurationFile_follows_andOneThatIsRefusedIsReported() throws Exception {
+        String text =
+                "defaults\n  mode http\n  timeout client 5s\nfrontend www\n  bind :80\n  http-request return status %d\n";
+        for (String node : List.of("a3", "b1")) {
+            applyFile(node, text.formatted(200));
+            lab.run(node, "site add file haproxy.cfg");
+        }
+
+        applyFile("a3", text.formatted(204));
+        LabMachine standby = lab.cluster().machine("b1");
+        lab.cluster()
+                .await(
+                        "the new version",
+                        () -> standby.runChecked("cat", "/etc/aplomb/haproxy.cfg").contains("204"));
+
+        lab.cluster().machine("a3").runChecked("sh", "-c", "echo a > /srv/page");
+        applyFile("a3", text.replace("%d", "200 content-type text/plain file /srv/page"));
+        lab.await("a1", "the refusal", it -> it.problems().toString().contains("file haproxy.cfg"));
+        assertThat(standby.runChecked("cat", "/etc/aplomb/haproxy.cfg")).contains("204");
+    }
+
+    private void applyFile(String node, String text) throws IOException {
+        lab.cluster()
+                .machine(node)
+                .runChecked(
+                        "sh",
+                        "-c",
+                        "printf %s \"$0\" >/run/haproxy.cfg && aplomb config apply /run/haproxy.cfg --on "
+                                + node,
+                        text);
+    }
+}
