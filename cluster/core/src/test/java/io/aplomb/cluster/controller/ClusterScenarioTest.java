@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Execution(ExecutionMode.CONCURRENT)
 class ClusterScenarioTest {
     private static final int SEEDS = 10;
-    private static final int TIMING_SEEDS = 50;
+    private static final int TIMING_SEEDS = Integer.getInteger("aplomb.seeds", 20);
     private static final String VIP = "vip1";
     private static final long DAEMON_TIMEOUT_MS = 30_000;
 

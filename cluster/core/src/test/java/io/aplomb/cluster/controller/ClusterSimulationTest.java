@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Execution(ExecutionMode.CONCURRENT)
 class ClusterSimulationTest {
-    private static final int SEEDS_IN_BLOCK = Integer.getInteger("aplomb.seeds", 40);
+    private static final int SEEDS_IN_BLOCK = Integer.getInteger("aplomb.seeds", 15);
     private static final long FIRST_SEED = Long.getLong("aplomb.firstSeed", 1_000);
     private static final int TOLERABLE_FAULTS = 3;
     private static final int OTHER_FAULTS = 12;

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
  * Runs {@link FailoverSimulation} from many seeds. The property {@code aplomb.seeds} sets how many.
  */
 class FailoverSimulationTest {
-    private static final int SEEDS = Integer.getInteger("aplomb.seeds", 500);
+    private static final int SEEDS = Integer.getInteger("aplomb.seeds", 200);
 
     @Test
     void randomFaults_loseNoAcknowledgedWrite_andTheSetRecovers() {

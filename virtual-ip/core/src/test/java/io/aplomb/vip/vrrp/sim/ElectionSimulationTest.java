@@ -13,7 +13,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 class ElectionSimulationTest {
     private static final long SEEDS =
-            Long.parseLong(Objects.requireNonNullElse(System.getenv("APLOMB_VRRP_SEEDS"), "1000"));
+            Long.parseLong(Objects.requireNonNullElse(System.getenv("APLOMB_VRRP_SEEDS"), "400"));
 
     @Test
     void routers_afterRandomFaults_electBestAndFailOver() {

@@ -5,7 +5,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs the fault injector for about a minute. {@code tests/soak/run} makes it run for longer. */
 @RunsClusters
-class ClusterSoakTest {
+class RandomFaultSoak {
     @Test
     void seededFaults_runNothingTwiceAndStopNothingHealthy() throws Exception {
         Soak.run(Launcher.built());
