@@ -183,7 +183,11 @@ class SiteSoak {
 
         assertThat(writes.all())
                 .noneMatch(each -> each.row() && each.atMainSite() && each.beginNs() > returnNs);
-        assertThat(lab.run("a1", "pcs resource operations portal")).doesNotContain("start");
+        for (LabMachine each : main) {
+            assertThat(lab.cluster().daemon(each).log())
+                    .contains("portal_monitor_0")
+                    .doesNotContain("portal_start_0");
+        }
     }
 
     @Test
