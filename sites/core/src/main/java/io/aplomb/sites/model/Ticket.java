@@ -1,5 +1,6 @@
 package io.aplomb.sites.model;
 
+import java.util.Comparator;
 import java.util.Optional;
 
 /**
@@ -15,9 +16,19 @@ import java.util.Optional;
 public record Ticket(
         long epoch, long revision, String holder, boolean lossless, Optional<Lease> lease) {
 
+    /**
+     * A handover and a takeover can cross, and give one site two tickets of the same epoch. The one
+     * that promises less then counts, so that both sites end with the same.
+     */
+    private static final Comparator<Ticket> ORDER =
+            Comparator.comparingLong(Ticket::epoch)
+                    .thenComparingLong(Ticket::revision)
+                    .thenComparing(each -> each.lease().isEmpty())
+                    .thenComparing(each -> !each.lossless());
+
     /** Returns whether this ticket is later than another. */
     public boolean supersedes(Ticket other) {
-        return epoch > other.epoch || (epoch == other.epoch && revision > other.revision);
+        return ORDER.compare(this, other) > 0;
     }
 
     /** Returns the next revision, with other terms. */

@@ -41,6 +41,16 @@ class RequestsTest {
     }
 
     @Test
+    void handoverAndTakeover_thatCross_endWithOneTicket() throws RefusedException {
+        Ticket handedOver = main.nextTicket("cerist", true, Optional.empty());
+        Pairing forced = Requests.force(recovery, 1, 0);
+
+        assertThat(Decisions.learned(main.with(handedOver), forced.ticket(), 0).ticket())
+                .isEqualTo(forced.ticket());
+        assertThat(Decisions.learned(forced, handedOver, 0)).isEqualTo(forced);
+    }
+
+    @Test
     void ticketsForcedAtBothSites_haveDifferentEpochs() throws RefusedException {
         Pairing suspended = Decisions.expired(main, 0);
 

@@ -20,8 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One round in which the databases, the directories and the application are told what the site's
- * step requires. It commits nothing if they already know. Not thread-safe.
+ * One round in which the databases, the directories and the application are given the roles that
+ * the site's step requires. It commits nothing if they have them. Not thread-safe.
  */
 final class Reconciler {
 

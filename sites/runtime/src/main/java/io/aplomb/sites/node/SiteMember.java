@@ -522,7 +522,7 @@ public final class SiteMember {
 
     /**
      * Returns whether a site that starts may run its resources: it knows as well as it can whether
-     * it still has the ticket, and if not, they have been told.
+     * it still has the ticket, and if not, they are passive.
      */
     boolean isSettled() throws IOException {
         Pairing site = store.pairing();
