@@ -166,7 +166,7 @@ public final class SiteLab implements AutoCloseable {
 
     /** Returns the directory {@code documents} of a node, as that node's processes see it. */
     public Path documents(String node) {
-        return Path.of("/proc/%d/root/srv/documents".formatted(lab.machine(node).init()));
+        return Path.of("/proc", Long.toString(lab.machine(node).init()), "root", "srv/documents");
     }
 
     @Override
