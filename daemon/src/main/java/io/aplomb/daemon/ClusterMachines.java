@@ -7,6 +7,7 @@ import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.cluster.cli.command.ClusterWait;
 import io.aplomb.cluster.cli.command.MachineOperations;
 import io.aplomb.cluster.cli.status.BootSettings;
+import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.ClusterVersion;
 import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.controller.Member;
@@ -466,6 +467,14 @@ final class ClusterMachines implements MachineOperations {
         }
     }
 
+    /** A new cluster refuses secrets and the states of agents until every node has done so. */
+    private static boolean haveAnnounced(List<Member> members, ClusterState state) {
+        return members.stream()
+                .filter(Member::runsResources)
+                .map(Member::name)
+                .allMatch(state.clusterVersion().announced()::containsKey);
+    }
+
     private void startAll(List<Member> members, Optional<Long> waitSeconds, ToolCall call)
             throws CommandFailure, InterruptedException {
         sendToEach(
@@ -476,6 +485,7 @@ final class ClusterMachines implements MachineOperations {
             ClusterWait.untilIdleAfter(
                     () ->
                             !timing.isPending()
+                                    && haveAnnounced(members, node.state())
                                     && !ClusterShutdown.isRequestedByAny(members, node.state()),
                     node,
                     waitSeconds.get());
