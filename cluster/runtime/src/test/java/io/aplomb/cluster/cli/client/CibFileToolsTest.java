@@ -126,6 +126,9 @@ class CibFileToolsTest {
                             .replace("\"f0\"", "\"f3\"")
                             .replace("<nvpair id=\"f2\"", "<nvpair id=\"f4\"/><nvpair id=\"f2\""));
 
+    /** The exit code of a command that requires --force. */
+    private static final int NOT_ALLOWED = 4;
+
     @TempDir private Path directory;
 
     /**
@@ -165,8 +168,13 @@ class CibFileToolsTest {
         Path ours = Files.writeString(directory.resolve("ours.xml"), CIB);
         Path theirs = Files.writeString(directory.resolve("theirs.xml"), CIB);
 
-        assertThat(runAplomb(tested.command(), ours))
-                .isEqualTo(runPacemaker(tested.command(), theirs));
+        Result expected = runPacemaker(tested.command(), theirs);
+        if (expected.exit() == NOT_ALLOWED) {
+            // Diagnostics are not compared. crm_ticket prints this one on standard output.
+            expected = new Result(NOT_ALLOWED, "", expected.configuration());
+        }
+
+        assertThat(runAplomb(tested.command(), ours)).isEqualTo(expected);
     }
 
     @ParameterizedTest
