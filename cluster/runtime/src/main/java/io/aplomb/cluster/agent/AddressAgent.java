@@ -8,14 +8,21 @@ import io.aplomb.linux.netlink.InterfaceAddress;
 import io.aplomb.linux.netlink.Link;
 import io.aplomb.linux.netlink.Network;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Built-in agent {@code aplomb:IPaddr2}, which manages an IP address on an interface. It takes the
  * parameters of {@code ocf:heartbeat:IPaddr2} and rejects those that it does not support. It uses
  * netlink instead of running a program, so an operation takes about a millisecond.
+ *
+ * <p>If {@code nic} lists several interfaces, the address belongs on the first that has a carrier.
+ * The monitor moves it there, and reports a failure only if there is none.
  */
 final class AddressAgent implements ResourceAgent {
 
@@ -24,6 +31,8 @@ final class AddressAgent implements ResourceAgent {
      * meaning.
      */
     static final int PROTOCOL = 0xbb;
+
+    private static final Logger LOG = LoggerFactory.getLogger(AddressAgent.class);
 
     private final GratuitousArpSender arpSender;
 
@@ -65,6 +74,9 @@ final class AddressAgent implements ResourceAgent {
 
     private ActionResult start(Network network, AddressParameters wanted)
             throws SystemCallException, InvalidParameterException {
+        if (wanted.hasStandbyInterface()) {
+            return startOnAny(network, wanted);
+        }
         List<InterfaceAddress> all = network.addresses();
         List<Link> links = network.links();
         Link link = wanted.link(links, all);
@@ -79,19 +91,98 @@ final class AddressAgent implements ResourceAgent {
             }
         }
         if (all.stream().noneMatch(existing -> isOn(existing, wanted, link))) {
-            HostAddress address = new HostAddress(wanted.ip(), wanted.prefixBits(link, all));
-            network.setAddress(
-                    new InterfaceAddress(link.index(), address, PROTOCOL),
-                    wanted.options(address, link),
-                    0);
+            add(network, wanted, link, wanted.prefixBits(List.of(link), all));
         }
+        announce(wanted, link);
+        return ActionResult.DONE;
+    }
+
+    private ActionResult startOnAny(Network network, AddressParameters wanted)
+            throws SystemCallException {
+        List<InterfaceAddress> all = network.addresses();
+        List<Link> links = network.links();
+        List<Link> candidates = wanted.candidates(links);
+        Optional<Link> best = candidates.stream().filter(Link::running).findFirst();
+        if (best.isEmpty()) {
+            return noCarrier(wanted);
+        }
+        List<InterfaceAddress> copies = copies(network, wanted);
+        for (InterfaceAddress existing : copies) {
+            if (candidates.stream().noneMatch(link -> isOn(existing, wanted, link))) {
+                return Failure.error(
+                        wanted.ip() + " is already on " + name(links, existing.linkIndex()));
+            }
+        }
+        candidates.forEach(link -> prepareForTakeover(link, wanted.ip()));
+        move(network, wanted, copies, best.get(), wanted.prefixBits(candidates, all));
+        return ActionResult.DONE;
+    }
+
+    /**
+     * Makes the kernel skip the routes of an interface that has no carrier, and keep its other
+     * addresses when the first one leaves.
+     */
+    private static void prepareForTakeover(Link link, IpAddress ip) {
+        Path directory = Path.of("/proc/sys/net", ip.v6() ? "ipv6" : "ipv4", "conf", link.name());
+        try {
+            Path _ = Files.writeString(directory.resolve("ignore_routes_with_linkdown"), "1");
+            if (!ip.v6()) {
+                Path _ = Files.writeString(directory.resolve("promote_secondaries"), "1");
+            }
+        } catch (IOException refused) {
+            LOG.warn("cannot change the settings of {}: {}", link.name(), refused.toString());
+        }
+    }
+
+    /** Adds the address before it removes the old copies, so that connections stay open. */
+    private void move(
+            Network network,
+            AddressParameters wanted,
+            List<InterfaceAddress> old,
+            Link link,
+            int prefixBits)
+            throws SystemCallException {
+        add(network, wanted, link, prefixBits);
+        if (!copies(network, wanted).containsAll(old)) {
+            // The watchdog has stopped the resource since the address was last seen.
+            var _ = stop(network, wanted.ip());
+            return;
+        }
+        for (InterfaceAddress copy : old) {
+            if (copy.linkIndex() != link.index()) {
+                network.removeAddress(copy);
+            }
+        }
+        announce(wanted, link);
+    }
+
+    private static List<InterfaceAddress> copies(Network network, AddressParameters wanted)
+            throws SystemCallException {
+        return network.addresses().stream()
+                .filter(each -> each.address().ip().equals(wanted.ip()))
+                .toList();
+    }
+
+    private static Failure noCarrier(AddressParameters wanted) {
+        return Failure.error("no carrier on " + String.join(" or ", wanted.nics()));
+    }
+
+    private static void add(Network network, AddressParameters wanted, Link link, int prefixBits)
+            throws SystemCallException {
+        HostAddress address = new HostAddress(wanted.ip(), prefixBits);
+        network.setAddress(
+                new InterfaceAddress(link.index(), address, PROTOCOL),
+                wanted.options(address, link),
+                0);
+    }
+
+    private void announce(AddressParameters wanted, Link link) throws SystemCallException {
         arpSender.announce(
                 wanted.ip(),
                 link,
                 wanted.announcements(),
                 wanted.announceIntervalMs(),
                 wanted.announceForever());
-        return ActionResult.DONE;
     }
 
     private static boolean isOn(InterfaceAddress existing, AddressParameters wanted, Link link) {
@@ -123,20 +214,39 @@ final class AddressAgent implements ResourceAgent {
         return ActionResult.DONE;
     }
 
-    private static MonitorResult monitor(Network network, AddressParameters wanted)
+    private MonitorResult monitor(Network network, AddressParameters wanted)
             throws SystemCallException {
-        Optional<InterfaceAddress> existing =
-                network.addresses().stream()
-                        .filter(address -> address.address().ip().equals(wanted.ip()))
-                        .findFirst();
+        List<InterfaceAddress> existing = copies(network, wanted);
         if (existing.isEmpty()) {
             return new MonitorResult.Stopped("");
         }
         List<Link> links = network.links();
+        if (wanted.hasStandbyInterface()) {
+            return followCarrier(network, wanted, existing, wanted.candidates(links));
+        }
         Optional<Link> link =
-                links.stream().filter(one -> one.index() == existing.get().linkIndex()).findFirst();
+                links.stream()
+                        .filter(one -> one.index() == existing.getFirst().linkIndex())
+                        .findFirst();
         if (link.isPresent() && !link.get().up()) {
             return Failure.error("interface " + link.get().name() + " is down");
+        }
+        return MonitorResult.RUNNING;
+    }
+
+    private MonitorResult followCarrier(
+            Network network,
+            AddressParameters wanted,
+            List<InterfaceAddress> existing,
+            List<Link> candidates)
+            throws SystemCallException {
+        Optional<Link> best = candidates.stream().filter(Link::running).findFirst();
+        if (best.isEmpty()) {
+            return noCarrier(wanted);
+        }
+        if (!existing.stream().allMatch(copy -> isOn(copy, wanted, best.get()))) {
+            LOG.warn("moving {} to {}", wanted.ip(), best.get().name());
+            move(network, wanted, existing, best.get(), existing.getFirst().address().prefixBits());
         }
         return MonitorResult.RUNNING;
     }

@@ -11,12 +11,14 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Parsed parameters of {@code IPaddr2}. Immutable.
  *
- * @param nic the interface, or empty to use the one whose network contains the address
+ * @param nics the interfaces in order of preference, or none to use the one whose network contains
+ *     the address
  * @param netmask the prefix length, or -1 to use that of the network
  * @param broadcast {@code +}, {@code -}, an address, or empty to let the agent choose
  * @param label the label suffix that follows the interface name and a colon, or empty for none
@@ -24,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 record AddressParameters(
         IpAddress ip,
-        String nic,
+        List<String> nics,
         int netmask,
         String broadcast,
         String label,
@@ -55,10 +57,15 @@ record AddressParameters(
         int alias = nic.indexOf(':'); // legacy alias syntax, such as eth0:1
         return new AddressParameters(
                 ip,
-                alias < 0 ? nic : nic.substring(0, alias),
+                Stream.of(nic.split("[,\\s]+", -1))
+                        .map(each -> each.replaceFirst(":.*", ""))
+                        .filter(each -> !each.isEmpty())
+                        .toList(),
                 netmask(call, ip),
                 call.parameter("broadcast", ""),
-                call.parameter("iflabel", alias < 0 ? "" : nic.substring(alias + 1)),
+                call.parameter(
+                        "iflabel",
+                        alias < 0 ? "" : nic.substring(alias + 1).replaceFirst("[,\\s].*", "")),
                 (int) number(call, "arp_count", 5),
                 Math.max(1, number(call, "arp_interval", 200)),
                 number(call, "arp_count_refresh", 0) > 0,
@@ -119,9 +126,22 @@ record AddressParameters(
         return mask.lowBits() == (bits == 0 ? 0 : -1 << (Integer.SIZE - bits)) ? bits : -1;
     }
 
-    /** Returns the interface to which the address should be assigned. */
+    /** Returns whether the address may move between interfaces. */
+    boolean hasStandbyInterface() {
+        return nics.size() > 1;
+    }
+
+    /** Returns those of the named interfaces that exist, in order of preference. */
+    List<Link> candidates(List<Link> links) {
+        return nics.stream()
+                .flatMap(nic -> links.stream().filter(link -> link.name().equals(nic)))
+                .toList();
+    }
+
+    /** Returns the interface for an address that has no standby interface. */
     Link link(List<Link> links, List<InterfaceAddress> addresses) throws InvalidParameterException {
-        if (!nic.isEmpty()) {
+        if (!nics.isEmpty()) {
+            String nic = nics.getFirst();
             return links.stream()
                     .filter(link -> link.name().equals(nic))
                     .findFirst()
@@ -161,17 +181,23 @@ record AddressParameters(
     }
 
     /**
-     * Returns the configured prefix length, else that of the matching network on the interface,
+     * Returns the configured prefix length, else that of the matching network on the interfaces,
      * else that of a single host.
      */
-    int prefixBits(Link link, List<InterfaceAddress> addresses) {
+    int prefixBits(List<Link> links, List<InterfaceAddress> addresses) {
         if (netmask >= 0) {
             return netmask;
         }
         InterfaceAddress matching =
                 network(
                         addresses.stream()
-                                .filter(other -> other.linkIndex() == link.index())
+                                .filter(
+                                        other ->
+                                                links.stream()
+                                                        .anyMatch(
+                                                                link ->
+                                                                        other.linkIndex()
+                                                                                == link.index()))
                                 .toList());
         return matching == null ? ip.widthBits() : matching.address().prefixBits();
     }

@@ -14,7 +14,7 @@ unique_clone_address).
       <content type="string"/>
     </parameter>
     <parameter name="nic" unique="0" required="0">
-      <longdesc lang="en">The interface. Default: the one whose network contains the address.</longdesc>
+      <longdesc lang="en">The interface, or several separated by commas, of which the first with a carrier is used. Default: the one whose network contains the address.</longdesc>
       <shortdesc lang="en">Interface</shortdesc>
       <content type="string"/>
     </parameter>

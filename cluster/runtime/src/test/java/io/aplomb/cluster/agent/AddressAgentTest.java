@@ -11,9 +11,13 @@ import io.aplomb.linux.Datagram;
 import io.aplomb.linux.Poller;
 import io.aplomb.linux.RawSocket;
 import io.aplomb.linux.SocketAddresses;
+import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
+import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -104,6 +108,75 @@ class AddressAgentTest {
             assertThat(machine.ip("-6 address show dev left"))
                     .containsPattern("inet6 2001:db8::80/64 scope global .*deprecated");
         }
+    }
+
+    @Test
+    void address_movesToTheStandbyInterface_andItsConnectionsSurvive() throws Exception {
+        Map<String, String> vip = Map.of("ip", "192.0.2.80", "nic", "eth0,eth1");
+        InetSocketAddress service = new InetSocketAddress("192.0.2.80", 8000);
+        try (NetworkThread server = new NetworkThread();
+                NetworkThread client = new NetworkThread()) {
+            connectTwice(server, client);
+            assertThat(perform(server, "start", vip)).isEqualTo(AgentResult.of(Ocf.SUCCESS));
+            try (ServerSocketChannel listener =
+                            server.run(() -> ServerSocketChannel.open().bind(service));
+                    SocketChannel near = client.run(() -> SocketChannel.open(service));
+                    SocketChannel far = listener.accept()) {
+                setCarrier(server, client, "eth0", false);
+                assertMonitorLeavesItOn("eth1", server, vip);
+                assertConnected(near, far);
+
+                setCarrier(server, client, "eth0", true);
+                assertMonitorLeavesItOn("eth0", server, vip);
+                assertConnected(near, far);
+            }
+
+            setCarrier(server, client, "eth0", false);
+            setCarrier(server, client, "eth1", false);
+            AgentResult failure = AgentResult.of(Ocf.GENERIC_ERROR, "no carrier on eth0 or eth1");
+            assertThat(perform(server, "monitor", vip)).isEqualTo(failure);
+            assertThat(perform(server, "stop", vip).rc()).isZero();
+            assertThat(perform(server, "start", vip)).isEqualTo(failure);
+        }
+    }
+
+    /** Connects two interfaces of the server to a bridge of the client. */
+    private static void connectTwice(NetworkThread server, NetworkThread client) throws Exception {
+        client.ip("link add name lan address 02:00:00:00:00:01 type bridge");
+        client.ip("address add 192.0.2.200/24 dev lan");
+        client.ip("link set lan up");
+        for (String nic : List.of("eth0", "eth1")) {
+            NetworkThread.connect(server, client, nic);
+            client.ip("link set " + nic + " master lan");
+            setCarrier(server, client, nic, true);
+        }
+        server.ip("address add 192.0.2.9/24 dev eth0");
+    }
+
+    private static void setCarrier(
+            NetworkThread server, NetworkThread client, String nic, boolean present)
+            throws Exception {
+        client.ip("link set " + nic + (present ? " up" : " down"));
+        Polling.await(
+                "the carrier changes",
+                () -> server.ip("link show " + nic).contains("state UP") == present,
+                () -> nic);
+    }
+
+    private static void assertMonitorLeavesItOn(
+            String nic, NetworkThread server, Map<String, String> vip) throws Exception {
+        assertThat(perform(server, "monitor", vip).rc()).isZero();
+        assertThat(server.ip("-o address show to 192.0.2.80").lines())
+                .singleElement()
+                .asString()
+                .contains(nic, "192.0.2.80/24");
+    }
+
+    private static void assertConnected(SocketChannel near, SocketChannel far) throws Exception {
+        near.socket().getOutputStream().write(1);
+        assertThat(far.socket().getInputStream().read()).isEqualTo(1);
+        far.socket().getOutputStream().write(2);
+        assertThat(near.socket().getInputStream().read()).isEqualTo(2);
     }
 
     @Test
