@@ -44,7 +44,7 @@ final class NodeScoring {
                 switch (strategy) {
                     case "migrate-on-red" -> new Scores.Colours(-Scores.INFINITY, 0, 0);
                     case "only-green" -> new Scores.Colours(-Scores.INFINITY, -Scores.INFINITY, 0);
-                    case "progressive" -> cluster.settings.health();
+                    case "progressive", "custom" -> cluster.settings.health();
                     default -> Scores.Colours.NONE;
                 };
         int base = strategy.equals("progressive") ? cluster.settings.healthBase() : 0;
