@@ -16,6 +16,7 @@ import io.aplomb.host.control.MachineServices;
 import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.control.RuntimeDirectory;
 import io.aplomb.host.process.ChildEnvironment;
+import io.aplomb.monitoring.node.NodeAttributes;
 import io.aplomb.sites.node.Services;
 import io.aplomb.sites.node.Sites;
 import io.aplomb.storage.rsync.Mirrors;
@@ -151,6 +152,11 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
     @Override
     public boolean hasNode() {
         return cluster.lifecycle().node().isPresent();
+    }
+
+    @Override
+    public NodeAttributes nodeAttributes() {
+        return new LocalNodeAttributes(cluster.lifecycle()::node);
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.aplomb.daemon.cache.CacheReplication;
 import io.aplomb.daemon.config.ConfigDirectory;
 import io.aplomb.daemon.console.AplombPlatform;
 import io.aplomb.daemon.watchdog.VrrpSupervisor;
+import io.aplomb.monitoring.node.NodeAttributes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,6 +50,9 @@ public final class Components implements ConfigDirectory {
         /** Returns whether a cluster node is running. */
         boolean hasNode();
 
+        /** Returns the attributes of the cluster node. */
+        NodeAttributes nodeAttributes();
+
         /** Returns the platform that the console shows. */
         AplombPlatform platform();
 
@@ -84,7 +88,11 @@ public final class Components implements ConfigDirectory {
                         "virtual-ip",
                         "keepalived.conf",
                         new VirtualIpComponent(vrrp, host::hasNode, environment));
-        add("monitoring", "mon.cf", new MonitorComponent(environment));
+        add(
+                "monitoring",
+                "mon.cf",
+                new MonitorComponent(
+                        environment, (name, value) -> host.nodeAttributes().set(name, value)));
         add("console", CONSOLE_FILE, new ConsoleComponent(environment, host::platform));
     }
 

@@ -6,6 +6,7 @@ import io.aplomb.host.control.ProcessRegistry;
 import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.file.NamedFiles;
 import io.aplomb.monitoring.cli.EmbeddedMonitor;
+import io.aplomb.monitoring.node.NodeAttributes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,12 +18,14 @@ final class MonitorComponent implements Component {
     private static final String NAME = "mon";
 
     private final Map<String, String> environment;
+    private final NodeAttributes attributes;
     private volatile @Nullable Running running;
 
     private record Running(
             Path file, EventJournal events, EmbeddedMonitor monitor, ControlSocket socket) {}
 
-    MonitorComponent(Map<String, String> environment) {
+    MonitorComponent(Map<String, String> environment, NodeAttributes attributes) {
+        this.attributes = attributes;
         this.environment = environment;
     }
 
@@ -43,7 +46,7 @@ final class MonitorComponent implements Component {
     private Running start(Path file) throws IOException {
         EventJournal events = EventJournal.open(environment, NAME);
         try {
-            EmbeddedMonitor monitor = EmbeddedMonitor.start(file, environment, events);
+            EmbeddedMonitor monitor = EmbeddedMonitor.start(file, environment, events, attributes);
             ProcessRegistry.register(environment, NAME, List.of(file));
             return new Running(
                     file,

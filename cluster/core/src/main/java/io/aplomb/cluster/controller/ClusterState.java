@@ -134,6 +134,11 @@ public record ClusterState(
         return Cibs.element("node_state");
     }
 
+    /** Returns a transient attribute of a node, or null if it is unset. */
+    public @Nullable String transientAttribute(String node, String name) {
+        return Cibs.transients(status(node)).get(name);
+    }
+
     /** Returns whether a node is online. */
     public boolean isUp(String node) {
         NodeSession session = sessions.get(node);

@@ -17,7 +17,7 @@ public final class Watchdogs {
 
     /** Returns whether a node feeds a watchdog device, or did when it was last seen. */
     public static boolean isFed(ClusterState state, String node) {
-        return "true".equals(Cibs.transients(state.status(node)).get(ATTRIBUTE));
+        return "true".equals(state.transientAttribute(node, ATTRIBUTE));
     }
 
     /** Returns the state with {@code have-watchdog} brought up to date. */

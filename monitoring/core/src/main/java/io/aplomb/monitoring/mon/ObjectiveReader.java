@@ -28,6 +28,12 @@ final class ObjectiveReader {
                     Map.entry("memory", "machine"),
                     Map.entry("linux-temp", "machine"),
                     Map.entry("ps", "machine"),
+                    Map.entry("softraid", "storage"),
+                    Map.entry("multipath", "storage"),
+                    Map.entry("smart", "storage"),
+                    Map.entry("bond", "network"),
+                    Map.entry("sensors", "machine"),
+                    Map.entry("ups", "machine"),
                     Map.entry("msql-mysql", "database"),
                     Map.entry("mysql", "database"),
                     Map.entry("postgresql", "database"));

@@ -7,6 +7,7 @@ import io.aplomb.host.events.EventJournal;
 import io.aplomb.monitoring.model.MonitorConfig;
 import io.aplomb.monitoring.node.MonitorFiles;
 import io.aplomb.monitoring.node.MonitorNode;
+import io.aplomb.monitoring.node.NodeAttributes;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -48,14 +49,17 @@ public final class EmbeddedMonitor implements Closeable {
      *     use
      */
     public static EmbeddedMonitor start(
-            Path file, Map<String, String> environment, EventSink events) throws IOException {
+            Path file, Map<String, String> environment, EventSink events, NodeAttributes attributes)
+            throws IOException {
         MonLoader loader = loader(file);
         MonitorConfig config = load(loader);
         Path directory = MonitorStateDirectory.of(environment);
         MonitorFiles files = MonitorFiles.open(directory);
         MonitorNode node = null;
         try {
-            node = MonitorNode.start(config, files, events, EventJournal.nodeName(environment));
+            node =
+                    MonitorNode.start(
+                            config, files, events, EventJournal.nodeName(environment), attributes);
             MonReload reload = new MonReload(loader, node);
             var commands = MoncmdRun.serve(directory, new MonCommandRunner(node, reload));
             return new EmbeddedMonitor(

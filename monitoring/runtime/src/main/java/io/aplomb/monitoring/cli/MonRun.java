@@ -15,6 +15,7 @@ import io.aplomb.monitoring.cli.MonOptions.UsageException;
 import io.aplomb.monitoring.model.MonitorConfig;
 import io.aplomb.monitoring.node.MonitorFiles;
 import io.aplomb.monitoring.node.MonitorNode;
+import io.aplomb.monitoring.node.NodeAttributes;
 import io.aplomb.monitoring.watch.Input;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -146,7 +147,8 @@ public final class MonRun {
         String machine = EventJournal.nodeName(environment);
         try (EventJournal events = EventJournal.open(environment, "mon");
                 MonitorFiles files = MonitorFiles.open(directory);
-                MonitorNode node = MonitorNode.start(config, files, events, machine)) {
+                MonitorNode node =
+                        MonitorNode.start(config, files, events, machine, NodeAttributes.NONE)) {
             if (options.has(Option.STOPPED)) {
                 LOG.info("{}", node.execute(new Input.Run(false)).text());
             }

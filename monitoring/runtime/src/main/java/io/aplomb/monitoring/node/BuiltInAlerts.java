@@ -32,11 +32,20 @@ final class BuiltInAlerts implements AutoCloseable {
     private static final Map<String, String> TRANSPORTS =
             new TreeMap<>(
                     Map.of(
-                            "mail.alert", AlertTransports.MAIL,
-                            "webhook.alert", AlertTransports.WEBHOOK,
-                            "snmp.alert", AlertTransports.SNMP,
-                            "syslog.alert", "",
-                            "file.alert", ""));
+                            "mail.alert",
+                            AlertTransports.MAIL,
+                            "webhook.alert",
+                            AlertTransports.WEBHOOK,
+                            "snmp.alert",
+                            AlertTransports.SNMP,
+                            "syslog.alert",
+                            "",
+                            "file.alert",
+                            "",
+                            MachineAlerts.HEALTH,
+                            "",
+                            MachineAlerts.SHUTDOWN,
+                            ""));
 
     private static final Logger LOG = LoggerFactory.getLogger(BuiltInAlerts.class);
     private static final long DELIVERY_TIMEOUT_MS = 30_000;
@@ -44,8 +53,10 @@ final class BuiltInAlerts implements AutoCloseable {
 
     private final NotificationService notifications = new NotificationService();
     private final String node;
+    private final NodeAttributes attributes;
 
-    BuiltInAlerts(String node) {
+    BuiltInAlerts(String node, NodeAttributes attributes) {
+        this.attributes = attributes;
         this.node = node;
     }
 
@@ -95,6 +106,14 @@ final class BuiltInAlerts implements AutoCloseable {
 
     /** Returns the error in an alert's arguments, or an empty string if they are valid. */
     static String problem(Invocation alert) {
+        return switch (alert.program()) {
+            case MachineAlerts.HEALTH -> MachineAlerts.healthProblem(alert.arguments());
+            case MachineAlerts.SHUTDOWN -> "";
+            default -> messageProblem(alert);
+        };
+    }
+
+    private static String messageProblem(Invocation alert) {
         AlertArguments arguments = AlertArguments.of(alert.arguments());
         String transport = TRANSPORTS.getOrDefault(alert.program(), "");
         if (arguments.to().isEmpty() && !alert.program().equals("syslog.alert")) {
@@ -128,6 +147,8 @@ final class BuiltInAlerts implements AutoCloseable {
                 MailMessage mail = ServiceAlertMessages.mail(effective);
                 deliver(() -> MailSender.send(server, arguments.to(), node, mail));
             }
+            case MachineAlerts.HEALTH -> MachineAlerts.setHealth(alert, attributes);
+            case MachineAlerts.SHUTDOWN -> MachineAlerts.shutDown(alert);
             case "syslog.alert" -> log(effective);
             case "file.alert" -> write(effective, arguments);
             default -> {

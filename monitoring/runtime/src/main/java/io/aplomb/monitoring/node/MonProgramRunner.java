@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** Runner that executes each monitor and alert on its own virtual thread. Thread-safe. */
 final class MonProgramRunner implements AutoCloseable {
@@ -115,12 +116,14 @@ final class MonProgramRunner implements AutoCloseable {
 
     void startAlert(Effect.RunAlert request) {
         String name = request.alert().program();
-        LOG.info(
-                "calling {} {} for {}: {}",
-                request.kind(),
-                request.alert().text(),
-                request.service(),
-                ServiceAlertMessages.summary(request));
+        // The health of a node is set after every check.
+        LOG.atLevel(name.endsWith(MachineAlerts.HEALTH) ? Level.DEBUG : Level.INFO)
+                .log(
+                        "calling {} {} for {}: {}",
+                        request.kind(),
+                        request.alert().text(),
+                        request.service(),
+                        ServiceAlertMessages.summary(request));
         var _ =
                 alerts.submit(
                         () -> {

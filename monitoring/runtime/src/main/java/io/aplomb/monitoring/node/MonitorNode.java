@@ -70,12 +70,17 @@ public final class MonitorNode implements AutoCloseable {
     private boolean changed;
     private boolean closing;
 
-    private MonitorNode(MonitorConfig config, MonitorFiles files, EventSink events, String machine)
+    private MonitorNode(
+            MonitorConfig config,
+            MonitorFiles files,
+            EventSink events,
+            String machine,
+            NodeAttributes attributes)
             throws IOException {
         this.config = config;
         this.files = files;
         this.events = events;
-        this.builtInAlerts = new BuiltInAlerts(machine);
+        this.builtInAlerts = new BuiltInAlerts(machine, attributes);
         this.monitoring =
                 new Monitoring(config, files.loadState(), now(), new SecureRandom().nextLong());
         this.runner = runner(config);
@@ -89,11 +94,16 @@ public final class MonitorNode implements AutoCloseable {
      * @param files the state directory; the node takes ownership
      * @param events receives service failures and recoveries
      * @param machine this machine's name
+     * @param attributes receives the results of {@code health.alert}
      */
     public static MonitorNode start(
-            MonitorConfig config, MonitorFiles files, EventSink events, String machine)
+            MonitorConfig config,
+            MonitorFiles files,
+            EventSink events,
+            String machine,
+            NodeAttributes attributes)
             throws IOException {
-        MonitorNode node = new MonitorNode(config, files, events, machine);
+        MonitorNode node = new MonitorNode(config, files, events, machine, attributes);
         node.tasks.add(() -> node.activate(true));
         node.thread.start();
         return node;

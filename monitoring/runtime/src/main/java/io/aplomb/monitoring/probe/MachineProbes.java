@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 final class MachineProbes {
 
     private static final Path PROC = Path.of("/proc");
-    private static final Path SENSORS = Path.of("/sys/class/hwmon");
+    static final Path SENSORS = Path.of("/sys/class/hwmon");
     private static final int PERCENT = 100;
     private static final int DEFAULT_LIMIT_PERCENT = 90;
     private static final int MILLI = 1000;
@@ -119,7 +119,7 @@ final class MachineProbes {
     /**
      * Reads a file, or returns an empty string if that fails, since processes may exit at any time.
      */
-    private static String read(Path file) {
+    static String read(Path file) {
         try {
             return Files.readString(file).strip();
         } catch (IOException e) {
@@ -182,7 +182,7 @@ final class MachineProbes {
         return 0;
     }
 
-    private static List<Path> glob(Path directory, String pattern) {
+    static List<Path> glob(Path directory, String pattern) {
         int slash = pattern.indexOf('/');
         String first = slash < 0 ? pattern : pattern.substring(0, slash);
         List<Path> found = new ArrayList<>();

@@ -67,7 +67,7 @@ final class ParallelHostCheck {
         return failing.isEmpty() ? Result.success(output) : Result.failure(output);
     }
 
-    private static String reason(Throwable failure) {
+    static String reason(Throwable failure) {
         String message = failure.getMessage();
         return switch (failure) {
             case java.net.UnknownHostException _ -> "unknown host";

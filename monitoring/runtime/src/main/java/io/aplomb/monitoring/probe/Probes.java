@@ -36,6 +36,16 @@ public final class Probes {
                             Map.entry("loadavg.monitor", MachineProbes::load),
                             Map.entry("memory.monitor", MachineProbes::memory),
                             Map.entry("linux-temp.monitor", MachineProbes::temperature),
+                            Map.entry("softraid.monitor", HardwareProbes::raid),
+                            Map.entry("bond.monitor", HardwareProbes::bonds),
+                            Map.entry("multipath.monitor", HardwareProbes::multipath),
+                            Map.entry("smart.monitor", HardwareProbes::smart),
+                            Map.entry(
+                                    "sensors.monitor",
+                                    arguments ->
+                                            HardwareProbes.sensors(
+                                                    arguments, MachineProbes.SENSORS)),
+                            Map.entry("ups.monitor", UpsProbe::new),
                             Map.entry("ps.monitor", MachineProbes::processes)));
 
     private Probes() {}

@@ -11,15 +11,19 @@ import io.aplomb.monitoring.watch.Effect;
 import io.aplomb.testkit.FakeSmtpServer;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests what the recipients of the built-in alerts receive. */
 @Timeout(120)
@@ -57,7 +61,7 @@ class BuiltInAlertsTest {
     @Test
     void mail_hasTheFormatOfMon_andIsRetried() throws Exception {
         try (FakeSmtpServer server = new FakeSmtpServer();
-                BuiltInAlerts alerts = new BuiltInAlerts("mon1")) {
+                BuiltInAlerts alerts = new BuiltInAlerts("mon1", NodeAttributes.NONE)) {
             server.rejectAsBusy(1);
             alerts.send(
                     alert(
@@ -83,6 +87,43 @@ class BuiltInAlertsTest {
                         "unknown option a=; the options are ca-file header. lang retries secret-file token-file");
     }
 
+    @Test
+    void health_followsTheExitStatus() throws Exception {
+        List<String> set = new ArrayList<>();
+        try (BuiltInAlerts alerts =
+                new BuiltInAlerts("mon1", (name, value) -> set.add(name + "=" + value))) {
+            alerts.send(alert("failure", invocation("health.alert"), 1));
+            alerts.send(alert("failure", invocation("health.alert"), 2));
+            alerts.send(alert("up", invocation("health.alert"), 0));
+            alerts.send(alert("failure", invocation("health.alert", "red"), 1));
+            alerts.send(alert("failure", invocation("health.alert", "red"), 127));
+            alerts.send(alert("test", invocation("health.alert"), 2));
+        }
+
+        assertThat(set)
+                .isEqualTo(
+                        Stream.of("yellow", "red", "green", "red", "yellow")
+                                .map("#health-web-http="::concat)
+                                .toList());
+    }
+
+    @Test
+    void shutdown_runsOnlyWhenAMonitorReportsAFailedDevice(@TempDir Path directory)
+            throws Exception {
+        Path halted = directory.resolve("halted");
+        Invocation shutdown = invocation("shutdown.alert", "touch", halted.toString());
+        try (BuiltInAlerts alerts = new BuiltInAlerts("mon1", NodeAttributes.NONE)) {
+            alerts.send(alert("failure", shutdown, 1));
+            alerts.send(alert("failure", shutdown, 127));
+            alerts.send(alert("test", shutdown, 2));
+            alerts.send(alert("trap", shutdown, 2));
+            assertThat(halted).doesNotExist();
+
+            alerts.send(alert("failure", shutdown, 2));
+            assertThat(halted).exists();
+        }
+    }
+
     private static String post(String kind, String option) throws Exception {
         CompletableFuture<String> body = new CompletableFuture<>();
         HttpServer server =
@@ -95,7 +136,7 @@ class BuiltInAlertsTest {
                     exchange.close();
                 });
         server.start();
-        try (BuiltInAlerts alerts = new BuiltInAlerts("mon1")) {
+        try (BuiltInAlerts alerts = new BuiltInAlerts("mon1", NodeAttributes.NONE)) {
             String url = "http://127.0.0.1:" + server.getAddress().getPort() + "/";
             alerts.send(alert(kind, invocation("webhook.alert", url, option)));
             return body.get();
@@ -110,6 +151,10 @@ class BuiltInAlertsTest {
     }
 
     private static Effect.RunAlert alert(String kind, Invocation invocation) {
+        return alert(kind, invocation, 1);
+    }
+
+    private static Effect.RunAlert alert(String kind, Invocation invocation, int exit) {
         return new Effect.RunAlert(
                 new ServiceName("web", "http"),
                 kind,
@@ -117,7 +162,7 @@ class BuiltInAlertsTest {
                 invocation,
                 List.of("www1"),
                 AT.toEpochMilli(),
-                Map.of("MON_FIRST_FAILURE", "1800000000", "MON_RETVAL", "1"),
+                Map.of("MON_FIRST_FAILURE", "1800000000", "MON_RETVAL", Integer.toString(exit)),
                 "www1 <down>\ndetail\n");
     }
 }

@@ -92,7 +92,8 @@ final class MonitorNodeTest {
                 config,
                 files,
                 (kind, subject, text, _) -> events.add(kind + " " + subject + " " + text),
-                "n1");
+                "n1",
+                NodeAttributes.NONE);
     }
 
     private String event() throws InterruptedException {
