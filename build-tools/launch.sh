@@ -42,7 +42,7 @@ launch() {
     *:proxy | *:cache) jvm_options="$jvm_options $proxy_collector" ;;
     *) jvm_options="$jvm_options $usual_collector" ;;
   esac
-  [ "${1:-}" != daemon ] || jvm_options="$jvm_options $daemon_options" cache=
+  [ "${1:-}" != daemon ] || jvm_options="$jvm_options $daemon_options" cache=${APLOMB_DAEMON_CACHE:-}
   # `proxy -m MEGABYTES`: JVM limits can only be set at start-up. Half goes to the heap, half to direct buffers.
   if [ "${1:-}" = proxy ]; then
     before=

@@ -33,8 +33,10 @@ class ClusterEnvironmentTest {
                 MachineClock.of(holder).jump(DAY_S);
                 MachineClock.of(cluster.others(holder).getFirst()).jump(-DAY_S);
                 cluster.awaitHealthy();
+                long startNs = System.nanoTime();
                 lab.daemon(holder).kill();
                 cluster.awaitTakeover(holder);
+                ClusterFailureTest.assertDaemonTimeoutHasPassed(startNs);
                 lab.startDaemon(holder);
                 cluster.awaitHealthy();
             }

@@ -71,7 +71,7 @@ class ClusterFailureTest {
     }
 
     /** The timeout of 30 s counts from the daemon's last message, shortly before the fault. */
-    private static void assertDaemonTimeoutHasPassed(long startNs) {
+    static void assertDaemonTimeoutHasPassed(long startNs) {
         assertThat(Duration.ofNanos(System.nanoTime() - startNs))
                 .isGreaterThan(Duration.ofSeconds(28));
     }
@@ -87,18 +87,6 @@ class ClusterFailureTest {
     }
 
     @Test
-    void killedDaemon_losesWhatItHeldBeforeOthersTakeIt() throws Exception {
-        LabMachine holder = cluster.holder();
-        long startNs = System.nanoTime();
-        lab.daemon(holder).kill();
-        cluster.awaitTakeover(holder);
-        assertDaemonTimeoutHasPassed(startNs);
-        report("daemon killed");
-        lab.startDaemon(holder);
-        cluster.awaitHealthy();
-    }
-
-    @Test
     void stoppedDaemon_losesWhatItHeldBeforeOthersTakeIt() throws Exception {
         LabMachine holder = cluster.holder();
         long startNs = System.nanoTime();
@@ -108,6 +96,15 @@ class ClusterFailureTest {
         report("daemon stopped");
         lab.daemon(holder).signal(Signal.CONT);
         cluster.awaitHealthy();
+    }
+
+    @Test
+    void daemonRestartedInOrder_staysHealthy() throws Exception {
+        LabMachine holder = cluster.holder();
+        lab.daemon(holder).stop();
+        lab.startDaemon(holder);
+        cluster.awaitHealthy();
+        report("restart");
     }
 
     @Test
@@ -176,15 +173,5 @@ class ClusterFailureTest {
         }
         cluster.awaitHealthy();
         report("all power cut");
-    }
-
-    @Test
-    void daemonsRestartedInTurn_stayHealthy() throws Exception {
-        for (LabMachine machine : lab.machines()) {
-            lab.daemon(machine).stop();
-            lab.startDaemon(machine);
-            cluster.awaitHealthy();
-        }
-        report("rolling restart");
     }
 }

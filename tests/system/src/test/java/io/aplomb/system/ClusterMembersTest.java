@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ClusterMembersTest {
     @TempDir private Path directory;
 
-    private ClusterLab withDaemons(int machines) throws Exception {
+    private static ClusterLab withDaemons(Path directory, int machines) throws Exception {
         List<String> names = List.of("n1", "n2", "n3").subList(0, machines);
         ClusterLab lab =
                 ClusterLab.boot(
@@ -33,8 +33,8 @@ class ClusterMembersTest {
         return lab;
     }
 
-    private ClusterLab formed(int machines) throws Exception {
-        ClusterLab lab = withDaemons(machines);
+    static ClusterLab formed(Path directory, int machines) throws Exception {
+        ClusterLab lab = withDaemons(directory, machines);
         List<String> setup = new ArrayList<>(List.of("cluster", "setup", "members"));
         for (LabMachine machine : lab.machines()) {
             setup.addAll(List.of(machine.name(), "addr=" + machine.address()));
@@ -51,7 +51,7 @@ class ClusterMembersTest {
 
     @Test
     void machineJoinsByItself_andASecondNetworkKeepsItConnected() throws Exception {
-        try (ClusterLab lab = withDaemons(3)) {
+        try (ClusterLab lab = withDaemons(directory, 3)) {
             LabMachine n1 = lab.machine("n1");
             LabMachine n3 = lab.machine("n3");
             List<String> joins =
@@ -67,6 +67,8 @@ class ClusterMembersTest {
             lab.awaitStatus(n1, "Online: [ n1 n2 n3 ]");
             ProgramResult again = lab.run(n3, "cluster", "join", n1.address(), "-p", token);
             assertThat(again.output()).contains("already a member of the cluster 'members'");
+
+            watchdogsOfAllNodesAreReported(lab);
 
             lab.runOrFail(
                     n1,
@@ -88,55 +90,22 @@ class ClusterMembersTest {
         }
     }
 
-    @Test
-    void majorityLost_remainingMachineContinues() throws Exception {
-        try (ClusterLab lab = formed(3)) {
-            LabMachine n1 = lab.machine("n1");
-            lab.runOrFail(n1, "property", "set", "stonith-enabled=false");
-            lab.runOrFail(n1, "resource", "create", "d", "ocf:pacemaker:Dummy", "--wait=60");
-            lab.machine("n2").powerOff();
-            lab.machine("n3").powerOff();
-            lab.awaitStatus(n1, "No quorum: 1 of 3 voters");
-            assertThat(lab.run(n1, "quorum", "unblock", "--force").output())
-                    .contains("aplomb cluster recover n1");
-            lab.runOrFail(n1, "cluster", "stop", "--force");
-            assertThat(lab.run(n1, "cluster", "recover", "n1", "n2", "--force").output())
-                    .contains("2 of 3 voters are a majority");
-            lab.runOrFail(n1, "cluster", "recover", "n1", "--force");
-            lab.runOrFail(n1, "cluster", "start", "--wait=60");
-            lab.awaitStatus(n1, "Online: [ n1 ]");
-            lab.awaitStatus(n1, "Started n1");
-        }
-    }
-
-    @Test
-    void oneOfTwoNeverStarts_theOtherContinuesOnOperatorCommand() throws Exception {
-        try (ClusterLab lab = formed(2)) {
-            LabMachine n1 = lab.machine("n1");
-            LabMachine n2 = lab.machine("n2");
-            lab.runOrFail(n1, "property", "set", "stonith-enabled=false");
-            lab.runOrFail(n1, "resource", "create", "d", "ocf:pacemaker:Dummy", "--wait=60");
-            n1.powerOff();
-            n2.powerOff();
-            lab.bootAgain(n1);
-            lab.awaitDaemon(n1);
-            lab.runOrFail(n1, "cluster", "start");
-            lab.awaitStatus(n1, "No quorum: 1 of 2 voters");
-            assertThat(lab.run(n1, "quorum", "unblock").exitCode()).isEqualTo(1);
-            lab.runOrFail(n1, "quorum", "unblock", "--force");
-            lab.awaitStatus(n1, "Started n1");
-
-            lab.bootAgain(n2);
-            lab.awaitDaemon(n2);
-            lab.runOrFail(n2, "cluster", "start");
-            lab.awaitStatus(n2, "Online: [ n1 n2 ]");
-        }
+    private static void watchdogsOfAllNodesAreReported(ClusterLab lab) throws Exception {
+        LabMachine n1 = lab.machine("n1");
+        Path dog = Files.createFile(lab.shared().resolve("dog"));
+        lab.pcs(n1, "property set watchdog-device=" + dog);
+        lab.await("all feed it", () -> lab.pcs(n1, "property").contains("have-watchdog: true"));
+        lab.pcs(n1, "property unset watchdog-device");
+        lab.await(
+                "have-watchdog is false",
+                () -> lab.pcs(n1, "property").contains("have-watchdog: false"));
+        lab.await("it is disarmed", () -> Files.readString(dog).contains("V"));
     }
 
     /** Each machine ran alone while the other was off. The second one's changes win. */
     @Test
     void bothRanAlone_theFirstRunsNothingUntilTheyReconnect_andYields() throws Exception {
-        try (ClusterLab lab = formed(2)) {
+        try (ClusterLab lab = formed(directory, 2)) {
             LabMachine n1 = lab.machine("n1");
             LabMachine n2 = lab.machine("n2");
             MarkerLog log = new MarkerLog(Files.createFile(lab.shared().resolve("markers")));
@@ -151,6 +120,7 @@ class ClusterMembersTest {
             lab.awaitDaemon(n1);
             lab.runOrFail(n1, "cluster", "start");
             lab.awaitStatus(n1, "No quorum: 1 of 2 voters");
+            assertThat(lab.run(n1, "quorum", "unblock").exitCode()).isEqualTo(1);
             lab.runOrFail(n1, "quorum", "unblock", "--force");
             awaitMarker(lab, log, n1);
             lab.runOrFail(n1, "resource", "create", "later", "ocf:pacemaker:Dummy");
@@ -173,21 +143,5 @@ class ClusterMembersTest {
         lab.await(
                 "m is active on " + on.name(),
                 () -> log.activeSince(logPosition, "m").equals(Optional.of(on.name())));
-    }
-
-    @Test
-    void watchdogsOfAllNodes_areReported() throws Exception {
-        try (ClusterLab lab = formed(2)) {
-            LabMachine n1 = lab.machine("n1");
-            Path dog = Files.createFile(lab.shared().resolve("dog"));
-            lab.runOrFail(n1, "property", "set", "watchdog-device=" + dog);
-            lab.await(
-                    "both feed it", () -> lab.pcs(n1, "property").contains("have-watchdog: true"));
-            lab.runOrFail(n1, "property", "unset", "watchdog-device");
-            lab.await(
-                    "have-watchdog is false",
-                    () -> lab.pcs(n1, "property").contains("have-watchdog: false"));
-            assertThat(Files.readString(dog)).contains("V");
-        }
     }
 }

@@ -139,6 +139,8 @@ class DemoTest {
                 new ProcessBuilder(Launcher.built().toString(), "demo", "--once")
                         .redirectErrorStream(true);
         builder.environment().put("PATH", path);
+        // The demo runs its daemons as a user would.
+        builder.environment().remove("APLOMB_DAEMON_CACHE");
         builder.environment().put("APLOMB_JAVA_OPTS", "-Djava.io.tmpdir=" + directory);
         // The embedded programs, which clone without pg_basebackup. Other tests use Debian's.
         Path embedded =

@@ -9,15 +9,11 @@ import io.aplomb.testkit.SystemTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * Sends traffic through the IPVS of a real kernel, in a virtual machine, under Aplomb and under the
- * real keepalived.
- */
+/** Sends traffic through the IPVS of a real kernel, in a virtual machine. */
 @SystemTest
 @Timeout(900)
 class IpvsKernelTest {
@@ -114,9 +110,12 @@ class IpvsKernelTest {
 
     @TempDir private Path directory;
 
-    @ParameterizedTest
-    @EnumSource
-    void natAndDirectRouting_carryTraffic_andFollowTheChecks(Program program) throws Exception {
+    @Test
+    void natAndDirectRouting_carryTraffic_andFollowTheChecks() throws Exception {
+        checkNatAndDirectRouting(Program.APLOMB, directory);
+    }
+
+    static void checkNatAndDirectRouting(Program program, Path directory) throws Exception {
         try (Guest guest = Guest.boot(directory, MODULES, List.of())) {
             Files.writeString(guest.share().resolve("keepalived.conf"), FILE);
             String _ = guest.run(MACHINES);

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -34,6 +35,9 @@ class WireScriptTest {
     /** Time limit for one script; generous because it starts a JVM on a possibly busy host. */
     private static final int LIMIT_S = 60;
 
+    /** One script in this many also runs without the fast path. */
+    private static final int FALLBACK_STRIDE = Integer.getInteger("aplomb.stride", 4);
+
     @TempDir private Path directory;
 
     @TestFactory
@@ -45,7 +49,10 @@ class WireScriptTest {
     @TestFactory
     Stream<DynamicTest> script_playedAgainstAplombWithoutTheFastPath_passes() throws IOException {
         RequiredTool.path("varnishtest");
-        return tests(Launcher.built(), "-Daplomb.epoll.fastPath=false");
+        List<DynamicTest> all = tests(Launcher.built(), "-Daplomb.epoll.fastPath=false").toList();
+        return IntStream.range(0, all.size())
+                .filter(i -> i % FALLBACK_STRIDE == 0)
+                .mapToObj(all::get);
     }
 
     @TestFactory

@@ -26,7 +26,7 @@ class WatchdogDeviceTest {
 
     @Test
     void kernel_survivesFeedingAndShutdown_andResetsWhenTheWatchdogIsKilled() throws Exception {
-        try (Guest guest = boot()) {
+        try (Guest guest = boot(directory)) {
             String _ = ask(guest, "start");
             assertThat(guest.run(STATE_LATER)).isEqualTo("active\n");
 
@@ -37,14 +37,7 @@ class WatchdogDeviceTest {
         }
     }
 
-    @Test
-    void kernel_resetsWhenTheWatchdogIsStopped() throws Exception {
-        try (Guest guest = boot()) {
-            assertResetAfter("STOP", guest);
-        }
-    }
-
-    private static void assertResetAfter(String signal, Guest guest) throws Exception {
+    static void assertResetAfter(String signal, Guest guest) throws Exception {
         int pid = Integer.parseInt(ask(guest, "start"));
 
         // The daemon is stopped too, because it would replace the watchdog.
@@ -55,7 +48,7 @@ class WatchdogDeviceTest {
         assertThat(guest.kernelLog()).contains("softdog: Initiating system reboot");
     }
 
-    private Guest boot() throws Exception {
+    static Guest boot(Path directory) throws Exception {
         return Guest.boot(directory, List.of("softdog"), List.of());
     }
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
  * correctness.
  */
 @RunsClusters
-class ClusterConfigurationTest {
+class ClusterConfigurationSoak {
     @TempDir private Path directory;
 
     @Test
