@@ -83,6 +83,8 @@ public final class Doctor {
         found.addAll(HeartbeatChecks.of(heartbeats));
         found.addAll(DatabaseChecks.of(data.databases()));
         found.addAll(VolumeChecks.of(data.volumes()));
+        found.addAll(
+                VolumeChecks.firewall(facts.firewall(), data.volumes(), facts.card().machine()));
         found.addAll(MirrorChecks.of(data.mirrors()));
         data.site().ifPresent(site -> found.addAll(SiteChecks.of(site)));
         found.sort(Comparator.comparing(DetectedProblem::severity));

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Checks network settings, listening ports, the firewall and name resolution. */
@@ -288,6 +289,13 @@ public final class NetworkChecks {
     /** Checks that the firewall admits the required traffic. */
     public static List<DetectedProblem> firewall(
             Firewall firewall, List<RequiredPort> requiredPorts) {
+        return firewall(firewall, requiredPorts, (_, port) -> command(firewall, port));
+    }
+
+    static List<DetectedProblem> firewall(
+            Firewall firewall,
+            List<RequiredPort> requiredPorts,
+            BiFunction<Firewall.Chain, RequiredPort, String> remedy) {
         List<DetectedProblem> found = new ArrayList<>();
         for (RequiredPort requiredPort : requiredPorts) {
             PacketPath.blockingChains(firewall, requiredPort).stream()
@@ -304,7 +312,7 @@ public final class NetworkChecks {
                                                     "chain",
                                                     chain.table() + " " + chain.name(),
                                                     "command",
-                                                    command(firewall, requiredPort))));
+                                                    remedy.apply(chain, requiredPort))));
         }
         return found;
     }

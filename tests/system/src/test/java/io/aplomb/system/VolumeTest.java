@@ -34,7 +34,11 @@ class VolumeTest {
 
             assertThat(lab.tryVolume("remove files --destroy file").text())
                     .contains("must repeat the name");
-            lab.volume("remove files");
+            lab.sh("fs2", "cd %s; sleep 600 </dev/null >/dev/null 2>&1 &".formatted(MOUNT));
+            assertThat(lab.tryVolume("remove files").errors())
+                    .contains("fs2: /srv/files is in use");
+            assertThat(lab.sh("fs1", "grep fuse.glusterfs /proc/mounts")).contains("nosuid,nodev");
+            lab.volume("remove files --force");
             lab.awaitFiles("fs1", DISK + "/files");
             lab.sh("fs1", "touch " + MOUNT + "/writable-again");
         }
@@ -44,6 +48,9 @@ class VolumeTest {
         lab.sh("fs2", "mkdir %1$s; touch %1$s/precious".formatted(MOUNT));
         assertThat(lab.tryVolume(CREATE.replace(DISK, "/srv/absent")).text())
                 .contains("fs1: there is no directory /srv/absent", "fs2: /srv/files is not empty");
+        lab.sh("fs1", "mkdir /srv/memory && mount -t tmpfs none /srv/memory");
+        assertThat(lab.tryVolume(CREATE.replace(DISK, "/srv/memory")).text())
+                .contains("fs1: /srv/memory is on tmpfs");
         assertThat(lab.trySh("fs1", "pidof glusterd").exitCode()).isNotZero();
         lab.sh("fs2", "rm -r " + MOUNT);
     }
