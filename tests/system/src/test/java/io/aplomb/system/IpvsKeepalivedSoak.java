@@ -1,6 +1,5 @@
 package io.aplomb.system;
 
-
 import io.aplomb.system.KeepalivedFileTest.Program;
 import io.aplomb.testkit.SystemTest;
 import java.nio.file.Path;

@@ -1,6 +1,5 @@
 package io.aplomb.cluster.watchdog;
 
-
 import io.aplomb.testkit.Guest;
 import io.aplomb.testkit.SystemTest;
 import java.nio.file.Path;
