@@ -15,8 +15,10 @@ import io.aplomb.cluster.cli.client.ClusterRun;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.pcs.AgentCatalog;
 import io.aplomb.doctor.facts.HeartbeatStatus;
+import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.process.StateDirectory;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -57,7 +59,8 @@ public final class RunningCluster {
      */
     public static List<DatabaseStatus> databases(Map<String, String> environment) {
         return run(environment, "db", "status", "--json")
-                .map(json -> List.of(new Gson().fromJson(json, DatabaseStatus[].class)))
+                .flatMap(json -> parse(json, DatabaseStatus[].class))
+                .map(List::of)
                 .orElse(List.of());
     }
 
@@ -68,7 +71,8 @@ public final class RunningCluster {
      */
     public static List<VolumeStatus> volumes(Map<String, String> environment) {
         return run(environment, "volume", "status", "--json")
-                .map(json -> List.of(new Gson().fromJson(json, VolumeStatus[].class)))
+                .flatMap(json -> parse(json, VolumeStatus[].class))
+                .map(List::of)
                 .orElse(List.of());
     }
 
@@ -79,7 +83,8 @@ public final class RunningCluster {
      */
     public static List<MirrorStatus> mirrors(Map<String, String> environment) {
         return run(environment, "mirror", "status", "--json")
-                .map(json -> List.of(new Gson().fromJson(json, MirrorStatus[].class)))
+                .flatMap(json -> parse(json, MirrorStatus[].class))
+                .map(List::of)
                 .orElse(List.of());
     }
 
@@ -90,7 +95,15 @@ public final class RunningCluster {
      */
     public static Optional<SiteStatus> site(Map<String, String> environment) {
         return run(environment, "site", "status", "--json")
-                .map(json -> new Gson().fromJson(json, SiteStatus.class));
+                .flatMap(json -> parse(json, SiteStatus.class));
+    }
+
+    private static <T> Optional<T> parse(String json, Class<T> type) {
+        try {
+            return Optional.of(PlatformJson.read(json, type));
+        } catch (IOException _) {
+            return Optional.empty(); // a daemon of another version
+        }
     }
 
     private static List<HeartbeatStatus> parseHeartbeats(String json) {
