@@ -8,6 +8,7 @@ import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.function.Predicate;
+import javax.crypto.spec.PBEParameterSpec;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -26,6 +27,8 @@ public final class ClusterTls {
      * Full handshakes are rare and take milliseconds.
      */
     private static final int SESSION_S = 1;
+
+    private static final int SALT_BYTES = 8;
 
     private ClusterTls() {}
 
@@ -80,7 +83,15 @@ public final class ClusterTls {
         try {
             KeyStore store = KeyStore.getInstance("PKCS12");
             store.load(null, inMemory);
-            store.setKeyEntry("own", key, inMemory, new X509Certificate[] {certificate});
+            // The store never leaves memory. By default, each handshake would spend 10,000
+            // iterations of PBKDF2 on decrypting the key.
+            store.setEntry(
+                    "own",
+                    new KeyStore.PrivateKeyEntry(key, new X509Certificate[] {certificate}),
+                    new KeyStore.PasswordProtection(
+                            inMemory,
+                            "PBEWithHmacSHA256AndAES_128",
+                            new PBEParameterSpec(new byte[SALT_BYTES], 1)));
             KeyManagerFactory factory = KeyManagerFactory.getInstance("PKIX");
             factory.init(store, inMemory);
             return factory.getKeyManagers()[0];
