@@ -18,6 +18,7 @@ import io.aplomb.host.process.TemporaryDirectory;
 import io.aplomb.monitoring.cli.MonRun;
 import io.aplomb.monitoring.cli.MoncmdRun;
 import io.aplomb.sites.cli.SiteUsage;
+import io.aplomb.storage.backup.cli.BackupUsage;
 import io.aplomb.storage.rsync.MirrorUsage;
 import io.aplomb.storage.volume.cli.VolumeTool;
 import io.aplomb.vip.cli.VrrpRun;
@@ -135,6 +136,7 @@ public final class Main {
         addLocalUsage(commands, "volume", arguments -> VolumeTool.printUsage(arguments, out));
         addLocalUsage(commands, "site", arguments -> SiteUsage.print(arguments, out));
         addLocalUsage(commands, "mirror", arguments -> MirrorUsage.print(arguments, out));
+        addLocalUsage(commands, "backup", arguments -> BackupUsage.print(arguments, out));
         ToIntFunction<List<String>> pcsStatus =
                 Objects.requireNonNull(commands.get(CommandLineProgram.STATUS));
         commands.put(

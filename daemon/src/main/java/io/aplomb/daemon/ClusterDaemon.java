@@ -24,6 +24,9 @@ import io.aplomb.host.rpc.AdminServer;
 import io.aplomb.host.rpc.Caller;
 import io.aplomb.sites.cli.SiteTool;
 import io.aplomb.sites.node.Sites;
+import io.aplomb.storage.backup.cli.BackupTool;
+import io.aplomb.storage.backup.node.BackupClient;
+import io.aplomb.storage.backup.node.Backups;
 import io.aplomb.storage.rsync.MirrorClient;
 import io.aplomb.storage.rsync.MirrorTool;
 import io.aplomb.storage.volume.cli.StopGuard;
@@ -64,7 +67,7 @@ final class ClusterDaemon implements AutoCloseable {
      *
      * @param services serves local and remote requests about this machine
      */
-    record Extensions(MachineServices services, Sites sites) {}
+    record Extensions(MachineServices services, Backups backups, Sites sites) {}
 
     private ClusterDaemon(
             DaemonSettings settings,
@@ -102,8 +105,10 @@ final class ClusterDaemon implements AutoCloseable {
                 new ClusterMachines(machine, others, state, lifecycle, commands, clock);
         ClusterPrograms own = ClusterPrograms.of(machines, agents, clock);
         MemberClient peers = new MemberClient(this::forward);
+        Tool db = new DatabaseTool(peers, own.find("pcs"), state.path());
         this.programs =
-                own.with("db", new DatabaseTool(peers, own.find("pcs"), state.path()))
+                own.with("db", db)
+                        .with("backup", new BackupTool(extensions.backups(), own.find("pcs"), db))
                         .with("volume", new VolumeTool(volumeServers(), own.find("pcs")))
                         .with(
                                 "mirror",
@@ -204,6 +209,10 @@ final class ClusterDaemon implements AutoCloseable {
 
     ServerClient volumeServers() {
         return new ServerClient(this::forward);
+    }
+
+    BackupClient backupPeers() {
+        return new BackupClient(this::forward);
     }
 
     private String forward(String machine, List<String> request) throws IOException {

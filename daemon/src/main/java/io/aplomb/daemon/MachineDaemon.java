@@ -19,6 +19,9 @@ import io.aplomb.host.process.ChildEnvironment;
 import io.aplomb.monitoring.node.NodeAttributes;
 import io.aplomb.sites.node.Services;
 import io.aplomb.sites.node.Sites;
+import io.aplomb.storage.backup.node.BackupClient;
+import io.aplomb.storage.backup.node.Backups;
+import io.aplomb.storage.backup.node.Site;
 import io.aplomb.storage.rsync.Mirrors;
 import io.aplomb.storage.volume.node.Volumes;
 import java.io.IOException;
@@ -42,6 +45,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
     private final Databases databases;
     private final Volumes volumes = new Volumes();
     private final Mirrors mirrors;
+    private final Backups backups = new Backups();
     private final Sites sites;
     private final ClusterDaemon cluster;
     private final ControlSocket socket;
@@ -93,7 +97,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
                         settings,
                         new LiveNodeFactory(node),
                         LocalAgents.of(settings.state()),
-                        new ClusterDaemon.Extensions(services(environment), sites),
+                        new ClusterDaemon.Extensions(services(environment), backups, sites),
                         InstantSource.system());
         cluster.lifecycle().followRoutes(components::routes);
         caches.start(cluster.peers());
@@ -108,6 +112,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
                         databases,
                         cluster.documents()::replace);
         cluster.lifecycle().followNodes(started -> sites.attach(started, forSites));
+        followBackups(state, configuration);
         cluster.documents().host(components);
         this.socket = ControlSocket.openHosted(environment, "cluster", new ClusterDaemonService());
         this.acme = new AcmeSharing(state, cluster.lifecycle()::node, components::acmeBalancer);
@@ -119,6 +124,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
         return ConsoleRpcServices.of(environment)
                 .with(Databases.SERVICE, databases::handle)
                 .with(Volumes.SERVICE, volumes::handle)
+                .with(Backups.SERVICE, backups::handle)
                 .with(Mirrors.SERVICE, mirrors::handle)
                 .withStream(Mirrors.SERVICE, mirrors::serve)
                 .with(CacheReplication.SERVICE, caches::handle)
@@ -127,6 +133,20 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
                         _ ->
                                 PlatformJson.write(
                                         components.statuses().toArray(ComponentStatus[]::new)));
+    }
+
+    private void followBackups(Path state, Path configuration) {
+        BackupClient peers = cluster.backupPeers();
+        cluster.lifecycle()
+                .followNodes(
+                        node ->
+                                backups.attach(
+                                        new Site(
+                                                node,
+                                                state,
+                                                configuration,
+                                                databases.catalog(node),
+                                                peers)));
     }
 
     /** Reads the configuration directory, and starts, reloads and stops components accordingly. */
@@ -176,6 +196,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
         databases.close();
         volumes.close();
         mirrors.close();
+        backups.close();
         sites.close();
         cluster.lifecycle().detach();
     }
@@ -193,6 +214,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
                 databases) {
             acme.close();
             volumes.close();
+            backups.close();
             components.releaseAddresses();
             try {
                 cluster.leave();

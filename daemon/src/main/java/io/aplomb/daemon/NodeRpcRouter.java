@@ -28,6 +28,7 @@ import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.rpc.AdminHandler;
 import io.aplomb.host.rpc.Caller;
 import io.aplomb.sites.node.Sites;
+import io.aplomb.storage.backup.node.CatalogStore;
 import io.aplomb.storage.rsync.MirrorClient;
 import io.aplomb.storage.rsync.MirrorStatuses;
 import io.aplomb.storage.volume.node.VolumeStore;
@@ -257,7 +258,8 @@ final class NodeRpcRouter implements Peers, MachineStreams, AutoCloseable {
 
     private ClusterOverview cluster(ClusterNode node) {
         return ClusterStatusMapper.of(node.state(), node.view(), clock.instant())
-                .withVolumes(new VolumeStore(node).statuses());
+                .withVolumes(new VolumeStore(node).statuses())
+                .withBackups(new CatalogStore(node).statuses());
     }
 
     synchronized PlatformSnapshot snapshot() throws IOException {

@@ -96,6 +96,7 @@ final class PlatformSnapshots {
                 cluster.databases(),
                 cluster.volumes(),
                 cluster.mirrors(),
+                cluster.backups(),
                 cluster.site());
     }
 

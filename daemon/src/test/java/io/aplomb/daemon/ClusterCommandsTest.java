@@ -21,6 +21,7 @@ import io.aplomb.doctor.gather.RunningCluster;
 import io.aplomb.host.control.MachineServices;
 import io.aplomb.host.process.StateDirectory;
 import io.aplomb.sites.node.Sites;
+import io.aplomb.storage.backup.node.Backups;
 import io.aplomb.testkit.Polling;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -553,7 +554,8 @@ class ClusterCommandsTest {
                 settings(),
                 new OneNode(node),
                 AgentCatalog.none(),
-                new ClusterDaemon.Extensions(MachineServices.of(Map.of()), new Sites(directory)),
+                new ClusterDaemon.Extensions(
+                        MachineServices.of(Map.of()), new Backups(), new Sites(directory)),
                 InstantSource.system());
     }
 

@@ -3,6 +3,7 @@ package io.aplomb.doctor;
 import com.google.gson.Gson;
 import com.google.gson.JsonParseException;
 import io.aplomb.cluster.model.Element;
+import io.aplomb.doctor.check.BackupChecks;
 import io.aplomb.doctor.check.CheckRunner;
 import io.aplomb.doctor.check.DatabaseChecks;
 import io.aplomb.doctor.check.DetectedProblem;
@@ -85,6 +86,7 @@ public final class Doctor {
         found.addAll(VolumeChecks.of(data.volumes()));
         found.addAll(
                 VolumeChecks.firewall(facts.firewall(), data.volumes(), facts.card().machine()));
+        found.addAll(BackupChecks.of(data.backups()));
         found.addAll(MirrorChecks.of(data.mirrors()));
         data.site().ifPresent(site -> found.addAll(SiteChecks.of(site)));
         found.sort(Comparator.comparing(DetectedProblem::severity));

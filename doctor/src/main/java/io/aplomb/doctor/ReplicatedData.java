@@ -1,5 +1,6 @@
 package io.aplomb.doctor;
 
+import io.aplomb.api.platform.BackupStatus;
 import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.MirrorStatus;
 import io.aplomb.api.platform.SiteStatus;
@@ -14,6 +15,7 @@ record ReplicatedData(
         List<DatabaseStatus> databases,
         List<VolumeStatus> volumes,
         List<MirrorStatus> mirrors,
+        List<BackupStatus> backups,
         Optional<SiteStatus> site) {
     /** Asks the daemon that an environment locates. The lists are empty if none runs. */
     static ReplicatedData of(Map<String, String> environment) {
@@ -21,6 +23,7 @@ record ReplicatedData(
                 RunningCluster.databases(environment),
                 RunningCluster.volumes(environment),
                 RunningCluster.mirrors(environment),
+                RunningCluster.backups(environment),
                 RunningCluster.site(environment));
     }
 }

@@ -1,5 +1,6 @@
 package io.aplomb.doctor;
 
+import io.aplomb.api.platform.BackupStatus;
 import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.MirrorStatus;
 import io.aplomb.api.platform.SiteStatus;
@@ -8,6 +9,7 @@ import io.aplomb.api.platform.VolumeStatus.VolumeProblem;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.doctor.EachProblemTest.Case;
 import io.aplomb.doctor.check.AdvertChecks;
+import io.aplomb.doctor.check.BackupChecks;
 import io.aplomb.doctor.check.CertificateChecks;
 import io.aplomb.doctor.check.ClusterChecks;
 import io.aplomb.doctor.check.ConfigurationChecks;
@@ -473,6 +475,14 @@ final class ProblemCases {
                                 List.of(problems))));
     }
 
+    private static List<DetectedProblem> backup(String... problems) {
+        BackupStatus.Verified none = new BackupStatus.Verified(0, 0, 0, false);
+        return BackupChecks.of(
+                List.of(
+                        new BackupStatus(
+                                "main", "db:main", "vault", "1d", none, 0, "", List.of(problems))));
+    }
+
     private void clusters() {
         add(
                 Problem.VOLUME_FAILING,
@@ -483,6 +493,7 @@ final class ProblemCases {
                 volume(new VolumeProblem("no-disk", false, "a disk is missing", "mount it")),
                 volume());
         add(Problem.SITE_AT_RISK, site("cerist does not answer"), site());
+        add(Problem.BACKUP_AT_RISK, backup("there is no verified backup"), backup());
         add(Problem.MIRROR_BEHIND, mirror("b:/srv is offline"), mirror());
         List<DetectedProblem> serving = database("serving", true, "");
         add(Problem.DATABASE_NO_PRIMARY, database("electing", true, ""), serving);

@@ -4,6 +4,7 @@
 import {html, nothing} from './lib/lit-html.js';
 import {databases} from './databases.js';
 import {mirrors} from './mirrors.js';
+import {backups} from './backups.js';
 import {sites} from './sites.js';
 import {volumes} from './volumes.js';
 import {bytes, count, duration, number} from './format.js';
@@ -36,6 +37,7 @@ export function platformPage() {
     ${databases(state.snapshot.cluster?.databases ?? [])}
     ${volumes(state.snapshot.cluster?.volumes ?? [])}
     ${mirrors(state.snapshot.cluster?.mirrors ?? [])}
+    ${backups(state.snapshot.cluster?.backups ?? [])}
     ${sites(state.snapshot.cluster?.site)}
     ${monitoredServices(overview.monitors)}
     ${machines(overview.hosts)}`;

@@ -194,6 +194,9 @@ function problems(overview) {
   }
   cluster?.databases?.forEach(database => checkDatabase(database, add));
   cluster?.site?.problems.forEach(problem => add(2, 'site.problem', [cluster.site.name, problem], null));
+  for (const job of cluster?.backups ?? []) {
+    job.problems.forEach(problem => add(2, 'backup.problem', [job.name, problem], null));
+  }
   for (const mirror of cluster?.mirrors ?? []) {
     mirror.problems.forEach(problem => add(2, 'mirror.problem', [mirror.name, problem], null));
   }

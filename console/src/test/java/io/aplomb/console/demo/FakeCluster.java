@@ -3,6 +3,7 @@ package io.aplomb.console.demo;
 import io.aplomb.api.platform.Action.NodeVerb;
 import io.aplomb.api.platform.Action.ResourceVerb;
 import io.aplomb.api.platform.ActionOutcome;
+import io.aplomb.api.platform.BackupStatus;
 import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.ClusterOverview.LinkStatus;
 import io.aplomb.api.platform.ClusterOverview.NodeState;
@@ -128,6 +129,16 @@ final class FakeCluster {
                                 "dr1:/srv/documents",
                                 "dr1",
                                 3000,
+                                "",
+                                List.of())),
+                List.of(
+                        new BackupStatus(
+                                "nightly",
+                                "db:main",
+                                "vault",
+                                "1d",
+                                new BackupStatus.Verified(7, 1_798_250_400_000L, 1L << 30, false),
+                                1_798_279_200_000L,
                                 "",
                                 List.of())),
                 new SiteStatus(

@@ -1,5 +1,6 @@
 package io.aplomb.daemon.status;
 
+import io.aplomb.api.platform.BackupStatus;
 import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.DatabaseStatus.DatabaseMember;
@@ -58,6 +59,7 @@ final class StatusText {
         table("DATABASE NODE ROLE STATE POSITION LAG", databases().flatMap(StatusText::members));
         table("VOLUME STATE NODE BRICK BRICK-STATE HEALS", volumes().flatMap(StatusText::bricks));
         table("MIRROR PHASE SOURCE TARGET LAG", mirrors().map(StatusText::mirror));
+        table("BACKUP SOURCE DESTINATION VERIFIED LOG", backups().map(StatusText::backup));
         table("SITE STEP EPOCH LAG", site().flatMap(StatusText::sites));
         table("PROBE MACHINE STATE SUMMARY", ofMachines(StatusText::probes));
         List<String> problems = problems();
@@ -191,6 +193,19 @@ final class StatusText {
                                         Long.toString(each.pendingHeals())));
     }
 
+    private Stream<BackupStatus> backups() {
+        return cluster == null ? Stream.empty() : cluster.backups().stream();
+    }
+
+    private static List<String> backup(BackupStatus it) {
+        return List.of(
+                it.name(),
+                it.source(),
+                it.destination(),
+                BackupStatus.time(it.verified().lastAtMs()),
+                BackupStatus.time(it.archivedUntilMs()));
+    }
+
     private Stream<MirrorStatus> mirrors() {
         return cluster == null ? Stream.empty() : cluster.mirrors().stream();
     }
@@ -290,6 +305,11 @@ final class StatusText {
                 .distinct()
                 .forEach(problems::add);
         databases().flatMap(StatusText::problems).forEach(problems::add);
+        backups()
+                .forEach(
+                        job ->
+                                job.problems()
+                                        .forEach(each -> problems.add(job.name() + ": " + each)));
         site().forEach(
                         site ->
                                 site.problems()

@@ -66,6 +66,7 @@ public enum Problem {
     VOLUME_AT_RISK(Severity.WARNING),
     MIRROR_BEHIND(Severity.WARNING),
     SITE_AT_RISK(Severity.WARNING),
+    BACKUP_AT_RISK(Severity.WARNING),
     DATABASE_NO_PRIMARY(Severity.ERROR),
     DATABASE_NO_FAILOVER(Severity.WARNING),
     DATABASE_SERVER(Severity.WARNING),

@@ -5,6 +5,7 @@ import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
+import io.aplomb.api.platform.BackupStatus;
 import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.MirrorStatus;
 import io.aplomb.api.platform.SiteStatus;
@@ -84,6 +85,18 @@ public final class RunningCluster {
     public static List<MirrorStatus> mirrors(Map<String, String> environment) {
         return run(environment, "mirror", "status", "--json")
                 .flatMap(json -> parse(json, MirrorStatus[].class))
+                .map(List::of)
+                .orElse(List.of());
+    }
+
+    /**
+     * Returns the backup jobs; empty if no node runs here.
+     *
+     * @param environment locates the daemon
+     */
+    public static List<BackupStatus> backups(Map<String, String> environment) {
+        return run(environment, "backup", "status", "--json")
+                .flatMap(json -> parse(json, BackupStatus[].class))
                 .map(List::of)
                 .orElse(List.of());
     }

@@ -23,12 +23,18 @@ public final class ResourceStates {
 
     /** Returns the names of the cloned resources of type {@code aplomb:TYPE} that have a state. */
     public static List<String> names(ClusterState state, String type) {
+        return configured(state, type).stream()
+                .filter(state.resourceStates()::containsKey)
+                .toList();
+    }
+
+    /** Returns the names of the cloned resources of type {@code aplomb:TYPE}. */
+    public static List<String> configured(ClusterState state, String type) {
         return state.configuration().childOrEmpty("resources").children().stream()
                 .flatMap(clone -> clone.children("primitive").stream())
                 .filter(each -> "aplomb".equals(each.attribute("class")))
                 .filter(each -> type.equals(each.attribute("type")))
                 .map(Element::id)
-                .filter(state.resourceStates()::containsKey)
                 .toList();
     }
 

@@ -11,7 +11,7 @@ public final class DatabaseUsage {
             """
             Usage: aplomb db COMMAND ... [--json]
 
-              setup NAME --engine ENGINE --nodes A,B... [--primary A] [--overwrite B:DIRECTORY,...] [OPTION...]
+              setup NAME --engine ENGINE --nodes A,B... [--primary A] [--overwrite B:DIRECTORY,...] [--replace] [OPTION...]
                                             turn installed servers into a replicated set
               adopt NAME --engine ENGINE --nodes A,B... [OPTION...]
                                             take over servers that already replicate

@@ -7,6 +7,7 @@ import io.aplomb.cluster.cli.LiveCluster;
 import io.aplomb.cluster.cli.ResourceSetup;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.model.Element;
+import io.aplomb.cluster.node.ResourceStates;
 import io.aplomb.cluster.node.SecretStore;
 import io.aplomb.databases.cli.Invocation.Operands;
 import io.aplomb.databases.model.Engine;
@@ -43,6 +44,9 @@ final class SetupCommand {
     private static final Duration ARBITRATOR_LIMIT = Duration.ofMinutes(1);
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_-]{0,23}");
 
+    /** The option that keeps the resource of a stopped set, and with it its constraints. */
+    private static final String REPLACE = "--replace";
+
     private final Invocation it;
     private final Path state;
     private final Arguments arguments;
@@ -59,7 +63,7 @@ final class SetupCommand {
         this.arguments =
                 it.parse(
                         new Operands("NAME --engine ENGINE --nodes A,B...", 1, 1),
-                        Set.of(),
+                        Set.of(REPLACE),
                         valued);
         this.cluster = it.call().cluster().committedState();
         Settings given = settings();
@@ -186,21 +190,20 @@ final class SetupCommand {
         return create(planned(Member.Request.ADOPT, primaries.getFirst()));
     }
 
-    private ReplicaSet planned(Member.Request request, String primary) {
-        return ReplicaSet.create(
-                settings,
-                primary,
-                nodes.stream()
-                        .map(
-                                node ->
-                                        new Member(
-                                                node,
-                                                Member.Tags.DEFAULT,
-                                                Member.Status.UNKNOWN,
-                                                node.equals(primary)
-                                                        ? Member.Request.NONE
-                                                        : request))
-                        .toList());
+    private ReplicaSet planned(Member.Request request, String primary) throws CommandFailure {
+        List<Member> members = new ArrayList<>();
+        for (String node : nodes) {
+            members.add(
+                    new Member(
+                            node,
+                            replaced()
+                                    .flatMap(set -> set.find(node))
+                                    .map(Member::tags)
+                                    .orElse(Member.Tags.DEFAULT),
+                            Member.Status.UNKNOWN,
+                            node.equals(primary) ? Member.Request.NONE : request));
+        }
+        return ReplicaSet.create(settings, primary, members);
     }
 
     private Map<String, Inspection> inspect(Member.Request request, String primary)
@@ -211,6 +214,9 @@ final class SetupCommand {
             try {
                 Inspection inspection = it.peers().inspect(node, planned(request, primary));
                 found.put(node, inspection);
+                if (replacesResource() && inspection.role() != Inspection.Role.STOPPED) {
+                    errors.add("%s: %s needs the server to be stopped".formatted(node, REPLACE));
+                }
                 inspection.errors().forEach(text -> errors.add(node + ": " + text));
                 inspection
                         .warnings()
@@ -239,8 +245,15 @@ final class SetupCommand {
     private List<String> conflicts() throws CommandFailure {
         List<String> errors = new ArrayList<>();
         Set<String> ids = Set.of(settings.name(), settings.name() + "-clone");
-        if (hasId(cluster.configuration(), ids)) {
+        if (hasId(cluster.configuration(), ids) && !replacesResource()) {
             errors.add("the name '%s' is in use".formatted(settings.name()));
+        }
+        if (replaced()
+                .filter(set -> set.isPassive() || !set.settings().remoteServers().isEmpty())
+                .isPresent()) {
+            errors.add(
+                    "%s does not apply to a set that has a copy at another site"
+                            .formatted(REPLACE));
         }
         errors.addAll(sharedServers(it, settings, nodes));
         return errors;
@@ -269,6 +282,17 @@ final class SetupCommand {
         return errors;
     }
 
+    private boolean replacesResource() {
+        return arguments.has(REPLACE)
+                && ResourceStates.configured(cluster, DatabaseAgent.TYPE).contains(settings.name());
+    }
+
+    private Optional<ReplicaSet> replaced() throws CommandFailure {
+        return replacesResource() && SetStore.names(cluster).contains(settings.name())
+                ? Optional.of(new SetStore(it.node(), settings.name()).set())
+                : Optional.empty();
+    }
+
     private static boolean hasId(Element element, Set<String> ids) {
         return ids.contains(element.attribute("id", ""))
                 || element.children().stream().anyMatch(child -> hasId(child, ids));
@@ -287,8 +311,15 @@ final class SetupCommand {
         }
         storePassword();
         SetStore store = new SetStore(it.node(), set.name());
-        store.create(set);
-        createResource(it.resources(), set);
+        if (replacesResource()) {
+            it.pcs("resource", "disable", set.name() + "-clone", "--wait");
+            store.create(set);
+            it.pcs("resource", "cleanup", set.name());
+            it.pcs("resource", "enable", set.name() + "-clone");
+        } else {
+            store.create(set);
+            createResource(it.resources(), set);
+        }
         it.progress("preparing the primary on " + set.primary());
         it.await(store, MemberCommands.CLONE_LIMIT, SetupCommand::isServing);
         for (Member replica : set.replicas()) {

@@ -18,7 +18,9 @@ final class Inspector {
     private static final Pattern VERSION = Pattern.compile("Ver (\\d+)\\.(\\d+)");
     private static final Pattern FILTER =
             Pattern.compile("(binlog|replicate)-(wild-)?(do|ignore|rewrite)-(db|table)");
-    private static final List<String> EXTERNAL_FILES =
+
+    /** The options that put files of the server outside its data directory. */
+    static final List<String> EXTERNAL_FILES =
             List.of(
                     "innodb-data-home-dir",
                     "innodb-log-group-home-dir",

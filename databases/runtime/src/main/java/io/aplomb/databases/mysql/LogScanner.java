@@ -12,6 +12,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * the MariaDB manual, under "Replication Protocol". Not thread-safe.
  */
 final class LogScanner {
-    private static final int MAGIC_BYTES = 4;
+    static final int MAGIC_BYTES = 4;
     private static final int HEADER_BYTES = 19;
     private static final int TYPE_OFFSET = 4;
     private static final int SERVER_OFFSET = 5;
@@ -34,6 +35,8 @@ final class LogScanner {
     private static final int XA_PREPARE = 38;
     private static final int GTID = 162;
     private static final int QUERY_COMPRESSED = 165;
+    private static final int MYSQL_GTID = 33;
+    private static final int MYSQL_TAGGED_GTID = 42;
 
     /** Only the end of a longer event is read. */
     private static final int MAX_BODY_BYTES = 4096;
@@ -65,6 +68,34 @@ final class LogScanner {
             } catch (EOFException | NoSuchFileException _) {
                 // The file ends here, or the server has removed it after applying it.
             }
+        }
+    }
+
+    /**
+     * Returns the offset of the first transaction, at or after an offset, whose commit began in or
+     * after the second of a time. It also reads MySQL's logs.
+     */
+    static OptionalLong firstSince(Path file, long start, long timeMs) throws IOException {
+        try (InputStream in =
+                new BufferedInputStream(Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS))) {
+            in.skipNBytes(start);
+            long offset = start;
+            while (true) {
+                ByteBuffer header = bytes(in, HEADER_BYTES);
+                int type = Byte.toUnsignedInt(header.get(TYPE_OFFSET));
+                if ((type == GTID || type == MYSQL_GTID || type == MYSQL_TAGGED_GTID)
+                        && Integer.toUnsignedLong(header.getInt(0)) >= timeMs / 1000) {
+                    return OptionalLong.of(offset);
+                }
+                long length = Integer.toUnsignedLong(header.getInt(SIZE_OFFSET));
+                if (length < HEADER_BYTES) {
+                    return OptionalLong.empty();
+                }
+                in.skipNBytes(length - HEADER_BYTES);
+                offset += length;
+            }
+        } catch (EOFException _) {
+            return OptionalLong.empty();
         }
     }
 

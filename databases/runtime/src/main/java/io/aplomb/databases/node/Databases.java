@@ -10,6 +10,7 @@ import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.Environment;
 import io.aplomb.databases.server.Inspection;
 import io.aplomb.databases.server.ServerProcesses;
+import io.aplomb.host.backup.DatabaseCatalog;
 import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.file.AtomicFile;
 import java.io.IOException;
@@ -113,6 +114,11 @@ public final class Databases implements AutoCloseable {
     private boolean isStartedInThisSession(String name) throws IOException {
         return Files.exists(marker(name))
                 && Files.readString(marker(name)).equals(Long.toString(session()));
+    }
+
+    /** Returns the sets of a running node, for backups. */
+    public DatabaseCatalog catalog(ClusterNode running) {
+        return new SetCatalog(running, AgentPaths.of(running.self(), state), members::containsKey);
     }
 
     /** Returns whether a node has been {@linkplain #attach attached}. */

@@ -203,7 +203,7 @@ final class Instance implements AutoCloseable {
     }
 
     /** SQLSTATE class 28 is "invalid authorization specification". */
-    private static boolean isPermanent(IOException refused) {
+    static boolean isPermanent(IOException refused) {
         return refused.getCause() instanceof SQLException cause
                 && String.valueOf(cause.getSQLState()).startsWith("28");
     }

@@ -128,6 +128,12 @@ public enum EventKind {
     SITE_GRANTED(Phase.TAKEOVER, Significance.MOVE),
     /** A site serves, and clients are sent to it. */
     SITE_ACTIVE(Phase.TAKEOVER, Significance.ORDINARY),
+    /** A backup has failed or is overdue, or a log is not archived. The subject is the job. */
+    BACKUP_FAILING(null, Significance.ORDINARY),
+    /** A job works again. */
+    BACKUP_RESUMED(null, Significance.ORDINARY),
+    /** A backup was restored. */
+    BACKUP_RESTORED(Phase.CAUSE, Significance.SIGN),
     /** Events were dropped because the disk was full or too slow. */
     EVENTS_LOST(null, Significance.ORDINARY);
 

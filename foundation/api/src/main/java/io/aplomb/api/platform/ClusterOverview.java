@@ -23,17 +23,19 @@ public record ClusterOverview(
         List<DatabaseStatus> databases,
         List<VolumeStatus> volumes,
         List<MirrorStatus> mirrors,
+        List<BackupStatus> backups,
         @Nullable SiteStatus site) {
     public ClusterOverview {
         nodes = List.copyOf(nodes);
         resources = List.copyOf(resources);
-        // A machine with an earlier version sends no databases, volumes or mirrors.
+        // A machine with an earlier version sends no databases, volumes, mirrors or backups.
         databases = List.copyOf(Objects.requireNonNullElse(databases, List.of()));
         volumes = List.copyOf(Objects.requireNonNullElse(volumes, List.of()));
         mirrors = List.copyOf(Objects.requireNonNullElse(mirrors, List.of()));
+        backups = List.copyOf(Objects.requireNonNullElse(backups, List.of()));
     }
 
-    /** Creates the status of a cluster without databases, volumes and mirrors. */
+    /** Creates the status of a cluster without databases, volumes, mirrors and backups. */
     public ClusterOverview(
             boolean quorum,
             String trouble,
@@ -43,35 +45,42 @@ public record ClusterOverview(
             List<ResourceStatus> resources) {
         this(
                 quorum, trouble, leader, fencing, nodes, resources, List.of(), List.of(), List.of(),
-                null);
+                List.of(), null);
     }
 
     /** Returns a copy with other databases. */
     public ClusterOverview withDatabases(List<DatabaseStatus> changed) {
         return new ClusterOverview(
                 quorum, trouble, leader, fencing, nodes, resources, changed, volumes, mirrors,
-                site);
+                backups, site);
     }
 
     /** Returns a copy with other volumes. */
     public ClusterOverview withVolumes(List<VolumeStatus> changed) {
         return new ClusterOverview(
                 quorum, trouble, leader, fencing, nodes, resources, databases, changed, mirrors,
-                site);
+                backups, site);
     }
 
     /** Returns a copy with other mirrors. */
     public ClusterOverview withMirrors(List<MirrorStatus> changed) {
         return new ClusterOverview(
                 quorum, trouble, leader, fencing, nodes, resources, databases, volumes, changed,
-                site);
+                backups, site);
+    }
+
+    /** Returns a copy with other backups. */
+    public ClusterOverview withBackups(List<BackupStatus> changed) {
+        return new ClusterOverview(
+                quorum, trouble, leader, fencing, nodes, resources, databases, volumes, mirrors,
+                changed, site);
     }
 
     /** Returns a copy with another site. */
     public ClusterOverview withSite(@Nullable SiteStatus changed) {
         return new ClusterOverview(
                 quorum, trouble, leader, fencing, nodes, resources, databases, volumes, mirrors,
-                changed);
+                backups, changed);
     }
 
     /**

@@ -37,6 +37,7 @@ public final class ClusterUsage {
                     Map.entry("volume", "Replicated file volumes: create, status, grow, heal."),
                     Map.entry(
                             "mirror", "One-way copies of directories: create, status, switchover."),
+                    Map.entry("backup", "Verified backups: schedule, list, verify, restore."),
                     Map.entry("site", "The recovery site: status, switchover, failover, drill."),
                     Map.entry("secret", "Passwords that the cluster keeps encrypted."),
                     Map.entry("top", "Live view of the cluster status; q quits."),
@@ -81,6 +82,7 @@ public final class ClusterUsage {
      */
     public static boolean isHidden(String command) {
         return PROGRAMS.containsKey(command)
-                && !List.of("top", "secret", "db", "volume", "mirror", "site").contains(command);
+                && !List.of("top", "secret", "db", "volume", "mirror", "backup", "site")
+                        .contains(command);
     }
 }

@@ -1,0 +1,25 @@
+// The backups on the platform page: the last verified backup of each job.
+
+import {html, nothing} from './lib/lit-html.js';
+import {tag} from './parts.js';
+import {t} from './messages.js';
+
+/** Renders one table for all jobs. */
+export function backups(all) {
+  return all.length === 0 ? nothing : html`<section class="backups"><h2>${t('backup.title')}</h2>
+    <div class="wide"><table><thead><tr><th scope="col">${t('backup.name')}</th><th scope="col">${t('backup.source')}</th>
+      <th scope="col">${t('backup.destination')}</th><th scope="col">${t('machine.state')}</th>
+      <th scope="col">${t('backup.verified')}</th><th scope="col">${t('backup.archived')}</th></tr></thead>
+      <tbody>${all.map(row)}</tbody></table></div></section>`;
+}
+
+function row(job) {
+  const healthy = job.problems.length === 0 && job.verified.count > 0;
+  return html`<tr><th scope="row">${job.name}</th><td><code>${job.source}</code></td><td>${job.destination}</td>
+    <td>${tag(healthy ? 'up' : 'failing', t(healthy ? 'backup.current' : 'backup.attention'))} <span class="faint">${job.activity}</span></td>
+    <td>${time(job.verified.lastAtMs)}</td><td>${time(job.archivedUntilMs)}</td></tr>`;
+}
+
+function time(ms) {
+  return ms === 0 ? nothing : new Date(ms).toLocaleString(document.documentElement.lang);
+}

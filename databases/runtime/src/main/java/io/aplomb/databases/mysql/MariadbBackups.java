@@ -1,0 +1,180 @@
+package io.aplomb.databases.mysql;
+
+import io.aplomb.databases.server.Account;
+import io.aplomb.databases.server.Environment;
+import io.aplomb.host.backup.BackupEngine;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+
+/**
+ * Backups of a MariaDB or Galera server: a stream of mariadb-backup, and binary logs. Thread-safe.
+ */
+public final class MariadbBackups implements BackupEngine {
+    /** The file in which mariadb-backup records the position, before and since MariaDB 11.1. */
+    private static final List<String> POSITION_FILES =
+            List.of("xtrabackup_binlog_info", "mariadb_backup_binlog_info");
+
+    private final Environment environment;
+    private final Installation installation;
+    private final Account account;
+    private final Instance instance;
+
+    private MariadbBackups(Environment environment, Installation installation) {
+        this.environment = environment;
+        this.installation = installation;
+        this.account = installation.account();
+        this.instance = new Instance(environment, installation);
+    }
+
+    /**
+     * Locates the local server of a set.
+     *
+     * @throws IOException if it is not installed
+     */
+    public static BackupEngine open(Environment environment)
+            throws IOException, InterruptedException {
+        return new MariadbBackups(environment, Installation.find(environment));
+    }
+
+    @Override
+    public Path dataDirectory() {
+        return installation.data();
+    }
+
+    private String backupProgram(String name) throws IOException {
+        try {
+            return installation.program(name);
+        } catch (IOException missing) {
+            throw new IOException(
+                    name + " is not installed; install the package mariadb-backup", missing);
+        }
+    }
+
+    @Override
+    public Dump dump(Path work) throws IOException {
+        List<String> command = new ArrayList<>(List.of(backupProgram("mariadb-backup")));
+        command.addAll(installation.defaults());
+        command.addAll(
+                List.of(
+                        "--backup",
+                        "--stream=xbstream",
+                        "--datadir=" + installation.data(),
+                        "--socket=" + installation.socket(),
+                        "--user=" + account.name(),
+                        "--target-dir=" + work,
+                        "--tmpdir=" + work));
+        account.own(work);
+        return new Dump("base.xbstream", account.command(command), Map.of(), () -> {});
+    }
+
+    /** A position is the set's identity and the value of {@code gtid_binlog_state}. */
+    @Override
+    public LogFiles log(String reader, String position) throws IOException {
+        try (Session session = instance.connect(Duration.ofMinutes(1))) {
+            if (environment.set().isGalera()
+                    && !session.holds("@@log_bin AND @@log_slave_updates AND @@wsrep_gtid_mode")) {
+                throw new IOException(
+                        "Galera has no log to archive; set log_bin, log_slave_updates and wsrep_gtid_mode on all servers, or use --archive-every off");
+            }
+            long untilMs = System.currentTimeMillis();
+            String prefix = environment.identity() + ":";
+            String end = prefix + session.text("@@gtid_binlog_state");
+            List<String> names = BinaryLogs.names(session);
+            OptionalInt first =
+                    position.startsWith(prefix)
+                            ? resumption(
+                                    session, names, Gtid.parse(position.substring(prefix.length())))
+                            : OptionalInt.empty();
+            return new LogFiles(
+                    BinaryLogs.files(installation, names, first),
+                    BinaryLogs.origin(environment, installation),
+                    end,
+                    untilMs,
+                    first.isPresent());
+        }
+    }
+
+    /** Returns the index of the last file before which every transaction has been archived. */
+    private static OptionalInt resumption(Session session, List<String> names, List<Gtid> archived)
+            throws IOException {
+        for (int i = names.size() - 1; i >= 0; i--) {
+            String start =
+                    session.text(
+                            "IFNULL(BINLOG_GTID_POS(%s, 4), 'unknown')"
+                                    .formatted(Session.literal(names.get(i))));
+            if (!start.equals("unknown")
+                    && Gtid.parse(start).stream().allMatch(each -> each.isIn(archived))) {
+                return OptionalInt.of(i);
+            }
+        }
+        return OptionalInt.empty();
+    }
+
+    @Override
+    public void retainLog(Map<String, String> positionsByReader) {
+        // Every member keeps max-retained-log of binary logs, whether or not they are archived.
+    }
+
+    @Override
+    public List<String> unpack(Path work, Path data) throws IOException {
+        List<String> command =
+                List.of(backupProgram("mbstream"), "--extract", "--directory=" + data);
+        account.createDirectory(data);
+        account.own(data);
+        account.own(work);
+        return account.command(command);
+    }
+
+    @Override
+    public Recovered recover(Path work, Path data, Replay replay)
+            throws IOException, InterruptedException {
+        List<BinlogReplay> parts = BinlogReplay.until(plan(data, replay), replay.targetMs());
+        String _ =
+                account.run(
+                        List.of(
+                                backupProgram("mariadb-backup"),
+                                "--defaults-file=" + data.resolve("backup-my.cnf"),
+                                "--prepare",
+                                "--target-dir=" + data,
+                                "--tmpdir=" + work),
+                        Map.of(),
+                        "",
+                        Instance.LONG_LIMIT);
+        List<String> options =
+                List.of(
+                        "--skip-slave-start",
+                        "--loose-wsrep-on=OFF",
+                        "--loose-wsrep-provider=none");
+        try (RestoredServer server = new RestoredServer(installation, work, data, options)) {
+            server.connect().close();
+            for (BinlogReplay part : parts) {
+                server.apply(
+                        part,
+                        List.of(installation.program("mariadb-binlog"), "--no-defaults"),
+                        installation.program("mariadb"),
+                        account.name());
+            }
+            // A new set begins a new log, which must not seem to be behind the old one.
+            return server.finish("SET GLOBAL gtid_slave_pos = ''");
+        }
+    }
+
+    private List<BinlogReplay> plan(Path data, Replay replay) throws IOException {
+        StringBuilder recorded = new StringBuilder();
+        for (String name : POSITION_FILES) {
+            recorded.append(DataDirectory.text(data.resolve(name)).replaceFirst("^\\S+", ""));
+        }
+        String end = replay.position().substring(replay.position().indexOf(':') + 1);
+        return BinlogReplay.plan(replay.files(), Gtid.parse(recorded.toString()), Gtid.parse(end));
+    }
+
+    @Override
+    public void stop() throws IOException, InterruptedException {
+        instance.shutDown();
+    }
+}

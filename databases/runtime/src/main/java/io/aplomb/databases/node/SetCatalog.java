@@ -1,0 +1,96 @@
+package io.aplomb.databases.node;
+
+import io.aplomb.cluster.agent.AgentPaths;
+import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.databases.model.Engine;
+import io.aplomb.databases.model.Member;
+import io.aplomb.databases.model.Phase;
+import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.model.Settings;
+import io.aplomb.databases.mysql.MariadbBackups;
+import io.aplomb.databases.mysql.MysqlBackups;
+import io.aplomb.databases.postgresql.PostgresqlBackups;
+import io.aplomb.databases.server.Environment;
+import io.aplomb.host.backup.BackupEngine;
+import io.aplomb.host.backup.DatabaseCatalog;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/** The {@link DatabaseCatalog} of a running node. Thread-safe. */
+record SetCatalog(ClusterNode node, AgentPaths paths, Predicate<String> started)
+        implements DatabaseCatalog {
+    private static final String ENGINE = "--engine=";
+    private static final String NODES = "--nodes=";
+
+    @Override
+    public List<Description> sets() {
+        return SetStore.names(node.state()).stream()
+                .map(name -> describe(new SetStore(node, name).set()))
+                .toList();
+    }
+
+    private static Description describe(ReplicaSet set) {
+        List<String> nodes = set.members().stream().map(Member::node).toList();
+        List<String> definition =
+                new ArrayList<>(
+                        List.of(
+                                ENGINE + set.settings().engine().label(),
+                                NODES + String.join(",", nodes)));
+        set.settings()
+                .options()
+                .forEach((name, value) -> definition.add("--%s=%s".formatted(name, value)));
+        return new Description(
+                set.name(),
+                nodes,
+                set.phase() instanceof Phase.Serving ? set.primary() : "",
+                definition,
+                role(set));
+    }
+
+    private static SiteRole role(ReplicaSet set) {
+        if (set.isPassive()) {
+            return SiteRole.PASSIVE;
+        }
+        return set.settings().remoteServers().isEmpty() ? SiteRole.NONE : SiteRole.ACTIVE;
+    }
+
+    @Override
+    public BackupEngine open(String name, List<String> definition)
+            throws IOException, InterruptedException {
+        ReplicaSet set =
+                SetStore.names(node.state()).contains(name)
+                        ? new SetStore(node, name).set()
+                        : planned(name, definition);
+        Environment environment = new NodeEnvironment(node, paths, () -> set, () -> {}, _ -> {});
+        return switch (set.settings().engine()) {
+            case POSTGRESQL -> PostgresqlBackups.open(environment);
+            case MARIADB, GALERA -> MariadbBackups.open(environment);
+            case MYSQL -> MysqlBackups.open(environment);
+        };
+    }
+
+    private ReplicaSet planned(String name, List<String> definition) throws IOException {
+        Map<String, String> options = new HashMap<>();
+        for (String each : definition) {
+            options.put(
+                    each.substring("--".length(), each.indexOf('=')),
+                    each.substring(each.indexOf('=') + 1));
+        }
+        Engine engine =
+                Engine.of(options.getOrDefault("engine", ""))
+                        .orElseThrow(
+                                () ->
+                                        new IOException(
+                                                "there is no replica set '%s'".formatted(name)));
+        return ReplicaSet.create(new Settings(name, engine, options), node.self(), List.of());
+    }
+
+    @Override
+    public boolean isStarted(String name) {
+        return started.test(name);
+    }
+}

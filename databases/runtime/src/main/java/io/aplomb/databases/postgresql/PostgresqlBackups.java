@@ -1,0 +1,246 @@
+package io.aplomb.databases.postgresql;
+
+import io.aplomb.databases.model.Settings;
+import io.aplomb.databases.server.Account;
+import io.aplomb.databases.server.Environment;
+import io.aplomb.databases.server.TemporaryServer;
+import io.aplomb.host.backup.BackupEngine;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Backups of a PostgreSQL server: a tar file of pg_basebackup, and WAL files. Thread-safe.
+ *
+ * <p>Source: PostgreSQL manual, "Continuous Archiving and Point-in-Time Recovery".
+ */
+public final class PostgresqlBackups implements BackupEngine {
+    private static final DateTimeFormatter TARGET =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS'+00'").withZone(ZoneOffset.UTC);
+
+    /**
+     * The parameters that keep a restored server apart from the machine's own, and from its set.
+     */
+    private static final List<String> ISOLATION =
+            List.of(
+                    "listen_addresses=",
+                    "port=5432",
+                    "ssl=off",
+                    "archive_mode=off",
+                    "primary_conninfo=",
+                    "synchronous_standby_names=",
+                    "shared_preload_libraries=",
+                    "shared_buffers=64MB",
+                    "huge_pages=off",
+                    "logging_collector=off",
+                    "log_destination=stderr",
+                    "autovacuum=off",
+                    "max_logical_replication_workers=0",
+                    "hot_standby=off",
+                    "recovery_target_action=promote");
+
+    private final Environment environment;
+    private final Installation installation;
+    private final Account account;
+    private final Instance instance;
+
+    private PostgresqlBackups(Environment environment, Installation installation) {
+        this.environment = environment;
+        this.installation = installation;
+        this.account = installation.account();
+        this.instance = new Instance(environment, installation);
+    }
+
+    /**
+     * Locates the local server of a set.
+     *
+     * @throws IOException if it is not installed
+     */
+    public static BackupEngine open(Environment environment)
+            throws IOException, InterruptedException {
+        return new PostgresqlBackups(environment, Installation.find(environment));
+    }
+
+    @Override
+    public Path dataDirectory() {
+        return installation.data();
+    }
+
+    private Session connect() throws IOException {
+        return instance.connect(Session.MONITOR, Duration.ofMinutes(1));
+    }
+
+    /** The WAL is added at the end of the copy, and a temporary slot keeps it until then. */
+    @Override
+    public Dump dump(Path work) throws IOException {
+        if (!installation.hasProgram("pg_basebackup")) {
+            throw new IOException(
+                    "pg_basebackup is not installed; install the package postgresql-client-"
+                            + installation.version());
+        }
+        Settings settings = environment.settings();
+        Upstream self =
+                new Upstream(
+                        environment.node(),
+                        environment.address(environment.node()),
+                        settings.port(),
+                        environment.secret(settings.replicationSecret()));
+        Session holder = connect();
+        try {
+            holder.execute(
+                    "SELECT pg_create_physical_replication_slot('backup_copy_' || pg_backend_pid(), true, true)");
+        } catch (IOException failed) {
+            holder.close();
+            throw failed;
+        }
+        List<String> command =
+                List.of(
+                        installation.program("pg_basebackup"),
+                        "--pgdata=-",
+                        "--format=tar",
+                        "--wal-method=fetch",
+                        "--checkpoint=fast",
+                        "--no-manifest",
+                        "--dbname=" + self.connection());
+        return new Dump(
+                "base.tar",
+                account.command(command),
+                Map.of("PGPASSWORD", self.password()),
+                holder::close);
+    }
+
+    @Override
+    public LogFiles log(String reader, String position) throws IOException {
+        try (Session session = connect()) {
+            return new WalArchive(instance.data()).files(session, reader, position);
+        }
+    }
+
+    @Override
+    public void retainLog(Map<String, String> positionsByReader) throws IOException {
+        try (Session session = connect()) {
+            new WalArchive(instance.data()).retain(session, positionsByReader);
+        }
+    }
+
+    @Override
+    public List<String> unpack(Path work, Path data) throws IOException, InterruptedException {
+        account.createDirectory(data);
+        account.own(data);
+        account.own(work);
+        String _ = account.run("chmod", "700", data.toString());
+        return account.command(
+                List.of("tar", "--extract", "--file=-", "--ignore-zeros", "--directory=" + data));
+    }
+
+    @Override
+    public Recovered recover(Path work, Path data, Replay replay)
+            throws IOException, InterruptedException {
+        account.write(work.resolve("postgresql.conf"), "");
+        account.write(work.resolve("pg_hba.conf"), "local all all trust\n");
+        account.write(data.resolve("recovery.signal"), "");
+        String _ = account.run("rm", "-f", "--", data.resolve("standby.signal").toString());
+        try (TemporaryServer server =
+                new TemporaryServer(account, command(work, data, replay), work)) {
+            Recovered recovered;
+            try (Session session =
+                    server.await(
+                            () ->
+                                    Session.local(
+                                            work.resolve(".s.PGSQL.5432"),
+                                            Session.MONITOR,
+                                            Duration.ofMinutes(5)),
+                            Instance::isPermanent)) {
+                requireEnd(session, replay);
+                recovered =
+                        new Recovered(
+                                Long.parseLong(
+                                        session.text(
+                                                "SELECT count(*) FROM pg_database WHERE NOT datistemplate AND datname <> 'postgres'")),
+                                Long.parseLong(session.text("SELECT at_ms FROM aplomb.heartbeat")));
+            }
+            String _ =
+                    account.run(
+                            installation.program("pg_ctl"),
+                            "stop",
+                            "--no-wait",
+                            "--mode=fast",
+                            "--pgdata=" + data);
+            server.awaitShutdown();
+            return recovered;
+        }
+    }
+
+    /** Without a target, the server takes a missing or damaged file for the end of the log. */
+    private static void requireEnd(Session session, Replay replay) throws IOException {
+        Optional<WalArchive.End> end = WalArchive.End.parse(replay.position());
+        Lsn reached = Lsn.parse(session.text("SELECT pg_last_wal_replay_lsn()"));
+        if (replay.targetMs().isEmpty() && end.isPresent() && end.get().lsn().isAfter(reached)) {
+            throw new IOException(
+                    "the recovery has stopped at %s, before the end of the archived log at %s"
+                            .formatted(reached, end.get().lsn()));
+        }
+    }
+
+    private List<String> command(Path work, Path data, Replay replay)
+            throws IOException, InterruptedException {
+        List<String> parameters = new ArrayList<>(ISOLATION);
+        parameters.add("config_file=" + work.resolve("postgresql.conf"));
+        parameters.add("ident_file=" + work.resolve("postgresql.conf"));
+        parameters.add("hba_file=" + work.resolve("pg_hba.conf"));
+        parameters.add("unix_socket_directories=" + work);
+        parameters.add("max_prepared_transactions=" + preparedTransactions(data));
+        parameters.add("restore_command=" + restoreCommand(work, data, replay));
+        // "latest" would stop searching at a number that the set has skipped.
+        parameters.add(
+                "recovery_target_timeline="
+                        + WalArchive.End.parse(replay.position())
+                                .map(end -> Integer.toString(end.timeline()))
+                                .orElse("current"));
+        replay.targetMs()
+                .ifPresent(
+                        ms ->
+                                parameters.add(
+                                        "recovery_target_time="
+                                                + TARGET.format(Instant.ofEpochMilli(ms))));
+        List<String> command =
+                new ArrayList<>(List.of(installation.program("postgres"), "-D", data.toString()));
+        parameters.forEach(each -> command.addAll(List.of("-c", each)));
+        return command;
+    }
+
+    /** The segments of the backup itself are complete, and the archived versions may not be. */
+    private String restoreCommand(Path work, Path data, Replay replay)
+            throws IOException, InterruptedException {
+        if (replay.files().isEmpty()) {
+            return "false";
+        }
+        Path included = work.resolve("included");
+        account.write(included, account.run("ls", data.resolve("pg_wal").toString()));
+        return "! grep -qx %%f %s && cp %s/%%f %%p"
+                .formatted(included, replay.files().getFirst().getParent());
+    }
+
+    private String preparedTransactions(Path data) throws IOException, InterruptedException {
+        Matcher setting =
+                Pattern.compile("max_prepared_xacts setting:\\s*(\\d+)")
+                        .matcher(
+                                account.run(
+                                        installation.program("pg_controldata"), data.toString()));
+        return setting.find() ? setting.group(1) : "0";
+    }
+
+    @Override
+    public void stop() throws IOException, InterruptedException {
+        instance.stop();
+    }
+}

@@ -1,0 +1,169 @@
+package io.aplomb.databases.postgresql;
+
+import io.aplomb.host.backup.BackupEngine;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * The selection of the WAL files to archive, and the slots that keep them until then. Thread-safe.
+ *
+ * <p>The files are read in {@code pg_wal}. Every member has a slot per reader, so a promoted
+ * standby continues where its predecessor stopped, and {@code max_slot_wal_keep_size} bounds the
+ * space that a failing archive takes.
+ */
+record WalArchive(DataDirectory data) {
+    private static final String SLOT_PREFIX = "backup_";
+    private static final Pattern ENTRY =
+            Pattern.compile("^(\\d+)\\s+([0-9A-F]+/[0-9A-F]+)", Pattern.MULTILINE);
+
+    /** The end of the archived log, written as {@code IDENTITY:TIMELINE:LSN}. */
+    record End(String identity, int timeline, Lsn lsn) {
+        static Optional<End> parse(String text) {
+            String[] parts = text.split(":", -1);
+            return text.matches("\\d+:\\d{1,9}:[0-9A-F]+/[0-9A-F]+")
+                    ? Optional.of(
+                            new End(parts[0], Integer.parseInt(parts[1]), Lsn.parse(parts[2])))
+                    : Optional.empty();
+        }
+
+        String text() {
+            return identity + ":" + timeline + ":" + lsn;
+        }
+    }
+
+    /** The position at which the log left a timeline. */
+    private record Fork(int timeline, Lsn at) {}
+
+    /**
+     * The message is a transaction of its own. It gives a position at the end of a flushed record,
+     * and a commit at which a recovery to any earlier time can stop.
+     */
+    BackupEngine.LogFiles files(Session primary, String reader, String position)
+            throws IOException {
+        reserve(primary, slot(reader));
+        long untilMs = System.currentTimeMillis();
+        Lsn lsn =
+                Lsn.parse(
+                        primary.text("SELECT pg_logical_emit_message(true, 'aplomb', 'archive')"));
+        List<String> row =
+                primary.rows(
+                                "SELECT pg_walfile_name(pg_current_wal_lsn()), setting, pg_current_wal_flush_lsn() FROM pg_settings WHERE name = 'wal_segment_size'")
+                        .getFirst();
+        End end =
+                new End(data.identity(), Integer.parseInt(row.getFirst().substring(0, 8), 16), lsn);
+        Range range =
+                new Range(
+                        end.timeline(),
+                        forks(end.timeline()),
+                        Long.parseLong(row.get(1)),
+                        Lsn.parse(row.get(2)));
+        Optional<List<Path>> continued =
+                End.parse(position)
+                        .filter(archived -> archived.identity().equals(end.identity()))
+                        .flatMap(range::resumption)
+                        .map(start -> paths(range, start))
+                        .filter(paths -> paths.stream().allMatch(Files::exists));
+        return new BackupEngine.LogFiles(
+                continued.orElse(paths(range, lsn)),
+                "wal",
+                end.text(),
+                untilMs,
+                continued.isPresent());
+    }
+
+    /** The primary's log, up to the position that it has flushed. */
+    private record Range(int timeline, List<Fork> forks, long segmentBytes, Lsn flushed) {
+        /** A former primary may have archived records that this one has never had. */
+        Optional<Lsn> resumption(End archived) {
+            if (archived.timeline() == timeline) {
+                return Optional.of(archived.lsn()).filter(lsn -> !lsn.isAfter(flushed));
+            }
+            return forks.stream()
+                    .filter(fork -> fork.timeline() == archived.timeline())
+                    .map(fork -> archived.lsn().isAfter(fork.at()) ? fork.at() : archived.lsn())
+                    .findFirst();
+        }
+
+        /** The segment in which a timeline begins also has the records before the fork. */
+        String file(long segment) {
+            int owner =
+                    forks.stream()
+                            .filter(fork -> fork.at().value() / segmentBytes > segment)
+                            .map(Fork::timeline)
+                            .findFirst()
+                            .orElse(timeline);
+            return "pg_wal/%08X%s"
+                    .formatted(owner, new Lsn(segment * segmentBytes).segment(segmentBytes));
+        }
+    }
+
+    private List<Fork> forks(int timeline) throws IOException {
+        return ENTRY.matcher(data.history(timeline))
+                .results()
+                .map(each -> new Fork(Integer.parseInt(each.group(1)), Lsn.parse(each.group(2))))
+                .toList();
+    }
+
+    private List<Path> paths(Range range, Lsn start) {
+        Stream<String> segments =
+                LongStream.rangeClosed(
+                                (start.value() - 1) / range.segmentBytes(),
+                                (range.flushed().value() - 1) / range.segmentBytes())
+                        .mapToObj(range::file);
+        Stream<String> history =
+                range.timeline() > 1
+                        ? Stream.of(TimelineHistory.file(range.timeline()))
+                        : Stream.empty();
+        return Stream.concat(history, segments).map(data::resolve).toList();
+    }
+
+    /** See {@link BackupEngine#retainLog}. */
+    void retain(Session session, Map<String, String> positionsByReader) throws IOException {
+        String wanted =
+                positionsByReader.keySet().stream()
+                        .map(WalArchive::slot)
+                        .collect(Collectors.joining("', '"));
+        session.execute(
+                "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name ~ '^%s[0-9a-f]{32}$' AND slot_name NOT IN ('%s')"
+                        .formatted(SLOT_PREFIX, wanted));
+        for (Map.Entry<String, String> each : positionsByReader.entrySet()) {
+            reserve(session, slot(each.getKey()));
+            Optional<End> archived = End.parse(each.getValue());
+            if (archived.isPresent()) {
+                // The position may be the start of a segment, and the next copy begins before it.
+                session.execute(
+                        "SELECT pg_replication_slot_advance(slot_name, '%1$s') FROM pg_replication_slots WHERE slot_name = '%2$s' AND restart_lsn < '%1$s'"
+                                .formatted(
+                                        new Lsn(archived.get().lsn().value() - 1),
+                                        slot(each.getKey())));
+            }
+        }
+    }
+
+    private static void reserve(Session session, String slot) throws IOException {
+        String own = "FROM pg_replication_slots WHERE slot_name = '%s'".formatted(slot);
+        session.execute(
+                "SELECT pg_drop_replication_slot(slot_name) %s AND wal_status = 'lost'"
+                        .formatted(own));
+        session.execute(
+                "SELECT pg_create_physical_replication_slot('%s', true) WHERE NOT EXISTS (SELECT %s)"
+                        .formatted(slot, own));
+    }
+
+    private static String slot(String reader) {
+        return SLOT_PREFIX
+                + UUID.nameUUIDFromBytes(reader.getBytes(StandardCharsets.UTF_8))
+                        .toString()
+                        .replace("-", "");
+    }
+}

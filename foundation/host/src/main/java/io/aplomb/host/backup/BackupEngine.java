@@ -1,0 +1,99 @@
+package io.aplomb.host.backup;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+
+/**
+ * The backup operations of one database server on this machine. Thread-safe. A long operation
+ * returns soon after an interrupt. The message of an {@link IOException} is shown to the user.
+ *
+ * <p>A <em>work directory</em> is a private temporary directory of the daemon. The engine gives it
+ * to the server's account, so the caller must afterwards only remove it.
+ */
+public interface BackupEngine {
+    /**
+     * A program that writes a consistent copy of the running server to its standard output.
+     *
+     * @param fileName a name that says which format the output has
+     * @param environment additional variables, which may hold a password
+     * @param release ends what was held for the copy
+     */
+    record Dump(
+            String fileName,
+            List<String> command,
+            Map<String, String> environment,
+            Runnable release)
+            implements AutoCloseable {
+        @Override
+        public void close() {
+            release.run();
+        }
+    }
+
+    /**
+     * The files of the primary's log from some position to its end. The last is still growing.
+     *
+     * @param origin the name of the log within which the names of the files are unique
+     * @param position the end, in the engine's notation
+     * @param untilMs a time such that the files have every transaction that was committed by then
+     * @param continues whether the files reach back to the position that was asked for
+     */
+    record LogFiles(
+            List<Path> files, String origin, String position, long untilMs, boolean continues) {}
+
+    /**
+     * The log to apply to a copy.
+     *
+     * @param files in the order in which they were archived; empty to apply none
+     * @param position the {@link LogFiles#position} of the last of them
+     * @param targetMs the time at which to stop; empty to go on to the position
+     */
+    record Replay(List<Path> files, String position, OptionalLong targetMs) {}
+
+    /**
+     * The answers of a server that was started on a copy.
+     *
+     * @param lastWriteMs the time in Aplomb's heartbeat row, which is written once a second
+     */
+    record Recovered(long databases, long lastWriteMs) {}
+
+    /** Returns the data directory of the set's server, which need not exist. */
+    Path dataDirectory();
+
+    /** Returns the space, in bytes, that {@link #dump} needs in its work directory. */
+    default long dumpSpaceBytes() throws IOException {
+        return 0;
+    }
+
+    /** Prepares a copy of the primary. */
+    Dump dump(Path work) throws IOException, InterruptedException;
+
+    /**
+     * Returns the primary's log after a position.
+     *
+     * @param reader the identifier under which {@link #retainLog} keeps the log
+     * @param position an earlier {@link LogFiles#position}, or empty to begin now
+     */
+    LogFiles log(String reader, String position) throws IOException, InterruptedException;
+
+    /**
+     * Keeps the local server's log from each reader's position, within the set's limit, and
+     * releases the log of all other readers.
+     */
+    void retainLog(Map<String, String> positionsByReader) throws IOException;
+
+    /** Creates a data directory, and returns the program that fills it from a dump on its input. */
+    List<String> unpack(Path work, Path data) throws IOException, InterruptedException;
+
+    /**
+     * Recovers an unpacked copy in a server that has no network, queries that server, and shuts it
+     * down. The result can be the primary of a new set.
+     */
+    Recovered recover(Path work, Path data, Replay replay) throws IOException, InterruptedException;
+
+    /** Stops a server that runs in the data directory outside the cluster's control. */
+    void stop() throws IOException, InterruptedException;
+}

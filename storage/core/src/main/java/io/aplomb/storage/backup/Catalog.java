@@ -1,0 +1,179 @@
+package io.aplomb.storage.backup;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** The committed state of all backups, and its transitions. Immutable. */
+public record Catalog(List<Destination> destinations, List<Job> jobs, List<Run> runs) {
+    /** The state of a cluster that has no backups. */
+    public static final Catalog EMPTY = new Catalog(List.of(), List.of(), List.of());
+
+    /** Sorts and copies the lists. */
+    public Catalog {
+        destinations =
+                destinations.stream().sorted(Comparator.comparing(Destination::name)).toList();
+        jobs = jobs.stream().sorted(Comparator.comparing(Job::name)).toList();
+        runs = List.copyOf(runs);
+    }
+
+    /** Returns the destination with a name. */
+    public Optional<Destination> destination(String name) {
+        return destinations.stream().filter(each -> each.name().equals(name)).findFirst();
+    }
+
+    /** Returns the job with a name. */
+    public Optional<Job> job(String name) {
+        return jobs.stream().filter(each -> each.name().equals(name)).findFirst();
+    }
+
+    /** Returns the jobs of a destination. */
+    public List<Job> jobsOf(String destination) {
+        return jobs.stream()
+                .filter(each -> each.settings().destination().equals(destination))
+                .toList();
+    }
+
+    /** Adds a destination, unless one has that name. */
+    public Catalog add(Destination added) {
+        return destination(added.name()).isPresent()
+                ? this
+                : new Catalog(plus(destinations, added), jobs, runs);
+    }
+
+    /** Adds a job, unless one has that name or its destination has been removed. */
+    public Catalog add(Job added) {
+        return job(added.name()).isPresent()
+                        || destination(added.settings().destination()).isEmpty()
+                ? this
+                : new Catalog(destinations, plus(jobs, added), runs);
+    }
+
+    /** Changes a destination, if it exists. */
+    public Catalog withDestination(String name, UnaryOperator<Destination> change) {
+        return new Catalog(
+                destinations.stream()
+                        .map(each -> each.name().equals(name) ? change.apply(each) : each)
+                        .toList(),
+                jobs,
+                runs);
+    }
+
+    /** Changes a job, if it exists. */
+    public Catalog withJob(String name, UnaryOperator<Job> change) {
+        return new Catalog(
+                destinations,
+                jobs.stream()
+                        .map(each -> each.name().equals(name) ? change.apply(each) : each)
+                        .toList(),
+                runs);
+    }
+
+    /** Makes the next copy of a database's log begin a new series. */
+    public Catalog restartArchives(Source source) {
+        return new Catalog(
+                destinations,
+                jobs.stream()
+                        .map(
+                                each ->
+                                        each.settings().source().equals(source)
+                                                ? each.with(Archive.NONE)
+                                                : each)
+                        .toList(),
+                runs);
+    }
+
+    /** Removes a job and its runs. */
+    public Catalog withoutJob(String name) {
+        return new Catalog(
+                destinations,
+                minus(jobs, each -> each.name().equals(name)),
+                minus(runs, each -> each.job().equals(name)));
+    }
+
+    /** Removes a destination, unless it has jobs. */
+    public Catalog withoutDestination(String name) {
+        return jobsOf(name).isEmpty()
+                ? new Catalog(
+                        minus(destinations, each -> each.name().equals(name)),
+                        jobs,
+                        minus(runs, each -> each.destination().equals(name)))
+                : this;
+    }
+
+    /** Returns a run that must end before another can begin. */
+    public Optional<Run> obstacle(Run wanted) {
+        return runs.stream().filter(wanted::conflictsWith).findFirst();
+    }
+
+    /** Begins a run, unless it has an {@link #obstacle}. */
+    public Catalog begin(Run run) {
+        return obstacle(run).isPresent() ? this : new Catalog(destinations, jobs, plus(runs, run));
+    }
+
+    /** Ends a run, which has succeeded if the problem is empty. Does nothing if it has ended. */
+    public Catalog end(Run run, long nowMs, String problem) {
+        if (!runs.contains(run)) {
+            return this;
+        }
+        Catalog ended = new Catalog(destinations, jobs, minus(runs, run::equals));
+        // A run that has failed may have left a lock or a snapshot, or may have met a lock.
+        if (run.kind() == Run.Kind.BACKUP || !problem.isEmpty()) {
+            ended =
+                    ended.withDestination(
+                            run.destination(), it -> it.withCleaning(true, it.cleaning()));
+        }
+        return switch (run.kind()) {
+            case BACKUP ->
+                    ended.withJob(run.job(), it -> it.with(it.attempts().after(nowMs, problem)));
+            case ARCHIVE ->
+                    ended.withJob(
+                            run.job(),
+                            it ->
+                                    it.with(
+                                            it.archive()
+                                                    .with(
+                                                            it.archive()
+                                                                    .attempts()
+                                                                    .after(nowMs, problem))));
+            case CLEAN ->
+                    ended.withDestination(
+                            run.destination(),
+                            it ->
+                                    it.withCleaning(
+                                            !problem.isEmpty(),
+                                            it.cleaning().after(nowMs, problem)));
+            case VERIFY, RESTORE -> ended;
+        };
+    }
+
+    /** Ends the runs whose nodes or daemons no longer carry them out. */
+    public Catalog endAbandoned(Predicate<Run> isAbandoned, long nowMs) {
+        Catalog result = this;
+        for (Run run : runs) {
+            if (isAbandoned.test(run)) {
+                result = result.end(run, nowMs, "interrupted on " + run.node());
+            }
+        }
+        return result;
+    }
+
+    /** Raises and clears the alerts that depend on the time. */
+    public Catalog withAlerts(long nowMs) {
+        return new Catalog(
+                destinations,
+                jobs.stream().map(each -> each.with(Schedule.alerts(each, nowMs))).toList(),
+                runs);
+    }
+
+    private static <T> List<T> plus(List<T> list, T added) {
+        return Stream.concat(list.stream(), Stream.of(added)).toList();
+    }
+
+    private static <T> List<T> minus(List<T> list, Predicate<T> unwanted) {
+        return list.stream().filter(unwanted.negate()).toList();
+    }
+}

@@ -1,0 +1,40 @@
+package io.aplomb.storage.backup;
+
+/**
+ * A restic repository. Immutable.
+ *
+ * @param owner a random identifier that marks the snapshots that this cluster has written
+ * @param attachedAtMs when this cluster created or imported it
+ * @param needsCleaning whether it may have expired snapshots or abandoned locks
+ */
+public record Destination(
+        String name,
+        Access access,
+        String owner,
+        long attachedAtMs,
+        boolean keyExported,
+        boolean needsCleaning,
+        Attempts cleaning) {
+    /**
+     * The way to reach a repository.
+     *
+     * @param location a text that {@link Location#parse} accepts
+     * @param credentialsSecret the name of the secret with the SSH or S3 key; empty for a directory
+     * @param knownHosts the SSH server's keys, in the format of {@code known_hosts}
+     */
+    public record Access(String location, String credentialsSecret, String knownHosts) {}
+
+    /** Returns the name of the secret from which the encryption key is derived. */
+    public static String keySecret(String destination) {
+        return "backup-" + destination + "-key";
+    }
+
+    /** Returns a copy whose key is known to exist outside the cluster. */
+    public Destination withKeyExported() {
+        return new Destination(name, access, owner, attachedAtMs, true, needsCleaning, cleaning);
+    }
+
+    Destination withCleaning(boolean needed, Attempts attempts) {
+        return new Destination(name, access, owner, attachedAtMs, keyExported, needed, attempts);
+    }
+}

@@ -1,0 +1,90 @@
+package io.aplomb.storage.backup;
+
+import io.aplomb.api.platform.BackupStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The status of jobs, as users read it. */
+public final class JobReport {
+    private JobReport() {}
+
+    /** Returns the status of a job of the catalog. */
+    public static BackupStatus of(Catalog catalog, Job job) {
+        JobSettings settings = job.settings();
+        return new BackupStatus(
+                job.name(),
+                settings.source().label(),
+                settings.destination(),
+                settings.imported() ? "imported" : settings.text(JobOption.EVERY),
+                new BackupStatus.Verified(
+                        (int) job.backups().stream().filter(Backup::isVerified).count(),
+                        job.lastVerified().map(Backup::startedAtMs).orElse(0L),
+                        job.lastVerified().map(Backup::sizeBytes).orElse(0L),
+                        job.alerts().overdue()),
+                job.archive().untilMs(),
+                catalog.runs().stream()
+                        .filter(
+                                each ->
+                                        each.job().equals(job.name())
+                                                && each.kind() != Run.Kind.ARCHIVE)
+                        .map(each -> each.kind().label() + " on " + each.node())
+                        .collect(Collectors.joining(", ")),
+                problems(job, catalog.destination(settings.destination()).orElseThrow()));
+    }
+
+    private static List<String> problems(Job job, Destination destination) {
+        List<String> problems = new ArrayList<>();
+        if (job.alerts().overdue()) {
+            problems.add("overdue: " + lastVerified(job));
+        }
+        if (job.attempts().failures() > 0) {
+            problems.add("the last backup has failed: " + job.attempts().problem());
+        }
+        job.backups().stream()
+                .filter(each -> !each.isVerified() && each.trial().verifiedAtMs() > 0)
+                .forEach(
+                        each ->
+                                problems.add(
+                                        "%s has failed a trial restore: %s"
+                                                .formatted(
+                                                        each.snapshot(), each.trial().problem())));
+        if (job.alerts().archiveLate() || job.archive().attempts().failures() > 0) {
+            problems.add(archived(job));
+        }
+        if (Schedule.lacksBase(job) && job.lastVerified().isPresent()) {
+            problems.add("the archived log continues no backup; a new one is needed");
+        }
+        if (destination.cleaning().failures() > 0) {
+            problems.add("old backups are not removed: " + destination.cleaning().problem());
+        }
+        if (!destination.keyExported()) {
+            problems.add(
+                    "the key exists only in this cluster; run: aplomb backup export-key "
+                            + destination.name());
+        }
+        return problems;
+    }
+
+    static String lastVerified(Job job) {
+        return job.lastVerified()
+                .map(last -> "the last verified backup is of " + time(last.startedAtMs()))
+                .orElse("there is no verified backup");
+    }
+
+    static String archived(Job job) {
+        Archive archive = job.archive();
+        String reach =
+                archive.series() == 0
+                        ? "the log is not archived"
+                        : "the archived log ends at " + time(archive.untilMs());
+        return archive.attempts().failures() == 0
+                ? reach
+                : reach + ": " + archive.attempts().problem();
+    }
+
+    /** Returns a time in UTC, to the second, as {@code restore --time} accepts it. */
+    public static String time(long timeMs) {
+        return BackupStatus.time(timeMs);
+    }
+}

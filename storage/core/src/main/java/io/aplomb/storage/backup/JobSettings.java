@@ -1,0 +1,61 @@
+package io.aplomb.storage.backup;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+
+/**
+ * The administrator's settings of a job. Immutable.
+ *
+ * @param id a random identifier, which marks the job's snapshots
+ * @param options the valid values that were set, by {@link JobOption#label}
+ * @param sinceMs when the job was created, or scheduled after an import
+ * @param imported whether another cluster has made the backups, so that this one only reads them
+ */
+public record JobSettings(
+        String name,
+        String id,
+        Source source,
+        String destination,
+        Map<String, String> options,
+        long sinceMs,
+        boolean imported) {
+    /** Copies the map. */
+    public JobSettings {
+        options = Collections.unmodifiableMap(new TreeMap<>(options));
+    }
+
+    /** Returns the value of an option or its default. */
+    public String text(JobOption option) {
+        return options.getOrDefault(option.label(), option.defaultValue());
+    }
+
+    int number(JobOption option) {
+        return Integer.parseInt(text(option));
+    }
+
+    /** Returns the value of an option that is an interval, or empty if it is off or unset. */
+    public OptionalLong intervalMs(JobOption option) {
+        String text = text(option);
+        if (text.isEmpty() || text.equals("off")) {
+            return OptionalLong.empty();
+        }
+        long count = Long.parseLong(text.substring(0, text.length() - 1));
+        return OptionalLong.of(
+                switch (text.charAt(text.length() - 1)) {
+                    case 's' -> Duration.ofSeconds(count).toMillis();
+                    case 'm' -> Duration.ofMinutes(count).toMillis();
+                    case 'h' -> Duration.ofHours(count).toMillis();
+                    default -> Duration.ofDays(count).toMillis();
+                });
+    }
+
+    /** Returns whether the source is a database whose log is to be archived. */
+    public boolean archivesLog() {
+        return !imported
+                && source instanceof Source.Database
+                && intervalMs(JobOption.ARCHIVE_EVERY).isPresent();
+    }
+}

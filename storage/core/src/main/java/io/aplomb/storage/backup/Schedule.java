@@ -1,0 +1,92 @@
+package io.aplomb.storage.backup;
+
+import java.time.LocalTime;
+import java.util.OptionalLong;
+
+/**
+ * The times at which work is due, and at which its absence is alerted. They follow from the
+ * committed state alone, so any node can continue a schedule, and a missed backup is made up once.
+ */
+public final class Schedule {
+    /** The log may be late by this many intervals, and by at least five minutes. */
+    private static final int LATE_INTERVALS = 5;
+
+    private static final long MIN_LATE_MS = 300_000;
+
+    /** An abandoned lock blocks other runs, so a cleaning is repeated soon. */
+    private static final long MAX_CLEANING_DELAY_MS = 120_000;
+
+    /** The command that creates a job starts its first backup, so that it can show the outcome. */
+    private static final long FIRST_BACKUP_DELAY_MS = 60_000;
+
+    private Schedule() {}
+
+    /** Returns whether a job needs a backup now. */
+    public static boolean isBackupDue(Job job, long nowMs) {
+        JobSettings settings = job.settings();
+        OptionalLong everyMs = settings.intervalMs(JobOption.EVERY);
+        if (settings.imported()
+                || everyMs.isEmpty()
+                || !job.attempts().allowRetry(nowMs, everyMs.getAsLong())) {
+            return false;
+        }
+        if (job.attempts().equals(Attempts.NONE) && job.backups().isEmpty()) {
+            return Math.abs(nowMs - settings.sinceMs()) >= FIRST_BACKUP_DELAY_MS;
+        }
+        long offsetMs = LocalTime.parse(settings.text(JobOption.AT)).toSecondOfDay() * 1000L;
+        long slotMs = nowMs - Math.floorMod(nowMs - offsetMs, everyMs.getAsLong());
+        return lacksBase(job)
+                || job.lastVerified()
+                        .filter(
+                                last ->
+                                        last.startedAtMs() >= slotMs
+                                                && last.startedAtMs()
+                                                        <= nowMs + everyMs.getAsLong())
+                        .isEmpty();
+    }
+
+    /** Returns whether the log that is being archived continues no verified backup. */
+    static boolean lacksBase(Job job) {
+        long series = job.archive().series();
+        return series != 0 && job.lastVerified().filter(last -> last.series() == series).isEmpty();
+    }
+
+    /** Returns whether a job's log must be copied now. */
+    public static boolean isArchiveDue(Job job, long nowMs) {
+        return job.settings().archivesLog()
+                && Math.abs(nowMs - job.archive().attempts().lastAtMs())
+                        >= job.settings().intervalMs(JobOption.ARCHIVE_EVERY).orElseThrow();
+    }
+
+    /** Returns whether a destination must be cleaned now. One that is only read never is. */
+    public static boolean isCleaningDue(Catalog catalog, Destination destination, long nowMs) {
+        return destination.needsCleaning()
+                && destination.cleaning().allowRetry(nowMs, MAX_CLEANING_DELAY_MS)
+                && catalog.jobsOf(destination.name()).stream()
+                        .anyMatch(each -> !each.settings().imported());
+    }
+
+    /** Returns the age of the last verified backup above which an alert is sent. */
+    static OptionalLong maxAgeMs(JobSettings settings) {
+        if (settings.imported()) {
+            return OptionalLong.empty();
+        }
+        return settings.text(JobOption.MAX_AGE).isEmpty()
+                ? settings.intervalMs(JobOption.EVERY).stream().map(ms -> 2 * ms).findFirst()
+                : settings.intervalMs(JobOption.MAX_AGE);
+    }
+
+    static Job.Alerts alerts(Job job, long nowMs) {
+        JobSettings settings = job.settings();
+        long ageMs = nowMs - job.lastVerified().map(Backup::startedAtMs).orElse(settings.sinceMs());
+        long lateMs =
+                Math.max(
+                        MIN_LATE_MS,
+                        LATE_INTERVALS * settings.intervalMs(JobOption.ARCHIVE_EVERY).orElse(0));
+        long archivedMs = job.archive().series() != 0 ? job.archive().untilMs() : nowMs - ageMs;
+        boolean started = job.archive().series() != 0 || job.archive().attempts().failures() > 0;
+        return new Job.Alerts(
+                ageMs > maxAgeMs(settings).orElse(Long.MAX_VALUE),
+                settings.archivesLog() && started && nowMs - archivedMs > lateMs);
+    }
+}

@@ -1,0 +1,303 @@
+package io.aplomb.storage.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+
+final class BackupDecisionsTest {
+    private static final long MINUTE = 60_000;
+    private static final long HOUR = 60 * MINUTE;
+    private static final long DAY = 24 * HOUR;
+
+    /** A Monday, at the default time of a backup. */
+    private static final long START = Instant.parse("2026-11-02T02:00:00Z").toEpochMilli();
+
+    private static final Destination VAULT =
+            new Destination(
+                    "vault",
+                    new Destination.Access("/v", "s", "h"),
+                    "me",
+                    START,
+                    true,
+                    false,
+                    Attempts.NONE);
+    private static final Map<String, String> ONLY_ONE =
+            Map.of("keep", "1", "keep-daily", "0", "keep-weekly", "0");
+
+    private static Job job(Map<String, String> options) {
+        return Job.create(
+                new JobSettings(
+                        "main", "id", new Source.Database("main"), "vault", options, START, false));
+    }
+
+    private static Job backedUp(Job job, String snapshot, long atMs, String problem) {
+        Backup backup =
+                new Backup(
+                        snapshot,
+                        "a",
+                        atMs,
+                        atMs + 1,
+                        9,
+                        job.archive().series(),
+                        job.archive().next(),
+                        Backup.Trial.NONE);
+        return job.withBackup(backup, List.of("--engine=postgresql"))
+                .withTrial(snapshot, atMs + 2, problem);
+    }
+
+    private static List<String> kept(Job job) {
+        return job.backups().stream().map(Backup::snapshot).toList();
+    }
+
+    private static Catalog catalog(Job job) {
+        return Catalog.EMPTY.add(VAULT).add(job);
+    }
+
+    private static Run run(Run.Kind kind, String node) {
+        return new Run(kind + node, kind, "vault", kind == Run.Kind.CLEAN ? "" : "main", node, 1);
+    }
+
+    @Test
+    void retention_whileTrialsFailForAYear_keepsTheLastVerifiedBackup() {
+        Job job = backedUp(job(ONLY_ONE), "good", START, "");
+        for (int day = 1; day <= 365; day++) {
+            job = backedUp(job, "bad" + day, START + day * DAY, "the server does not start");
+        }
+        assertThat(kept(job)).containsExactly("good", "bad364", "bad365");
+        assertThat(kept(backedUp(job, "new", START + 366 * DAY, ""))).containsExactly("new");
+    }
+
+    @Test
+    void retention_withTheDefaults_keepsTheNewestAndTheLastOfDaysAndWeeks() {
+        Job job = job(Map.of());
+        for (int i = 0; i < 4 * 35; i++) {
+            job = backedUp(job, i / 4 + "." + i % 4, START + i * 6 * HOUR, "");
+        }
+        assertThat(String.join(" ", kept(job)))
+                .isEqualTo(
+                        "13.3 20.3 27.3 28.3 29.3 30.3 31.3 32.3 33.1 33.2 33.3 34.0 34.1 34.2 34.3");
+    }
+
+    @Test
+    void retention_whenALaterTrialFails_keepsThatBackupButDoesNotCountIt() {
+        Job job =
+                backedUp(job(ONLY_ONE), "only", START, "")
+                        .withTrial("only", START + HOUR, "unreachable");
+        assertThat(kept(job)).containsExactly("only");
+        assertThat(job.lastVerified()).isEmpty();
+        assertThat(Schedule.isBackupDue(job, START + HOUR)).isTrue();
+    }
+
+    private static Snapshot base(Job job, String id, String owner, long timeMs) {
+        Map<String, String> tags = new HashMap<>(Snapshot.tags(job, VAULT, Snapshot.Kind.BASE));
+        tags.put(Snapshot.OWNER, owner);
+        return new Snapshot(id, timeMs, tags, List.of("/base"));
+    }
+
+    @Test
+    void unneeded_includesTheSnapshotOfAFailedDump_butNoneOfOthers() {
+        Job job = backedUp(job(ONLY_ONE), "good", START, "");
+        Snapshot failed = base(job, "failed", "me", START + 1);
+        List<Snapshot> all =
+                List.of(
+                        base(job, "good1234", "me", START),
+                        failed,
+                        base(job, "rehearsed", "original", START + 1),
+                        new Snapshot("manual", 0, Map.of(), List.of("/")));
+        assertThat(Retention.unneeded(job, VAULT, all)).containsExactly(failed);
+        assertThat(Retention.unneeded(job.imported("main", "vault"), VAULT, all)).isEmpty();
+    }
+
+    private static Job archived(Job job, List<Snapshot> all, boolean continues, String... files) {
+        long atMs = START + all.size() * MINUTE;
+        Archive next = job.archive().advanced("p" + all.size(), atMs, continues);
+        all.add(
+                new Snapshot(
+                        "log" + all.size(),
+                        atMs,
+                        Snapshot.logTags(job, VAULT, next, "wal"),
+                        List.of(files)));
+        return job.with(next);
+    }
+
+    @Test
+    void logChain_skipsSupersededSnapshots_andEndsAtTheTargetOrAtAGap() {
+        List<Snapshot> all = new ArrayList<>();
+        Job job = backedUp(archived(job(Map.of()), all, false, "/0"), "b", START, "");
+        job =
+                archived(
+                        archived(archived(job, all, true, "/1"), all, true, "/1", "/2"),
+                        all,
+                        true,
+                        "/2",
+                        "/3");
+        job = archived(archived(job, all, true, "/3", "/4"), all, false, "/9");
+        Backup backup = job.backups().getFirst();
+
+        LogChain whole = LogChain.of(job, backup, all, OptionalLong.empty());
+        assertThat(whole.snapshots())
+                .extracting(Snapshot::id)
+                .containsExactly("log2", "log3", "log4");
+        assertThat(whole.position()).isEqualTo("p4");
+        assertThat(
+                        LogChain.of(job, backup, all, OptionalLong.of(START + 2 * MINUTE + 1))
+                                .snapshots())
+                .extracting(Snapshot::id)
+                .containsExactly("log2", "log3");
+        assertThat(Retention.unneeded(job, VAULT, all))
+                .extracting(Snapshot::id)
+                .containsExactly("log0", "log1", "log5");
+        assertThat(Schedule.isBackupDue(job, START + HOUR)).as("after a gap").isTrue();
+    }
+
+    @Test
+    void schedule_followsTheTimeOfDay_andMakesUpForMissedBackupsOnce() {
+        assertThat(Schedule.isBackupDue(job(Map.of()), START + 1)).isFalse();
+        assertThat(Schedule.isBackupDue(job(Map.of()), START + MINUTE)).isTrue();
+        Job job = backedUp(job(Map.of()), "first", START + 5 * HOUR, "");
+        assertThat(Schedule.isBackupDue(job, START + DAY - 1)).isFalse();
+        assertThat(Schedule.isBackupDue(job, START + DAY)).isTrue();
+        assertThat(
+                        Schedule.isBackupDue(
+                                backedUp(job, "late", START + 9 * DAY + HOUR, ""),
+                                START + 9 * DAY + 2 * HOUR))
+                .isFalse();
+        assertThat(Schedule.isBackupDue(job.configured(Map.of("every", "off"), START), START + DAY))
+                .isFalse();
+        assertThat(Schedule.isBackupDue(job.imported("main", "vault"), START + DAY)).isFalse();
+    }
+
+    @Test
+    void run_ofALostNode_isEndedAndRepeated_andItsLateResultIsIgnored() {
+        Run lost = run(Run.Kind.BACKUP, "a");
+        Run next = run(Run.Kind.BACKUP, "b");
+        Catalog running = catalog(job(Map.of())).begin(lost);
+        assertThat(running.begin(next).runs()).containsExactly(lost);
+
+        Catalog ended = running.endAbandoned(each -> each.node().equals("a"), START);
+        assertThat(ended.begin(next).runs()).containsExactly(next);
+        assertThat(ended.end(lost, START + 1, "")).isEqualTo(ended);
+        assertThat(Schedule.isCleaningDue(ended, ended.destinations().getFirst(), START)).isTrue();
+        assertThat(Schedule.isBackupDue(ended.jobs().getFirst(), START + 1)).isFalse();
+        assertThat(Schedule.isBackupDue(ended.jobs().getFirst(), START + MINUTE)).isTrue();
+    }
+
+    @Test
+    void cleaning_excludesEveryOtherRun() {
+        Run cleaning = run(Run.Kind.CLEAN, "a");
+        for (Run.Kind kind : Run.Kind.values()) {
+            assertThat(catalog(job(Map.of())).begin(run(kind, "b")).obstacle(cleaning)).isPresent();
+            assertThat(catalog(job(Map.of())).begin(cleaning).obstacle(run(kind, "b"))).isPresent();
+        }
+        assertThat(
+                        catalog(job(Map.of()))
+                                .begin(run(Run.Kind.BACKUP, "a"))
+                                .obstacle(run(Run.Kind.ARCHIVE, "a")))
+                .isEmpty();
+    }
+
+    @Test
+    void lock_isAbandonedOnlyIfItsOwnerIsGone() {
+        RepositoryLock lock = new RepositoryLock("a", 7, START);
+        assertThat(lock.isAbandoned(RepositoryLock.Owner.RUNNING, START + 100 * DAY)).isFalse();
+        assertThat(lock.isAbandoned(RepositoryLock.Owner.EXITED, START)).isTrue();
+        assertThat(lock.isAbandoned(RepositoryLock.Owner.OFFLINE, START + 5 * MINUTE)).isFalse();
+        assertThat(lock.isAbandoned(RepositoryLock.Owner.OFFLINE, START + 7 * MINUTE)).isTrue();
+        assertThat(lock.isAbandoned(RepositoryLock.Owner.UNKNOWN, START + 29 * MINUTE)).isFalse();
+        assertThat(lock.isAbandoned(RepositoryLock.Owner.UNKNOWN, START + 31 * MINUTE)).isTrue();
+    }
+
+    private static List<BackupEvent.Kind> events(Catalog before, Catalog after) {
+        return BackupEvent.between(before, after).stream().map(BackupEvent::kind).toList();
+    }
+
+    @Test
+    void alert_dependsOnTheAgeOfTheLastVerifiedBackup_evenIfNoRunEverFails() {
+        Catalog fresh =
+                catalog(
+                        backedUp(
+                                backedUp(job(Map.of()), "good", START, ""),
+                                "unverified",
+                                START + DAY,
+                                "damaged"));
+        assertThat(fresh.withAlerts(START + 2 * DAY)).isEqualTo(fresh);
+
+        Catalog overdue = fresh.withAlerts(START + 2 * DAY + 1);
+        assertThat(events(fresh, overdue)).containsExactly(BackupEvent.Kind.OVERDUE);
+        assertThat(events(overdue, overdue.withAlerts(START + 3 * DAY))).isEmpty();
+        assertThat(JobReport.of(overdue, overdue.jobs().getFirst()).problems())
+                .containsExactly("overdue: the last verified backup is of 2026-11-02T02:00:00Z");
+        Catalog current =
+                overdue.withJob("main", job -> backedUp(job, "new", START + 3 * DAY, ""))
+                        .withAlerts(START + 3 * DAY);
+        assertThat(events(overdue, current)).containsExactly(BackupEvent.Kind.CURRENT);
+    }
+
+    @Test
+    void alert_isSentForALateArchive_andForAGap() {
+        Catalog archiving = catalog(job(Map.of()).with(Archive.NONE.advanced("p", START, false)));
+        assertThat(events(archiving, archiving.withAlerts(START + 5 * MINUTE))).isEmpty();
+        assertThat(events(archiving, archiving.withAlerts(START + 6 * MINUTE)))
+                .containsExactly(BackupEvent.Kind.ARCHIVE_LATE);
+        assertThat(
+                        events(
+                                archiving,
+                                archiving.withJob(
+                                        "main",
+                                        job ->
+                                                job.with(
+                                                        job.archive()
+                                                                .advanced("q", START + 1, false)))))
+                .containsExactly(BackupEvent.Kind.ARCHIVE_GAP);
+    }
+
+    @Test
+    void codec_keepsEveryField() {
+        Job job =
+                backedUp(
+                        backedUp(
+                                job(ONLY_ONE).with(Archive.NONE.advanced("p", START, false)),
+                                "a",
+                                START,
+                                ""),
+                        "b",
+                        START + 5,
+                        "bad");
+        Catalog catalog = catalog(job);
+        for (Run.Kind kind : List.of(Run.Kind.BACKUP, Run.Kind.ARCHIVE, Run.Kind.CLEAN)) {
+            catalog = catalog.begin(run(kind, "a")).end(run(kind, "a"), START, "failed " + kind);
+        }
+        catalog =
+                catalog.add(job.imported("other", "vault"))
+                        .begin(run(Run.Kind.RESTORE, "b"))
+                        .withAlerts(START + 9 * DAY);
+        assertThat(CatalogCodec.decode(CatalogCodec.encode(catalog))).isEqualTo(catalog);
+        assertThat(CatalogCodec.parseDescription(CatalogCodec.describe(job))).contains(job);
+        assertThat(CatalogCodec.parseDescription("")).isEmpty();
+    }
+
+    @Test
+    void sourcesAndLocations_areParsedStrictly() {
+        for (String text :
+                List.of("cluster", "db:main", "volume:files", "a,b:/srv/x y", "db:/srv")) {
+            assertThat(Source.parse(text).map(Source::label)).contains(text);
+        }
+        assertThat(List.of("main", "a:srv", "a:/", "a:/srv/..", ":/srv"))
+                .allMatch(text -> Source.parse(text).isEmpty());
+        assertThat(Location.parse("sftp:me@[::1]:2222:/b"))
+                .contains(new Location.Sftp("me", "::1", 2222, "/b"));
+        assertThat(
+                        List.of(
+                                "backups",
+                                "sftp:me@-oProxy:/b",
+                                "s3:https://key:secret@host/b",
+                                "rclone:x"))
+                .allMatch(text -> Location.parse(text).isEmpty());
+    }
+}

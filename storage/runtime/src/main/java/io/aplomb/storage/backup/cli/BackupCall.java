@@ -1,0 +1,147 @@
+package io.aplomb.storage.backup.cli;
+
+import io.aplomb.base.Suggestions;
+import io.aplomb.cluster.cli.Arguments;
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.cli.Subcommands;
+import io.aplomb.cluster.cli.ToolCall;
+import io.aplomb.host.backup.DatabaseCatalog;
+import io.aplomb.host.control.PlatformJson;
+import io.aplomb.storage.backup.Catalog;
+import io.aplomb.storage.backup.Destination;
+import io.aplomb.storage.backup.Job;
+import io.aplomb.storage.backup.Source;
+import io.aplomb.storage.backup.node.Request;
+import io.aplomb.storage.backup.node.Site;
+import io.aplomb.storage.backup.node.TaskStatus;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/** One run of a subcommand of {@code aplomb backup}. Not thread-safe. */
+record BackupCall(ToolCall call, Arguments arguments, Site site) {
+    /** Returns an operand, which is empty if it was left out. */
+    String operand(int index) {
+        return index < arguments.operands().size() ? arguments.operands().get(index) : "";
+    }
+
+    Catalog catalog() {
+        return site.store().catalog();
+    }
+
+    void commit(UnaryOperator<Catalog> change) throws IOException, InterruptedException {
+        Catalog _ = site.store().commit(change);
+    }
+
+    /** Returns the job that the first operand names. */
+    Job job() throws CommandFailure {
+        return catalog()
+                .job(operand(0))
+                .orElseThrow(
+                        () ->
+                                missing(
+                                        "job",
+                                        operand(0),
+                                        catalog().jobs().stream().map(Job::name).toList(),
+                                        "schedule"));
+    }
+
+    /** Returns the job that the first operand names, or all jobs if there is none. */
+    List<Job> jobs() throws CommandFailure {
+        return operand(0).isEmpty() ? catalog().jobs() : List.of(job());
+    }
+
+    Destination destination(String name) throws CommandFailure {
+        return catalog()
+                .destination(name)
+                .orElseThrow(
+                        () ->
+                                missing(
+                                        "destination",
+                                        name,
+                                        catalog().destinations().stream()
+                                                .map(Destination::name)
+                                                .toList(),
+                                        "destination"));
+    }
+
+    private static CommandFailure missing(
+            String kind, String name, List<String> names, String command) {
+        return CommandFailure.because(
+                "there is no %s '%s'".formatted(kind, name),
+                names.isEmpty()
+                        ? "  create one: aplomb backup " + command
+                        : "  " + Suggestions.advice(name, names));
+    }
+
+    static void requireName(String name) throws CommandFailure {
+        if (!name.matches("[a-z][a-z0-9_-]{0,23}")) {
+            throw CommandFailure.because(
+                    "a name has up to 24 lower-case letters, digits, '_' and '-', and begins with a letter");
+        }
+    }
+
+    DatabaseCatalog.SiteRole siteRole(Source source) {
+        return source instanceof Source.Database(String set)
+                ? site.databases()
+                        .find(set)
+                        .map(DatabaseCatalog.Description::role)
+                        .orElse(DatabaseCatalog.SiteRole.NONE)
+                : DatabaseCatalog.SiteRole.NONE;
+    }
+
+    /** Returns the node that reads a source now. */
+    String reader(Source source) throws CommandFailure {
+        if (siteRole(source) == DatabaseCatalog.SiteRole.PASSIVE) {
+            throw CommandFailure.because(
+                    "%s has no primary at this site; it is backed up at the active site"
+                            .formatted(source.label()));
+        }
+        return site.reader(source)
+                .orElseThrow(
+                        () ->
+                                CommandFailure.because(
+                                        "%s does not exist, or is not available on any node"
+                                                .formatted(source.label())));
+    }
+
+    /** Has a node carry out a request, and returns the result. */
+    String perform(String node, Request request) throws CommandFailure, IOException {
+        return await(node, site.peers().start(node, request));
+    }
+
+    /** Prints the progress of a task until it ends, and returns its result. */
+    String await(String node, String task) throws CommandFailure, IOException {
+        String shown = "";
+        while (true) {
+            TaskStatus status = site.peers().await(node, task);
+            if (status.state() == TaskStatus.State.FAILED) {
+                throw CommandFailure.because(node + ": " + status.text());
+            }
+            if (status.state() == TaskStatus.State.DONE) {
+                return status.text();
+            }
+            if (!status.text().equals(shown)) {
+                shown = status.text();
+                note(node + ": " + shown);
+            }
+        }
+    }
+
+    /** Prints a line on standard error. */
+    void note(String line) {
+        call.warn(List.of(line));
+    }
+
+    /** Prints a value as JSON, or else a text, and returns the exit code 0. */
+    int print(Object value, String text) {
+        call.print(arguments.has(Subcommands.JSON) ? PlatformJson.write(value) + "\n" : text);
+        return 0;
+    }
+
+    /** Prints the result of a command, and returns the exit code 0. */
+    int finish(String result) {
+        return print(Map.of("result", result), result + "\n");
+    }
+}

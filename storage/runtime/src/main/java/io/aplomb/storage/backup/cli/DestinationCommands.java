@@ -1,0 +1,251 @@
+package io.aplomb.storage.backup.cli;
+
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.host.control.PlatformJson;
+import io.aplomb.storage.backup.Attempts;
+import io.aplomb.storage.backup.Catalog;
+import io.aplomb.storage.backup.CatalogCodec;
+import io.aplomb.storage.backup.Destination;
+import io.aplomb.storage.backup.Job;
+import io.aplomb.storage.backup.Location;
+import io.aplomb.storage.backup.Snapshot;
+import io.aplomb.storage.restic.Repository;
+import io.aplomb.storage.restic.Restic;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/** The subcommands that create, export, import and remove a destination. */
+final class DestinationCommands {
+    private static final int PASSWORD_BYTES = 32;
+
+    private DestinationCommands() {}
+
+    static int create(BackupCall it) throws CommandFailure, IOException, InterruptedException {
+        String name = it.operand(0);
+        requireUnused(it, name);
+        String secret = it.arguments().value("--credentials").orElse("");
+        if (location(it.operand(1)) instanceof Location.Mounted != secret.isEmpty()) {
+            throw CommandFailure.because(
+                    "--credentials is required for SFTP and S3, and does not apply to a directory");
+        }
+        Optional<String> hostsFile = it.arguments().value("--known-hosts");
+        String trusted =
+                hostsFile.isPresent()
+                        ? new String(
+                                it.call().caller().readFile(hostsFile.get()),
+                                StandardCharsets.UTF_8)
+                        : "";
+        Repository repository =
+                new Repository(
+                        name,
+                        it.operand(1),
+                        password(it, name),
+                        secret.isEmpty() ? "" : it.site().secrets().value(secret),
+                        trusted);
+        String knownHosts;
+        try (Restic restic = it.site().open(repository)) {
+            restic.create();
+            knownHosts = restic.knownHosts();
+        }
+        if (trusted.isEmpty() && !knownHosts.isEmpty()) {
+            it.note(
+                    "This key of the server is trusted from now on: "
+                            + knownHosts.lines().findFirst().orElseThrow());
+        }
+        Destination destination =
+                attached(name, new Destination.Access(it.operand(1), secret, knownHosts));
+        requireReachable(it, destination);
+        it.commit(catalog -> catalog.add(destination));
+        it.note(
+                "Without its key, no backup can be read. Keep a copy outside the cluster: aplomb backup export-key "
+                        + name);
+        return it.finish("destination %s is ready".formatted(name));
+    }
+
+    /** A key is never replaced, because an earlier repository may depend on it. */
+    private static String password(BackupCall it, String name)
+            throws IOException, InterruptedException {
+        String secret = Destination.keySecret(name);
+        if (!it.site().node().state().secrets().containsKey(secret)) {
+            byte[] bytes = new byte[PASSWORD_BYTES];
+            new SecureRandom().nextBytes(bytes);
+            it.site().storeSecret(secret, HexFormat.of().formatHex(bytes));
+        }
+        return it.site().secrets().value(secret);
+    }
+
+    private static Destination attached(String name, Destination.Access access) {
+        return new Destination(
+                name,
+                access,
+                UUID.randomUUID().toString(),
+                System.currentTimeMillis(),
+                false,
+                false,
+                Attempts.NONE);
+    }
+
+    private static void requireUnused(BackupCall it, String name) throws CommandFailure {
+        BackupCall.requireName(name);
+        if (it.catalog().destination(name).isPresent()) {
+            throw CommandFailure.because("the destination '%s' exists".formatted(name));
+        }
+    }
+
+    private static Location location(String text) throws CommandFailure {
+        return Location.parse(text)
+                .orElseThrow(
+                        () ->
+                                CommandFailure.because(
+                                        "a location is /DIRECTORY, sftp:USER@HOST[:PORT]:/DIRECTORY or s3:https://HOST/BUCKET[/PREFIX]"));
+    }
+
+    /**
+     * Any node may have to continue a schedule, and a directory on one node's disk is lost with it.
+     */
+    private static void requireReachable(BackupCall it, Destination destination)
+            throws CommandFailure, IOException {
+        Map<String, String> tasks = new LinkedHashMap<>();
+        for (String node : it.site().workers()) {
+            if (!node.equals(it.site().node().self())) {
+                tasks.put(node, it.site().peers().probe(node, destination));
+            }
+        }
+        for (Map.Entry<String, String> each : tasks.entrySet()) {
+            try {
+                String _ = it.await(each.getKey(), each.getValue());
+            } catch (CommandFailure failed) {
+                List<String> lines = new ArrayList<>(failed.lines());
+                lines.add(
+                        "  every node must reach the repository; remove the empty one in %s before you try again"
+                                .formatted(destination.access().location()));
+                throw new CommandFailure(failed.code(), lines);
+            }
+        }
+    }
+
+    static int exportKey(BackupCall it) throws CommandFailure, IOException, InterruptedException {
+        Destination destination = it.destination(it.operand(0));
+        it.call().print(PlatformJson.write(Repository.of(destination, it.site().secrets())) + "\n");
+        it.commit(
+                catalog ->
+                        catalog.withDestination(destination.name(), Destination::withKeyExported));
+        return 0;
+    }
+
+    static int importKey(BackupCall it) throws CommandFailure, IOException, InterruptedException {
+        Repository repository = readKey(it);
+        String name = repository.name();
+        requireUnused(it, name);
+        List<Job> jobs;
+        String knownHosts;
+        try (Restic restic = it.site().open(repository)) {
+            jobs = describedJobs(restic, name);
+            knownHosts = restic.knownHosts();
+        }
+        for (Job job : jobs) {
+            if (it.catalog().job(job.name()).isPresent()) {
+                throw CommandFailure.because(
+                        "this cluster already has a job '%s'".formatted(job.name()));
+            }
+        }
+        String credentials =
+                repository.credentials().isEmpty() ? "" : "backup-%s-credentials".formatted(name);
+        addSecret(it, Destination.keySecret(name), repository.password());
+        if (!credentials.isEmpty()) {
+            addSecret(it, credentials, repository.credentials());
+        }
+        Destination destination =
+                attached(
+                                name,
+                                new Destination.Access(
+                                        repository.location(), credentials, knownHosts))
+                        .withKeyExported();
+        it.commit(
+                catalog -> {
+                    Catalog result = catalog.add(destination);
+                    for (Job job : jobs) {
+                        result = result.add(job);
+                    }
+                    return result;
+                });
+        return ReportCommands.print(it, it.catalog().jobsOf(name));
+    }
+
+    private static Repository readKey(BackupCall it) throws CommandFailure, IOException {
+        String text =
+                new String(it.call().caller().readFile(it.operand(0)), StandardCharsets.UTF_8);
+        Repository key;
+        try {
+            key = PlatformJson.read(text, Repository.class);
+        } catch (IOException _) {
+            throw CommandFailure.because(
+                    it.operand(0) + " is not the output of aplomb backup export-key");
+        }
+        String location = it.arguments().value("--location").orElse(key.location());
+        Location _ = location(location);
+        return new Repository(
+                key.name(),
+                location,
+                key.password(),
+                key.credentials(),
+                location.equals(key.location()) ? key.knownHosts() : "");
+    }
+
+    private static void addSecret(BackupCall it, String name, String value)
+            throws CommandFailure, IOException, InterruptedException {
+        if (!it.site().node().state().secrets().containsKey(name)) {
+            it.site().storeSecret(name, value);
+        } else if (!it.site().secrets().value(name).equals(value)) {
+            throw CommandFailure.because("the secret %s exists with another value".formatted(name));
+        }
+    }
+
+    /**
+     * Returns the newest description of each job. An earlier job of the same name gets a suffix.
+     */
+    private static List<Job> describedJobs(Restic restic, String destination)
+            throws IOException, InterruptedException {
+        Map<String, Job> byId = new LinkedHashMap<>();
+        Set<String> names = new HashSet<>();
+        for (Snapshot each : Snapshot.descriptions(restic.snapshots())) {
+            if (!byId.containsKey(each.tag(Snapshot.JOB))) {
+                CatalogCodec.parseDescription(restic.readText(each.id()))
+                        .map(
+                                job ->
+                                        job.imported(
+                                                names.add(job.name())
+                                                        ? job.name()
+                                                        : job.name() + "-" + byId.size(),
+                                                destination))
+                        .ifPresent(job -> byId.put(each.tag(Snapshot.JOB), job));
+            }
+        }
+        return List.copyOf(byId.values());
+    }
+
+    static int remove(BackupCall it) throws CommandFailure, IOException, InterruptedException {
+        String name = it.destination(it.operand(0)).name();
+        it.commit(catalog -> catalog.withoutDestination(name));
+        if (it.catalog().destination(name).isPresent()) {
+            throw CommandFailure.because(
+                    "remove its jobs first: "
+                            + it.catalog().jobsOf(name).stream()
+                                    .map(Job::name)
+                                    .collect(Collectors.joining(", ")));
+        }
+        return it.finish(
+                "the repository and the secret %s remain".formatted(Destination.keySecret(name)));
+    }
+}

@@ -1,0 +1,189 @@
+package io.aplomb.storage.backup.cli;
+
+import io.aplomb.api.platform.BackupStatus;
+import io.aplomb.base.TextTable;
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.cli.Subcommands;
+import io.aplomb.host.metrics.PrometheusWriter;
+import io.aplomb.storage.backup.Backup;
+import io.aplomb.storage.backup.Catalog;
+import io.aplomb.storage.backup.Job;
+import io.aplomb.storage.backup.JobReport;
+import io.aplomb.storage.backup.Run;
+import io.aplomb.storage.backup.node.TaskStatus;
+import io.aplomb.storage.restic.ScratchDirectory;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The subcommands that only read. */
+final class ReportCommands {
+    private static final String METRIC = "aplomb_backup_";
+
+    private ReportCommands() {}
+
+    /** A line of {@code list}. */
+    private record Entry(
+            String job,
+            String backup,
+            long startedAtMs,
+            long sizeBytes,
+            String node,
+            long verifiedAtMs,
+            String problem) {}
+
+    static int list(BackupCall it) throws CommandFailure {
+        return print(it, it.jobs());
+    }
+
+    /** Prints the backups of some jobs. */
+    static int print(BackupCall it, List<Job> jobs) {
+        List<Entry> entries = new ArrayList<>();
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("JOB", "SOURCE", "BACKUP", "TIME", "SIZE", "TRIAL RESTORE"));
+        for (Job job : jobs) {
+            for (Backup each : job.backups()) {
+                Backup.Trial trial = each.trial();
+                String failure =
+                        trial.problem().isEmpty() ? "not completed" : "failed: " + trial.problem();
+                entries.add(
+                        new Entry(
+                                job.name(),
+                                each.snapshot(),
+                                each.startedAtMs(),
+                                each.sizeBytes(),
+                                each.node(),
+                                trial.verifiedAtMs(),
+                                trial.problem()));
+                rows.add(
+                        List.of(
+                                job.name(),
+                                job.settings().source().label(),
+                                each.snapshot(),
+                                JobReport.time(each.startedAtMs()),
+                                ScratchDirectory.size(each.sizeBytes()),
+                                each.isVerified()
+                                        ? "verified " + JobReport.time(trial.verifiedAtMs())
+                                        : failure));
+            }
+        }
+        return it.print(entries.toArray(Entry[]::new), TextTable.of(rows));
+    }
+
+    static int status(BackupCall it) throws CommandFailure {
+        Catalog catalog = it.catalog();
+        List<Job> jobs = it.jobs();
+        List<BackupStatus> statuses = jobs.stream().map(job -> JobReport.of(catalog, job)).toList();
+        if (it.arguments().has("--metrics")) {
+            it.call().print(metrics(statuses));
+            return 0;
+        }
+        if (it.arguments().has(Subcommands.JSON)) {
+            return it.print(statuses.toArray(BackupStatus[]::new), "");
+        }
+        List<String> blocks = new ArrayList<>();
+        for (Job job : jobs) {
+            blocks.add(text(it, job, JobReport.of(catalog, job)));
+        }
+        it.call()
+                .print(
+                        blocks.isEmpty()
+                                ? "There is no job. Create one: aplomb backup schedule\n"
+                                : String.join("\n", blocks));
+        return 0;
+    }
+
+    private static String text(BackupCall it, Job job, BackupStatus status) throws CommandFailure {
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("Job:", status.name()));
+        rows.add(List.of("Source:", status.source()));
+        rows.add(
+                List.of(
+                        "Destination:",
+                        "%s, %s"
+                                .formatted(
+                                        status.destination(),
+                                        it.destination(status.destination()).access().location())));
+        rows.add(
+                List.of(
+                        "Schedule:",
+                        status.schedule().matches("\\d.*")
+                                ? "every " + status.schedule()
+                                : status.schedule()));
+        BackupStatus.Verified verified = status.verified();
+        rows.add(
+                List.of(
+                        "Verified:",
+                        verified.count() == 0
+                                ? "none"
+                                : "%d, the last of %s"
+                                        .formatted(
+                                                verified.count(),
+                                                JobReport.time(verified.lastAtMs()))));
+        if (status.archivedUntilMs() > 0) {
+            rows.add(List.of("Log:", "archived until " + JobReport.time(status.archivedUntilMs())));
+        }
+        for (String node : busyNodes(it, job)) {
+            progress(it, node, job)
+                    .forEach(each -> rows.add(List.of("Progress:", node + ": " + each)));
+        }
+        status.problems().forEach(each -> rows.add(List.of("Problem:", each)));
+        return TextTable.of(rows);
+    }
+
+    /** Returns the nodes that have a run in a job's repository. */
+    static List<String> busyNodes(BackupCall it, Job job) {
+        return it.catalog().runs().stream()
+                .filter(run -> run.destination().equals(job.settings().destination()))
+                .map(Run::node)
+                .distinct()
+                .toList();
+    }
+
+    private static List<String> progress(BackupCall it, String node, Job job) {
+        try {
+            return it.site().peers().tasks(node).stream()
+                    .filter(
+                            task ->
+                                    task.request()
+                                            .subject()
+                                            .equals(
+                                                    task.request().kind() == Run.Kind.CLEAN
+                                                            ? job.settings().destination()
+                                                            : job.name()))
+                    .map(TaskStatus::text)
+                    .toList();
+        } catch (IOException unreachable) {
+            return List.of(String.valueOf(unreachable.getMessage()));
+        }
+    }
+
+    private static String metrics(List<BackupStatus> statuses) {
+        PrometheusWriter page = new PrometheusWriter();
+        var last =
+                page.gauge(
+                        METRIC + "last_verified_timestamp_seconds",
+                        "When the last verified backup began; 0 if there is none.");
+        var size = page.gauge(METRIC + "last_verified_size_bytes", "The size of its data.");
+        var count = page.gauge(METRIC + "verified", "The number of verified backups.");
+        var overdue =
+                page.gauge(METRIC + "overdue", "Whether the last verified backup is too old.");
+        var archived =
+                page.gauge(
+                        METRIC + "log_archived_timestamp_seconds",
+                        "The time to which the database's log is archived.");
+        var problems = page.gauge(METRIC + "problems", "The number of problems.");
+        for (BackupStatus each : statuses) {
+            List<String> labels = List.of("backup", each.name(), "destination", each.destination());
+            last.add(each.verified().lastAtMs() / 1000.0, labels);
+            size.add((double) each.verified().lastBytes(), labels);
+            count.add(each.verified().count(), labels);
+            overdue.add(each.verified().overdue() ? 1 : 0, labels);
+            problems.add(each.problems().size(), labels);
+            if (each.archivedUntilMs() > 0) {
+                archived.add(each.archivedUntilMs() / 1000.0, labels);
+            }
+        }
+        return page.text();
+    }
+}

@@ -1,0 +1,207 @@
+package io.aplomb.storage.backup.cli;
+
+import io.aplomb.api.event.EventKind;
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.cli.ResourceSetup;
+import io.aplomb.cluster.cli.Subcommands;
+import io.aplomb.cluster.cli.Tool;
+import io.aplomb.cluster.cli.ToolCall;
+import io.aplomb.host.backup.DatabaseCatalog;
+import io.aplomb.storage.backup.Job;
+import io.aplomb.storage.backup.Run;
+import io.aplomb.storage.backup.Source;
+import io.aplomb.storage.backup.node.Request;
+import io.aplomb.storage.volume.node.VolumeResources;
+import java.io.IOException;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The subcommand {@code restore}. Not thread-safe. */
+final class RestoreCommand {
+    private static final String NODES = "--nodes";
+    private static final String PASSWORD_SECRET = "--password-secret=";
+
+    private final BackupCall it;
+    private final Tool pcs;
+    private final Tool db;
+    private final Job job;
+    private final Source source;
+    private final long timeMs;
+
+    RestoreCommand(BackupCall it, Tool pcs, Tool db) throws CommandFailure {
+        this.it = it;
+        this.pcs = pcs;
+        this.db = db;
+        this.job = it.job();
+        this.source = job.settings().source();
+        this.timeMs = time(it);
+    }
+
+    private static long time(BackupCall it) throws CommandFailure {
+        Optional<String> text = it.arguments().value("--time");
+        if (text.isPresent() && !it.operand(1).isEmpty()) {
+            throw CommandFailure.because("name either a backup or a time");
+        }
+        try {
+            return text.map(
+                            each ->
+                                    Math.max(
+                                            1,
+                                            OffsetDateTime.parse(each).toInstant().toEpochMilli()))
+                    .orElse(0L);
+        } catch (DateTimeParseException _) {
+            throw CommandFailure.because(
+                    "a time has the form 2026-12-24T17:45:00Z or 2026-12-24T18:45:00+01:00");
+        }
+    }
+
+    int run() throws CommandFailure, IOException, InterruptedException {
+        Optional<String> into = it.arguments().value("--into");
+        if (into.isPresent()) {
+            if (it.arguments().has("--overwrite") || it.arguments().has(NODES)) {
+                throw CommandFailure.because("--into excludes --overwrite and --nodes");
+            }
+            if (!(Source.parse(into.get()).orElse(null) instanceof Source.Directory target)
+                    || target.nodes().size() != 1) {
+                throw CommandFailure.because("--into takes NODE:DIRECTORY");
+            }
+            return it.finish(restore(target.nodes().getFirst(), target.path()));
+        }
+        if (!it.arguments()
+                .value("--overwrite")
+                .flatMap(Source::parse)
+                .equals(Optional.of(source))) {
+            throw CommandFailure.because(
+                    "this restore would replace the live data of " + source.label(),
+                    "  to go on, add: --overwrite " + source.label(),
+                    "  to restore beside it, add: --into NODE:DIRECTORY");
+        }
+        if (source instanceof Source.Database(String set)) {
+            return it.finish(replaceDatabase(set));
+        }
+        if (it.arguments().has(NODES)) {
+            throw CommandFailure.because("--nodes applies only to a database");
+        }
+        return it.finish(restore(it.reader(source), ""));
+    }
+
+    private String restore(String node, String directory) throws CommandFailure, IOException {
+        archiveLatest();
+        String result =
+                it.perform(
+                        node,
+                        new Request(
+                                Run.Kind.RESTORE, job.name(), it.operand(1), timeMs, directory));
+        it.site()
+                .node()
+                .eventSink()
+                .emit(EventKind.BACKUP_RESTORED, job.name(), result.lines().findFirst().orElse(""));
+        return result;
+    }
+
+    /** The time to restore may lie after the last regular copy of the log. */
+    private void archiveLatest() throws IOException {
+        Optional<String> primary = it.site().reader(source);
+        if (job.settings().archivesLog()
+                && primary.isPresent()
+                && it.operand(1).isEmpty()
+                && (timeMs == 0 || timeMs >= job.archive().untilMs())) {
+            try {
+                String _ = it.perform(primary.get(), Request.of(Run.Kind.ARCHIVE, job.name()));
+            } catch (CommandFailure failed) {
+                it.note("Warning: the latest log is not archived: " + failed.getMessage());
+            }
+        }
+    }
+
+    /** The set keeps serving until the restored copy has been started and queried. */
+    private String replaceDatabase(String set)
+            throws CommandFailure, IOException, InterruptedException {
+        if (it.siteRole(source) != DatabaseCatalog.SiteRole.NONE) {
+            throw CommandFailure.because(
+                    "%s is replicated between two sites".formatted(set),
+                    "  first run at both: aplomb site remove database " + set,
+                    "  then restore it at the active site, and add it again");
+        }
+        List<String> definition = definition(set);
+        List<String> nodes = List.of(option(definition, NODES + "=").orElseThrow().split(","));
+        ResourceSetup resources = new ResourceSetup(it.call(), pcs);
+        resources.requireOnline(nodes);
+        Optional<String> secret = option(definition, PASSWORD_SECRET);
+        if (secret.isPresent() && !it.site().node().state().secrets().containsKey(secret.get())) {
+            throw CommandFailure.because(
+                    "the set needs the secret " + secret.get(),
+                    "  restore the backup of the cluster first, or: aplomb secret set "
+                            + secret.get());
+        }
+        String primary = it.site().reader(source).orElse(nodes.getFirst());
+        String result = restore(primary, "");
+        if (new VolumeResources(it.site().node().state()).hasId(set + "-clone")) {
+            it.note("stopping " + set);
+            resources.run("resource", "disable", set + "-clone", "--wait");
+        }
+        for (String node : nodes) {
+            it.site().peers().stopDatabase(node, job.name());
+        }
+        // The log of the restored data does not continue the archived one.
+        it.commit(catalog -> catalog.restartArchives(source));
+        List<String> setup =
+                new ArrayList<>(List.of("setup", set, "--replace", "--primary=" + primary));
+        setup.addAll(definition);
+        replaceData(nodes, primary);
+        it.note("running: aplomb db " + String.join(" ", setup));
+        if (it.arguments().has(Subcommands.JSON)) {
+            setup.add(Subcommands.JSON);
+        }
+        int code = db.run(new ToolCall(it.call().caller(), setup, it.call().cluster()));
+        if (code != 0) {
+            throw new CommandFailure(code, List.of());
+        }
+        return result;
+    }
+
+    private void replaceData(List<String> nodes, String primary)
+            throws CommandFailure, IOException {
+        for (String node : nodes) {
+            String kept =
+                    it.await(
+                            node,
+                            it.site().peers().replaceData(node, job.name(), node.equals(primary)));
+            if (!kept.isEmpty()) {
+                it.note("the replaced data is kept in %s:%s".formatted(node, kept));
+            }
+        }
+    }
+
+    private List<String> definition(String set) throws CommandFailure {
+        Optional<List<String>> live =
+                it.site().databases().find(set).map(DatabaseCatalog.Description::definition);
+        Optional<String> nodes = it.arguments().value(NODES);
+        if (nodes.isPresent()
+                && new VolumeResources(it.site().node().state()).hasId(set + "-clone")) {
+            throw CommandFailure.because(
+                    "--nodes applies only if the resource does not exist; to delete it: aplomb resource delete %s-clone"
+                            .formatted(set));
+        }
+        if (job.definition().isEmpty()) {
+            throw CommandFailure.because("there is no backup");
+        }
+        return live.orElse(job.definition()).stream()
+                .map(
+                        each ->
+                                each.startsWith(NODES + "=") && nodes.isPresent()
+                                        ? NODES + "=" + nodes.get()
+                                        : each)
+                .toList();
+    }
+
+    private static Optional<String> option(List<String> definition, String prefix) {
+        return definition.stream()
+                .filter(each -> each.startsWith(prefix))
+                .map(each -> each.substring(prefix.length()))
+                .findFirst();
+    }
+}

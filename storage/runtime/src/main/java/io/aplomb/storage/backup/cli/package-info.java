@@ -1,0 +1,5 @@
+/** The command {@code aplomb backup}. */
+@NullMarked
+package io.aplomb.storage.backup.cli;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,177 @@
+package io.aplomb.storage.backup.node;
+
+import io.aplomb.host.backup.BackupEngine;
+import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.file.AtomicFile;
+import io.aplomb.storage.backup.Destination;
+import io.aplomb.storage.backup.Job;
+import io.aplomb.storage.backup.RepositoryLock;
+import io.aplomb.storage.backup.Run;
+import io.aplomb.storage.backup.Source;
+import io.aplomb.storage.restic.Programs;
+import io.aplomb.storage.restic.Repository;
+import io.aplomb.storage.restic.Restic;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The backups of this machine: its part of the schedule, and the requests of commands. Thread-safe.
+ */
+public final class Backups implements AutoCloseable {
+    /** The name under which other machines call {@link #handle}. */
+    public static final String SERVICE = "backups";
+
+    /** The time for which a request waits for the end of a task before it returns the progress. */
+    private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(2);
+
+    private final Runs runs = new Runs();
+    private final Tasks tasks = new Tasks();
+    private volatile @Nullable Site site;
+    private volatile @Nullable Thread scheduler;
+
+    /** Follows a node that has just started, in place of any earlier one. */
+    public synchronized void attach(Site started) {
+        close();
+        site = started;
+        Thread thread =
+                Thread.ofVirtual()
+                        .name("backups")
+                        .unstarted(new Scheduler(started, runs, tasks)::run);
+        scheduler = thread;
+        AtomicBoolean caughtUp = new AtomicBoolean();
+        var _ =
+                started.node()
+                        .subscribeState(
+                                _ -> {
+                                    if (!caughtUp.getAndSet(true)) {
+                                        thread.start();
+                                    }
+                                });
+    }
+
+    /** Returns the node that was last attached. */
+    public Site site() throws IOException {
+        Site known = site;
+        if (known == null) {
+            throw new IOException("the cluster is not running on this node");
+        }
+        return known;
+    }
+
+    /**
+     * Serves a request of {@link BackupClient}.
+     *
+     * @throws IOException with a message for the administrator
+     */
+    public String handle(List<String> request) throws IOException {
+        try {
+            return serve(site(), request.getFirst(), request.subList(1, request.size()));
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new IOException("the daemon is shutting down", interrupted);
+        }
+    }
+
+    private String serve(Site here, String operation, List<String> arguments)
+            throws IOException, InterruptedException {
+        return switch (operation) {
+            case BackupClient.START -> {
+                Request request = PlatformJson.read(arguments.getFirst(), Request.class);
+                yield tasks.start(
+                                request, task -> new Operations(here, runs, task).perform(request))
+                        .id();
+            }
+            case BackupClient.TASK -> {
+                Task task = tasks.find(arguments.getFirst());
+                boolean _ = task.await(PROGRESS_INTERVAL);
+                yield PlatformJson.write(task.status());
+            }
+            case BackupClient.TASKS ->
+                    PlatformJson.write(
+                            tasks.running().stream().map(Task::status).toArray(TaskStatus[]::new));
+            case BackupClient.CANCEL -> {
+                tasks.find(arguments.getFirst()).cancel();
+                yield "";
+            }
+            case BackupClient.PROBE ->
+                    probe(here, PlatformJson.read(arguments.getFirst(), Destination.class));
+            case BackupClient.LOCK_OWNER ->
+                    Cleaning.localOwner(
+                                    PlatformJson.read(arguments.getFirst(), RepositoryLock.class))
+                            .name();
+            case BackupClient.INSTALL_FILE ->
+                    ClusterArchive.installLocally(
+                            here.configuration(), arguments.get(0), arguments.get(1));
+            case BackupClient.STOP_DATABASE -> {
+                stoppedEngine(here, arguments.getFirst()).stop();
+                yield "";
+            }
+            case BackupClient.REPLACE_DATA ->
+                    tasks.start(
+                                    Request.of(Run.Kind.RESTORE, arguments.getFirst()),
+                                    _ ->
+                                            replaceData(
+                                                    stoppedEngine(here, arguments.getFirst()),
+                                                    Boolean.parseBoolean(arguments.get(1))))
+                            .id();
+            default -> throw new IOException("unknown request: " + operation);
+        };
+    }
+
+    private String probe(Site here, Destination destination) {
+        Task.Body body =
+                task -> {
+                    task.step("opening the repository");
+                    here.store().catchUp();
+                    try (Restic restic = here.open(Repository.of(destination, here.secrets()))) {
+                        restic.probe();
+                        return "";
+                    }
+                };
+        return tasks.start(Request.of(Run.Kind.VERIFY, ""), body).id();
+    }
+
+    private static BackupEngine stoppedEngine(Site here, String name)
+            throws IOException, InterruptedException {
+        here.store().catchUp();
+        Job job = RunContext.job(here, name);
+        if (!(job.settings().source() instanceof Source.Database(String set))
+                || here.databases().isStarted(set)) {
+            throw new IOException("the cluster has not stopped " + job.settings().source().label());
+        }
+        return RunContext.engine(here, job);
+    }
+
+    /** Returns the new name of the old data, or an empty text if there was none. */
+    private static String replaceData(BackupEngine engine, boolean restored)
+            throws IOException, InterruptedException {
+        Path data = engine.dataDirectory();
+        Path staging = Restoration.staging(engine);
+        if (restored && !Files.isDirectory(staging)) {
+            throw new IOException("there is no directory " + staging);
+        }
+        String kept = Restoration.isVacant(data) ? "" : ClusterArchive.replaced(data).toString();
+        if (!kept.isEmpty()) {
+            String _ = Programs.run("mv", "-T", "--", data.toString(), kept);
+        }
+        if (restored) {
+            String _ = Programs.run("mv", "-T", "--", staging.toString(), data.toString());
+            AtomicFile.syncDirectory(Objects.requireNonNull(data.getParent()));
+        }
+        return kept;
+    }
+
+    /** Ends the schedule and interrupts the tasks. */
+    @Override
+    public synchronized void close() {
+        Optional.ofNullable(scheduler).ifPresent(Thread::interrupt);
+        tasks.cancelAll();
+    }
+}

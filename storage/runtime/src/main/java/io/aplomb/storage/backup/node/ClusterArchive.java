@@ -1,0 +1,189 @@
+package io.aplomb.storage.backup.node;
+
+import io.aplomb.base.Diagnostics;
+import io.aplomb.cluster.cib.CibReader;
+import io.aplomb.cluster.cib.CibWriter;
+import io.aplomb.cluster.controller.ClusterState;
+import io.aplomb.cluster.controller.Command;
+import io.aplomb.cluster.model.Element;
+import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.file.AtomicFile;
+import io.aplomb.storage.backup.JobReport;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The content of a backup of the cluster, which is stored as JSON. Immutable.
+ *
+ * @param configuration the configuration section of the CIB, as XML
+ * @param files the texts of the configuration files, by machine and then by name
+ * @param secrets the decrypted secrets, since a new cluster has other keys
+ */
+record ClusterArchive(
+        String configuration, Map<String, Map<String, String>> files, Map<String, String> secrets) {
+    /** The suffix of a file or directory that a restore has replaced, before the time. */
+    static final String REPLACED = ".before-restore-";
+
+    static ClusterArchive of(Site site) throws IOException {
+        ClusterState state = site.node().state();
+        Map<String, Map<String, String>> files = new TreeMap<>();
+        state.documents()
+                .byName()
+                .forEach(
+                        (name, document) ->
+                                document.current()
+                                        .texts()
+                                        .forEach(
+                                                (machine, text) ->
+                                                        files.computeIfAbsent(
+                                                                        machine,
+                                                                        _ -> new TreeMap<>())
+                                                                .put(name, text)));
+        Map<String, String> secrets = new TreeMap<>();
+        for (String name : state.secrets().keySet()) {
+            secrets.put(name, site.secrets().value(name));
+        }
+        return new ClusterArchive(
+                CibWriter.write(state.cib().withChildren(List.of(state.configuration()))),
+                files,
+                secrets);
+    }
+
+    /** Parses a stored archive, and requires its configuration to be readable. */
+    static ClusterArchive parse(String json) throws IOException {
+        ClusterArchive archive = PlatformJson.read(json, ClusterArchive.class);
+        Element _ = archive.parsedConfiguration();
+        return archive;
+    }
+
+    private Element parsedConfiguration() throws IOException {
+        return CibReader.readFragment(configuration, "cib.xml", new Diagnostics())
+                .flatMap(cib -> cib.child("configuration"))
+                .orElseThrow(
+                        () -> new IOException("the configuration in the backup is unreadable"));
+    }
+
+    String summary() throws IOException {
+        return "%d resource(s), %d file(s), %d secret(s)"
+                .formatted(
+                        parsedConfiguration().childOrEmpty("resources").children().size(),
+                        files.values().stream().mapToInt(Map::size).sum(),
+                        secrets.size());
+    }
+
+    /** Writes everything as private files into a directory, and returns the summary. */
+    String writeTo(Path directory) throws IOException {
+        Map<String, String> all = new TreeMap<>(Map.of("cib.xml", configuration));
+        files.forEach(
+                (machine, texts) ->
+                        texts.forEach(
+                                (name, text) ->
+                                        all.put("files/%s/%s".formatted(machine, name), text)));
+        secrets.forEach((name, value) -> all.put("secrets/" + name, value));
+        for (Map.Entry<String, String> each : all.entrySet()) {
+            AtomicFile.write(
+                    below(directory, each.getKey()),
+                    each.getValue().getBytes(StandardCharsets.UTF_8),
+                    AtomicFile.Mode.PRIVATE);
+        }
+        return summary();
+    }
+
+    /** Returns the path of a file within a directory, and creates its parents. */
+    private static Path below(Path directory, String name) throws IOException {
+        Path file = directory.resolve(name).normalize();
+        if (!file.startsWith(directory.normalize())) {
+            throw new IOException("invalid file name: " + name);
+        }
+        Path _ = Files.createDirectories(Objects.requireNonNull(file.getParent()));
+        return file;
+    }
+
+    /**
+     * Replaces the configuration, except for the list of nodes, and installs the files. A secret
+     * that exists keeps its value, because a running server may depend on it.
+     */
+    String applyTo(Site site) throws IOException, InterruptedException {
+        ClusterState state = site.node().state();
+        List<String> notes = new ArrayList<>(List.of(summary()));
+        for (Map.Entry<String, String> each : secrets.entrySet()) {
+            if (!state.secrets().containsKey(each.getKey())) {
+                site.storeSecret(each.getKey(), each.getValue());
+            } else if (!site.secrets().value(each.getKey()).equals(each.getValue())) {
+                notes.add(
+                        "the secret %s keeps its present value, which differs"
+                                .formatted(each.getKey()));
+            }
+        }
+        Element nodes = state.configuration().childOrEmpty("nodes");
+        Element restored =
+                parsedConfiguration().withChanged(child -> child.is("nodes"), nodes, _ -> nodes);
+        site.store()
+                .submit(
+                        new Command.ReplaceConfiguration(
+                                restored,
+                                null,
+                                "aplomb backup",
+                                "restored from a backup",
+                                System.currentTimeMillis()));
+        files.forEach(
+                (machine, texts) ->
+                        texts.forEach(
+                                (name, text) ->
+                                        install(site, machine, name, text).ifPresent(notes::add)));
+        return String.join("\n", notes);
+    }
+
+    private static Optional<String> install(Site site, String machine, String name, String text) {
+        try {
+            return Optional.of(site.peers().installFile(machine, name, text))
+                    .filter(path -> !path.isEmpty())
+                    .map(
+                            path ->
+                                    "%s:%s is written, and takes effect when the daemon is reloaded"
+                                            .formatted(machine, path));
+        } catch (IOException failed) {
+            return Optional.of(
+                    "%s is not written on %s: %s".formatted(name, machine, failed.getMessage()));
+        }
+    }
+
+    /** Writes a file into the configuration directory, and keeps the one that it replaces. */
+    static String installLocally(Path directory, String name, String text) throws IOException {
+        Path file = below(directory, name);
+        if (Files.exists(file)) {
+            if (Files.readString(file).equals(text)) {
+                return "";
+            }
+            Path _ = Files.copy(file, replaced(file), StandardCopyOption.COPY_ATTRIBUTES);
+        }
+        AtomicFile.write(
+                file,
+                text.getBytes(StandardCharsets.UTF_8),
+                AtomicFile.Mode.PRIVATE,
+                AtomicFile.Option.KEEP_MODE);
+        return file.toString();
+    }
+
+    /** Returns the name under which a restore keeps what it replaces. */
+    static Path replaced(Path path) {
+        return path.resolveSibling(
+                path.getFileName()
+                        + REPLACED
+                        + JobReport.time(System.currentTimeMillis()).replaceAll("[-:]", ""));
+    }
+
+    @Override
+    public String toString() {
+        return "ClusterArchive";
+    }
+}

@@ -1,0 +1,30 @@
+package io.aplomb.storage.backup.node;
+
+import io.aplomb.storage.backup.Run;
+import java.util.OptionalLong;
+
+/**
+ * The work that a node is asked to do. Immutable.
+ *
+ * @param subject the name of the job, or of the destination for a cleaning
+ * @param backup the backup to restore without its log; empty to choose one and apply the log
+ * @param timeMs for a restore, the time to return to, or 0 for the latest; for a backup, the time
+ *     since which a verified backup makes another unnecessary
+ * @param directory the new directory to restore into; empty to restore over the source. A database
+ *     is then restored beside its data directory.
+ */
+public record Request(Run.Kind kind, String subject, String backup, long timeMs, String directory) {
+    /** Returns a request without further arguments. */
+    public static Request of(Run.Kind kind, String subject) {
+        return new Request(kind, subject, "", 0, "");
+    }
+
+    /** Returns the request for a backup that begins at or after a time. */
+    public static Request backup(String job, long sinceMs) {
+        return new Request(Run.Kind.BACKUP, job, "", sinceMs, "");
+    }
+
+    OptionalLong targetMs() {
+        return timeMs == 0 ? OptionalLong.empty() : OptionalLong.of(timeMs);
+    }
+}

@@ -1,0 +1,78 @@
+package io.aplomb.storage.backup.node;
+
+import io.aplomb.host.backup.BackupEngine;
+import io.aplomb.storage.backup.Catalog;
+import io.aplomb.storage.backup.CatalogCodec;
+import io.aplomb.storage.backup.Destination;
+import io.aplomb.storage.backup.Job;
+import io.aplomb.storage.backup.JobOption;
+import io.aplomb.storage.backup.JobSettings;
+import io.aplomb.storage.backup.Run;
+import io.aplomb.storage.backup.Snapshot;
+import io.aplomb.storage.backup.Source;
+import io.aplomb.storage.restic.Restic;
+import io.aplomb.storage.restic.ScratchDirectory;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+
+/** A committed run, and its open repository. For the thread of the task. */
+record RunContext(Site site, Task task, Run run, Destination destination, Restic restic) {
+    static Job job(Site site, String name) throws IOException {
+        return site.store()
+                .catalog()
+                .job(name)
+                .orElseThrow(() -> new IOException("there is no job '%s'".formatted(name)));
+    }
+
+    /** Returns the latest state of the run's job. */
+    Job job() throws IOException {
+        return job(site, run.job());
+    }
+
+    /** Commits a change to the job, unless the cluster has ended the run. */
+    void commit(UnaryOperator<Job> change) throws IOException, InterruptedException {
+        Catalog after =
+                site.store()
+                        .commit(
+                                known ->
+                                        known.runs().contains(run)
+                                                ? known.withJob(run.job(), change)
+                                                : known);
+        if (!after.runs().contains(run)) {
+            throw new IOException("the cluster has ended this run");
+        }
+    }
+
+    Map<String, String> tags(Snapshot.Kind kind) throws IOException {
+        return Snapshot.tags(job(), destination, kind);
+    }
+
+    /** Stores the list of a job's backups, for a cluster that imports the repository. */
+    void describe(Job job) throws IOException, InterruptedException {
+        task.step("storing the list of backups");
+        Restic.Stored _ =
+                restic.storeText(
+                        CatalogCodec.describe(job),
+                        Snapshot.tags(job, destination, Snapshot.Kind.DESCRIPTION));
+    }
+
+    /** Returns the engine of a job whose source is a database. */
+    static BackupEngine engine(Site site, Job job) throws IOException, InterruptedException {
+        return site.databases()
+                .open(((Source.Database) job.settings().source()).set(), job.definition());
+    }
+
+    /** Creates the run's temporary directory. There is one at a time. */
+    ScratchDirectory scratch() throws IOException {
+        JobSettings settings = job().settings();
+        String prefix =
+                "aplomb-%s-%08x"
+                        .formatted(
+                                run.kind().label(),
+                                Objects.hash(site.state().toString(), settings.name()));
+        return ScratchDirectory.create(Path.of(settings.text(JobOption.SCRATCH_DIRECTORY)), prefix);
+    }
+}

@@ -1,0 +1,178 @@
+package io.aplomb.storage.backup.node;
+
+import io.aplomb.cluster.controller.ClusterState;
+import io.aplomb.host.backup.DatabaseCatalog;
+import io.aplomb.storage.backup.Catalog;
+import io.aplomb.storage.backup.Destination;
+import io.aplomb.storage.backup.Job;
+import io.aplomb.storage.backup.Run;
+import io.aplomb.storage.backup.Schedule;
+import io.aplomb.storage.backup.Source;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The periodic work of one node: it starts the runs that are due for the sources that it reads, and
+ * records lost runs and alerts. Nothing is done without quorum. For one thread.
+ */
+final class Scheduler {
+    private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
+    private static final long INTERVAL_MS = 1_000;
+
+    /** Longer than an election of the store's leader. Another node may have taken over by then. */
+    private static final int MAX_TICKS_WITHOUT_QUORUM = 10;
+
+    /** The interval at which a server's log is retained again although nothing has changed. */
+    private static final int RETAIN_TICKS = 60;
+
+    private final Site site;
+    private final Runs runs;
+    private final Tasks tasks;
+
+    /** The positions from which each local set keeps its log. */
+    private final Map<String, Map<String, String>> retained = new HashMap<>();
+
+    private int ticksWithoutQuorum;
+    private long ticks;
+
+    Scheduler(Site site, Runs runs, Tasks tasks) {
+        this.site = site;
+        this.runs = runs;
+        this.tasks = tasks;
+    }
+
+    /** Runs until the thread is interrupted. */
+    void run() {
+        try {
+            while (true) {
+                Thread.sleep(INTERVAL_MS);
+                try {
+                    tick();
+                } catch (IOException | RuntimeException failed) {
+                    LOG.warn("cannot follow the schedule: {}", Task.describe(failed));
+                }
+            }
+        } catch (InterruptedException _) {
+            LOG.debug("the schedule is no longer followed");
+        }
+    }
+
+    private void tick() throws IOException, InterruptedException {
+        if (!site.store().exists()) {
+            return;
+        }
+        String self = site.node().self();
+        if (!site.node().view().hasQuorum() || !site.node().state().isUp(self)) {
+            if (++ticksWithoutQuorum >= MAX_TICKS_WITHOUT_QUORUM) {
+                tasks.cancelAll();
+            }
+            return;
+        }
+        ticksWithoutQuorum = 0;
+        boolean leads = site.node().state().leader().equals(self);
+        long nowMs = System.currentTimeMillis();
+        Catalog catalog =
+                site.store()
+                        .commit(
+                                known -> {
+                                    Catalog live = known.endAbandoned(this::isAbandoned, nowMs);
+                                    return leads ? live.withAlerts(nowMs) : live;
+                                });
+        startDueRuns(catalog, nowMs);
+        retainLogs(catalog);
+    }
+
+    private boolean isAbandoned(Run run) {
+        ClusterState state = site.node().state();
+        return !state.isUp(run.node())
+                || state.sessionId(run.node()) != run.session()
+                || (run.node().equals(site.node().self()) && !runs.isActive(run));
+    }
+
+    private void startDueRuns(Catalog catalog, long nowMs) {
+        Optional<String> self = Optional.of(site.node().self());
+        for (Job job : catalog.jobs()) {
+            if (Schedule.isBackupDue(job, nowMs)
+                    && site.reader(job.settings().source()).equals(self)) {
+                start(catalog, job.settings().destination(), Request.backup(job.name(), nowMs));
+            }
+            if (Schedule.isArchiveDue(job, nowMs)
+                    && site.reader(job.settings().source()).equals(self)) {
+                start(
+                        catalog,
+                        job.settings().destination(),
+                        Request.of(Run.Kind.ARCHIVE, job.name()));
+            }
+        }
+        for (Destination each : catalog.destinations()) {
+            if (Schedule.isCleaningDue(catalog, each, nowMs)
+                    && site.reader(new Source.Cluster()).equals(self)) {
+                start(catalog, each.name(), Request.of(Run.Kind.CLEAN, each.name()));
+            }
+        }
+    }
+
+    /**
+     * A run waits for a cleaning, but not for another of its kind, which may make it unnecessary.
+     */
+    private void start(Catalog catalog, String destination, Request request) {
+        boolean duplicate =
+                tasks.running().stream()
+                                .map(Task::request)
+                                .anyMatch(
+                                        each ->
+                                                each.kind() == request.kind()
+                                                        && each.subject().equals(request.subject()))
+                        || catalog.runs().stream()
+                                .anyMatch(
+                                        each ->
+                                                each.kind() == request.kind()
+                                                        && each.destination().equals(destination)
+                                                        && (each.job().isEmpty()
+                                                                || each.job()
+                                                                        .equals(
+                                                                                request
+                                                                                        .subject())));
+        if (!duplicate) {
+            Task _ =
+                    tasks.start(request, task -> new Operations(site, runs, task).perform(request));
+        }
+    }
+
+    private void retainLogs(Catalog catalog) throws InterruptedException {
+        if (ticks++ % RETAIN_TICKS == 0) {
+            retained.clear();
+        }
+        for (DatabaseCatalog.Description set : site.databases().sets()) {
+            Map<String, String> positions =
+                    catalog.jobs().stream()
+                            .filter(
+                                    job ->
+                                            job.settings().archivesLog()
+                                                    && job.settings()
+                                                            .source()
+                                                            .equals(
+                                                                    new Source.Database(
+                                                                            set.name())))
+                            .collect(
+                                    Collectors.toMap(
+                                            job -> job.settings().id(),
+                                            job -> job.archive().position()));
+            if (site.databases().isStarted(set.name())
+                    && !positions.equals(retained.put(set.name(), positions))) {
+                try {
+                    site.databases().open(set.name(), List.of()).retainLog(positions);
+                } catch (IOException unavailable) {
+                    LOG.debug(
+                            "{}: cannot retain the log: {}", set.name(), unavailable.getMessage());
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package io.aplomb.storage.backup.node;
+
+import io.aplomb.cluster.agent.AgentPaths;
+import io.aplomb.cluster.agent.Mounts;
+import io.aplomb.cluster.controller.ClusterState;
+import io.aplomb.cluster.controller.Command;
+import io.aplomb.cluster.controller.Member;
+import io.aplomb.cluster.controller.StoredSecret;
+import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.cluster.pki.SecretCipher;
+import io.aplomb.cluster.secret.SecretSource;
+import io.aplomb.host.backup.DatabaseCatalog;
+import io.aplomb.storage.backup.Source;
+import io.aplomb.storage.restic.Repository;
+import io.aplomb.storage.restic.Restic;
+import io.aplomb.storage.volume.node.VolumeResources;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The cluster node on which backups run, and the things that they reach through it. Thread-safe.
+ *
+ * @param state the node's state directory
+ * @param configuration the daemon's configuration directory
+ */
+public record Site(
+        ClusterNode node,
+        Path state,
+        Path configuration,
+        DatabaseCatalog databases,
+        BackupClient peers) {
+    /** Returns the catalog's store. */
+    public CatalogStore store() {
+        return new CatalogStore(node);
+    }
+
+    /** Returns the values of the cluster's secrets. */
+    public SecretSource secrets() {
+        return SecretSource.of(node::state, state);
+    }
+
+    /** Commits a secret. */
+    public void storeSecret(String name, String value) throws IOException, InterruptedException {
+        StoredSecret secret =
+                new StoredSecret(
+                        SecretCipher.load(state).encrypt(name, value),
+                        "aplomb backup",
+                        System.currentTimeMillis());
+        store().submit(new Command.SetSecret(name, secret, null));
+    }
+
+    /** Prepares the commands for a repository. */
+    public Restic open(Repository repository) throws IOException {
+        Path cache = state.resolve("backup-cache");
+        for (Path each : List.of(runDirectory(), cache)) {
+            Path _ =
+                    Files.createDirectories(
+                            each,
+                            PosixFilePermissions.asFileAttribute(
+                                    PosixFilePermissions.fromString("rwx------")));
+        }
+        return Restic.open(repository, runDirectory(), cache);
+    }
+
+    Path runDirectory() {
+        return AgentPaths.of(node.self(), state).run().resolve("aplomb-backups");
+    }
+
+    /** Returns the online nodes that can run resources. */
+    public List<String> workers() {
+        ClusterState now = node.state();
+        return now.membership().members().stream()
+                .filter(Member::runsResources)
+                .map(Member::name)
+                .filter(now::isUp)
+                .toList();
+    }
+
+    /** Returns the node that reads a source now, or empty if none can. */
+    public Optional<String> reader(Source source) {
+        List<String> nodes =
+                switch (source) {
+                    case Source.Database(String set) ->
+                            databases.find(set).map(DatabaseCatalog.Description::primary).stream()
+                                    .toList();
+                    case Source.SharedVolume(String name) ->
+                            new VolumeResources(node.state()).runningOn(name);
+                    case Source.Directory directory -> directory.nodes();
+                    case Source.Cluster _ -> workers();
+                };
+        return nodes.stream().filter(node.state()::isUp).findFirst();
+    }
+
+    /** Returns the local directory of a volume or a directory. */
+    Path directory(Source source) throws IOException {
+        if (source instanceof Source.SharedVolume(String name)) {
+            Optional<Path> path = new VolumeResources(node.state()).directory(name).map(Path::of);
+            if (path.isEmpty()
+                    || Mounts.read()
+                            .at(path.get())
+                            .filter(mount -> mount.type().contains("gluster"))
+                            .isEmpty()) {
+                throw new IOException(
+                        "the volume %s is not mounted on %s".formatted(name, node.self()));
+            }
+            return path.get();
+        }
+        return Path.of(((Source.Directory) source).path());
+    }
+}

@@ -1,0 +1,471 @@
+package io.aplomb.storage.restic;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
+import io.aplomb.host.backup.BackupEngine;
+import io.aplomb.host.file.AtomicFile;
+import io.aplomb.host.process.ProcessRunner;
+import io.aplomb.storage.backup.Location;
+import io.aplomb.storage.backup.RepositoryLock;
+import io.aplomb.storage.backup.Snapshot;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * The commands of restic on one repository. The password and the credentials are passed in the
+ * environment or in a private file. Only {@link #progress} is thread-safe.
+ *
+ * <p>Reading takes no lock, so the lock of a lost cluster cannot prevent a restore, and a
+ * repository may be read-only. The caller must keep its own removals from running meanwhile.
+ */
+public final class Restic implements AutoCloseable {
+    /** The limit of a command that transfers little data. */
+    private static final Duration SHORT_LIMIT = Duration.ofMinutes(15);
+
+    private static final int MAX_OUTPUT_BYTES = 256 << 20;
+    private static final int TAIL_BYTES = 8192;
+    private static final int FORGET_BATCH = 2000;
+    private static final String SSH_HOST = "repository";
+
+    /** The name of the only file in a snapshot of a text. */
+    private static final String TEXT_FILE = "content";
+
+    /**
+     * Connects two programs. The first argument is the directory for the output, and the second is
+     * the length of the first command. It prints the exit status of each.
+     */
+    private static final String PIPELINE =
+            """
+            "${@:3:$2}" 2>"$1/errors.0" | "${@:3+$2}" >"$1/output" 2>"$1/errors.1"
+            echo "${PIPESTATUS[@]}"
+            """;
+
+    private final String program;
+    private final ScratchDirectory files;
+    private final Map<String, String> environment = new HashMap<>(Programs.ENVIRONMENT);
+    private final List<String> options = new ArrayList<>();
+
+    /**
+     * A snapshot that has been written.
+     *
+     * @param snapshot its short identifier
+     */
+    public record Stored(String snapshot, long files, long bytes) {}
+
+    private Restic(String program, ScratchDirectory files) {
+        this.program = program;
+        this.files = files;
+    }
+
+    /**
+     * Prepares the commands, without contacting the repository.
+     *
+     * @param run a private directory for temporary files
+     * @param cache a private directory for restic's copy of the index
+     */
+    public static Restic open(Repository repository, Path run, Path cache) throws IOException {
+        String program = Programs.find("restic", "restic");
+        Restic restic =
+                new Restic(program, ScratchDirectory.create(run, UUID.randomUUID().toString()));
+        try {
+            restic.environment.put("RESTIC_PASSWORD", repository.password());
+            restic.environment.put("RESTIC_CACHE_DIR", cache.toString());
+            restic.environment.put("RESTIC_PROGRESS_FPS", "0.5");
+            restic.environment.put("RESTIC_REPOSITORY", restic.locate(repository));
+            return restic;
+        } catch (IOException failed) {
+            restic.close();
+            throw failed;
+        }
+    }
+
+    private String locate(Repository repository) throws IOException {
+        return switch (Location.parse(repository.location())
+                .orElseThrow(() -> new IOException("invalid location: " + repository.location()))) {
+            case Location.Mounted(String path) -> path;
+            case Location.S3(String url) -> {
+                String[] keys = repository.credentials().strip().split(":", 2);
+                if (keys.length < 2) {
+                    throw new IOException(
+                            "the credentials for S3 have the form ACCESS_KEY:SECRET_KEY");
+                }
+                environment.put("AWS_ACCESS_KEY_ID", keys[0]);
+                environment.put("AWS_SECRET_ACCESS_KEY", keys[1]);
+                yield "s3:" + url;
+            }
+            case Location.Sftp server -> {
+                String ssh = Programs.find("ssh", "openssh-client");
+                options.add(
+                        "--option=sftp.command=%s -F %s %s -s sftp"
+                                .formatted(ssh, configureSsh(server, repository), SSH_HOST));
+                yield "sftp:%s:%s".formatted(SSH_HOST, server.path());
+            }
+        };
+    }
+
+    private Path configureSsh(Location.Sftp server, Repository repository) throws IOException {
+        AtomicFile.write(
+                file("key"),
+                (repository.credentials().strip() + "\n").getBytes(StandardCharsets.UTF_8),
+                AtomicFile.Mode.PRIVATE,
+                AtomicFile.Option.NO_SYNC);
+        Path _ = Files.writeString(file("known_hosts"), repository.knownHosts());
+        return Files.writeString(
+                file("ssh_config"),
+                String.join(
+                        "\n",
+                        "HostName " + server.host(),
+                        "User " + server.user(),
+                        "Port " + server.port(),
+                        "IdentityFile " + file("key"),
+                        "IdentitiesOnly yes",
+                        "UserKnownHostsFile " + file("known_hosts"),
+                        "GlobalKnownHostsFile /dev/null",
+                        "StrictHostKeyChecking "
+                                + (repository.knownHosts().isEmpty() ? "accept-new" : "yes"),
+                        "BatchMode yes",
+                        "ConnectTimeout 20",
+                        "ServerAliveInterval 15",
+                        ""));
+    }
+
+    private Path file(String name) {
+        return files.path().resolve(name);
+    }
+
+    /** Creates the repository. */
+    public void create() throws IOException, InterruptedException {
+        String _ = query("", "init");
+    }
+
+    /** Returns the keys of the SSH server, including one that was just accepted; else nothing. */
+    public String knownHosts() throws IOException {
+        return Files.exists(file("known_hosts")) ? Files.readString(file("known_hosts")) : "";
+    }
+
+    /** Requires the repository to exist and the password to open it. */
+    public void probe() throws IOException, InterruptedException {
+        String _ = query("", "cat", "config", "--no-lock");
+    }
+
+    /** Stores the contents of a directory, without the file systems that are mounted below it. */
+    public Stored storeDirectory(Path directory, List<String> excluded, Map<String, String> tags)
+            throws IOException, InterruptedException {
+        List<String> arguments = new ArrayList<>(List.of("--one-file-system"));
+        excluded.forEach(each -> arguments.add("--exclude=" + each));
+        arguments.add(".");
+        pipe(List.of("true"), backup(tags, arguments), Map.of(), directory);
+        return summary(tail("output"));
+    }
+
+    /** Stores files under their absolute paths. Fails if one of them disappears meanwhile. */
+    public Stored storeFiles(List<Path> paths, Map<String, String> tags)
+            throws IOException, InterruptedException {
+        Path list = Files.write(file("files"), paths.stream().map(Path::toString).toList());
+        pipe(
+                List.of("true"),
+                backup(tags, List.of("--force", "--files-from-verbatim=" + list)),
+                Map.of(),
+                Path.of("/"));
+        Stored stored = summary(tail("output"));
+        if (stored.files() != paths.size() || !paths.stream().allMatch(Files::exists)) {
+            throw new IOException("a file was removed while it was being stored");
+        }
+        return stored;
+    }
+
+    /** Stores the output of a program. If that fails, restic may still write a snapshot. */
+    public Stored storeOutput(BackupEngine.Dump dump, Map<String, String> tags)
+            throws IOException, InterruptedException {
+        pipe(
+                withoutSecrets(dump.command()),
+                backup(tags, List.of("--stdin", "--stdin-filename=" + dump.fileName())),
+                dump.environment(),
+                Path.of("/"));
+        return summary(tail("output"));
+    }
+
+    /** Stores a text, without writing it to a local disk. */
+    public Stored storeText(String text, Map<String, String> tags)
+            throws IOException, InterruptedException {
+        return summary(
+                execute(backup(tags, List.of("--stdin", "--stdin-filename=" + TEXT_FILE)), text));
+    }
+
+    private List<String> backup(Map<String, String> tags, List<String> arguments) {
+        List<String> command = command("backup", "--json");
+        new TreeMap<>(tags)
+                .forEach(
+                        (key, value) ->
+                                command.add(
+                                        "--tag=%s=%s"
+                                                .formatted(
+                                                        key,
+                                                        URLEncoder.encode(
+                                                                value, StandardCharsets.UTF_8))));
+        command.addAll(arguments);
+        return command;
+    }
+
+    private static Stored summary(String output) throws IOException {
+        JsonObject summary =
+                lastMessage(output, "summary")
+                        .orElseThrow(() -> new IOException("restic has reported no snapshot"));
+        return new Stored(
+                summary.get("snapshot_id").getAsString().substring(0, 8),
+                summary.get("total_files_processed").getAsLong(),
+                summary.get("total_bytes_processed").getAsLong());
+    }
+
+    private static Optional<JsonObject> lastMessage(String output, String type) {
+        String start = "{\"message_type\":\"" + type + "\"";
+        try {
+            return output.lines()
+                    .filter(line -> line.contains(start) && line.endsWith("}"))
+                    .reduce((_, last) -> last)
+                    .map(
+                            line ->
+                                    JsonParser.parseString(line.substring(line.indexOf(start)))
+                                            .getAsJsonObject());
+        } catch (JsonParseException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the amount and the rate of the data that is being stored; empty if unknown. */
+    public String progress() {
+        try {
+            return lastMessage(tail("output"), "status")
+                    .filter(status -> status.has("bytes_done") && status.has("seconds_elapsed"))
+                    .map(
+                            status -> {
+                                long bytes = status.get("bytes_done").getAsLong();
+                                return "%s at %s/s"
+                                        .formatted(
+                                                ScratchDirectory.size(bytes),
+                                                ScratchDirectory.size(
+                                                        bytes
+                                                                / Math.max(
+                                                                        1,
+                                                                        status.get(
+                                                                                        "seconds_elapsed")
+                                                                                .getAsLong())));
+                            })
+                    .orElse("");
+        } catch (IOException _) {
+            return "";
+        }
+    }
+
+    /** Returns the text of a snapshot that {@link #storeText} has written. */
+    public String readText(String snapshot) throws IOException, InterruptedException {
+        return query("", "dump", "--no-lock", snapshot, "/" + TEXT_FILE);
+    }
+
+    /** Passes the file of a snapshot that {@link #storeOutput} has written to a program. */
+    public void feed(Snapshot snapshot, List<String> consumer)
+            throws IOException, InterruptedException {
+        pipe(
+                command("dump", "--no-lock", snapshot.id(), snapshot.paths().getFirst()),
+                withoutSecrets(consumer),
+                Map.of(),
+                Path.of("/"));
+    }
+
+    /** Extracts a snapshot into a directory, and reads the files again to compare them. */
+    public void extract(String snapshot, Path target) throws IOException, InterruptedException {
+        pipe(
+                List.of("true"),
+                command("restore", "--no-lock", snapshot, "--verify", "--target=" + target),
+                Map.of(),
+                Path.of("/"));
+    }
+
+    /** Returns all snapshots. */
+    public List<Snapshot> snapshots() throws IOException, InterruptedException {
+        JsonElement all = JsonParser.parseString(query("", "snapshots", "--json", "--no-lock"));
+        List<Snapshot> snapshots = new ArrayList<>();
+        for (JsonElement each :
+                all.isJsonArray() ? all.getAsJsonArray().asList() : List.<JsonElement>of()) {
+            JsonObject it = each.getAsJsonObject();
+            Map<String, String> tags = new HashMap<>();
+            for (String tag : texts(it, "tags")) {
+                if (tag.matches("\\w+=([\\w.*+-]|%\\p{XDigit}{2})*")) {
+                    tags.put(
+                            tag.substring(0, tag.indexOf('=')),
+                            URLDecoder.decode(
+                                    tag.substring(tag.indexOf('=') + 1), StandardCharsets.UTF_8));
+                }
+            }
+            snapshots.add(
+                    new Snapshot(it.get("id").getAsString(), timeMs(it), tags, texts(it, "paths")));
+        }
+        return snapshots;
+    }
+
+    private static List<String> texts(JsonObject object, String name) {
+        return object.has(name)
+                ? object.getAsJsonArray(name).asList().stream()
+                        .map(JsonElement::getAsString)
+                        .toList()
+                : List.of();
+    }
+
+    private static long timeMs(JsonObject object) {
+        return OffsetDateTime.parse(object.get("time").getAsString()).toInstant().toEpochMilli();
+    }
+
+    /** Returns the locks. Fails if one is released meanwhile. */
+    public List<RepositoryLock> locks() throws IOException, InterruptedException {
+        List<RepositoryLock> locks = new ArrayList<>();
+        for (String id : query("", "list", "locks", "--no-lock", "--quiet").lines().toList()) {
+            JsonObject lock =
+                    JsonParser.parseString(query("", "cat", "lock", id, "--no-lock", "--quiet"))
+                            .getAsJsonObject();
+            locks.add(
+                    new RepositoryLock(
+                            lock.get("hostname").getAsString(),
+                            lock.get("pid").getAsInt(),
+                            timeMs(lock)));
+        }
+        return locks;
+    }
+
+    /** Removes all locks. restic cannot remove a single one. */
+    public void removeLocks() throws IOException, InterruptedException {
+        String _ = query("", "unlock", "--remove-all");
+    }
+
+    /** Removes snapshots, and then the data that only they use. */
+    public void remove(List<Snapshot> snapshots) throws IOException, InterruptedException {
+        for (int from = 0; from < snapshots.size(); from += FORGET_BATCH) {
+            List<String> command = command("forget");
+            snapshots.stream()
+                    .skip(from)
+                    .limit(FORGET_BATCH)
+                    .forEach(each -> command.add(each.id()));
+            if (from + FORGET_BATCH >= snapshots.size()) {
+                // Logs are not archived meanwhile, so the amount of data that is rewritten is
+                // bounded.
+                command.addAll(List.of("--prune", "--max-repack-size=2G"));
+            }
+            pipe(List.of("true"), command, Map.of(), Path.of("/"));
+        }
+    }
+
+    private List<String> command(String... arguments) {
+        List<String> command = new ArrayList<>(List.of(program));
+        command.addAll(options);
+        command.addAll(List.of(arguments));
+        return command;
+    }
+
+    /** The database's account must not see the keys of the repository. */
+    private static List<String> withoutSecrets(List<String> command) {
+        return Stream.concat(
+                        Stream.of(
+                                "env",
+                                "--unset=RESTIC_PASSWORD",
+                                "--unset=AWS_ACCESS_KEY_ID",
+                                "--unset=AWS_SECRET_ACCESS_KEY"),
+                        command.stream())
+                .toList();
+    }
+
+    private String query(String input, String... arguments)
+            throws IOException, InterruptedException {
+        return execute(command(arguments), input);
+    }
+
+    private String execute(List<String> command, String input)
+            throws IOException, InterruptedException {
+        ProcessRunner.Result result =
+                new ProcessRunner(command)
+                        .environment(environment)
+                        .directory("/")
+                        .input(input)
+                        .capture(MAX_OUTPUT_BYTES)
+                        .run(SHORT_LIMIT.toSeconds(), TimeUnit.SECONDS);
+        if (result.status() != 0) {
+            throw Programs.failure("restic", result.status(), result.errors());
+        }
+        return result.output();
+    }
+
+    /** Fails unless both programs succeed. They are killed if the daemon dies. */
+    private void pipe(
+            List<String> first, List<String> second, Map<String, String> variables, Path directory)
+            throws IOException, InterruptedException {
+        List<String> bound = List.of("setpriv", "--pdeathsig", "KILL", "--");
+        List<String> command = new ArrayList<>(bound);
+        command.addAll(
+                List.of(
+                        "bash",
+                        "-c",
+                        PIPELINE,
+                        "bash",
+                        files.path().toString(),
+                        Integer.toString(bound.size() + first.size())));
+        Stream.of(bound, first, bound, second).forEach(command::addAll);
+        ProcessRunner.Result result =
+                new ProcessRunner(command)
+                        .environment(environment)
+                        .addEnvironment(variables)
+                        .directory(directory.toString())
+                        .capture(TAIL_BYTES)
+                        .run(Programs.LONG_LIMIT.toSeconds(), TimeUnit.SECONDS);
+        if (result.status() != 0) {
+            throw Programs.failure("restic", result.status(), result.errors());
+        }
+        List<String> problems = new ArrayList<>();
+        List<String> statuses = List.of(result.output().strip().split(" "));
+        for (int i = 0; i < statuses.size(); i++) {
+            if (!statuses.get(i).equals("0")) {
+                String name =
+                        (i == 0 ? first : second).contains(program)
+                                ? "restic"
+                                : i == 0 ? "the dump" : "the extraction";
+                problems.add(
+                        Programs.failure(
+                                        name,
+                                        Integer.parseInt(statuses.get(i)),
+                                        tail("errors." + i))
+                                .getMessage());
+            }
+        }
+        if (!problems.isEmpty()) {
+            throw new IOException(String.join("; ", problems));
+        }
+    }
+
+    private String tail(String name) throws IOException {
+        try (InputStream in = Files.newInputStream(file(name))) {
+            in.skipNBytes(Math.max(0, Files.size(file(name)) - TAIL_BYTES));
+            return new String(in.readNBytes(TAIL_BYTES), StandardCharsets.UTF_8);
+        }
+    }
+
+    /** Removes the temporary files. */
+    @Override
+    public void close() {
+        files.close();
+    }
+}
