@@ -22,6 +22,7 @@ import io.aplomb.sites.node.Sites;
 import io.aplomb.storage.backup.node.BackupClient;
 import io.aplomb.storage.backup.node.Backups;
 import io.aplomb.storage.backup.node.Site;
+import io.aplomb.storage.drbd.node.DrbdVolumes;
 import io.aplomb.storage.rsync.Mirrors;
 import io.aplomb.storage.volume.node.Volumes;
 import java.io.IOException;
@@ -44,6 +45,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
     private final CacheReplication caches;
     private final Databases databases;
     private final Volumes volumes = new Volumes();
+    private final DrbdVolumes drbd = new DrbdVolumes();
     private final Mirrors mirrors;
     private final Backups backups = new Backups();
     private final Sites sites;
@@ -88,6 +90,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
                                 Stream.concat(
                                                 Stream.of(
                                                         databases.agent(),
+                                                        drbd.agent(),
                                                         mirrors.agent(),
                                                         sites.agent()),
                                                 volumes.agents().stream())
@@ -102,6 +105,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
         cluster.lifecycle().followRoutes(components::routes);
         caches.start(cluster.peers());
         cluster.lifecycle().followNodes(databases::attach);
+        cluster.lifecycle().followNodes(drbd::attach);
         volumes.start(cluster.lifecycle()::node, cluster.volumeServers());
         cluster.lifecycle()
                 .followNodes(started -> mirrors.attach(started, sites.streams(cluster.streams())));
@@ -125,6 +129,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
                 .with(Databases.SERVICE, databases::handle)
                 .with(Volumes.SERVICE, volumes::handle)
                 .with(Backups.SERVICE, backups::handle)
+                .with(DrbdVolumes.SERVICE, drbd::handle)
                 .with(Mirrors.SERVICE, mirrors::handle)
                 .withStream(Mirrors.SERVICE, mirrors::serve)
                 .with(CacheReplication.SERVICE, caches::handle)
@@ -195,6 +200,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
         components.detach();
         databases.close();
         volumes.close();
+        drbd.close();
         mirrors.close();
         backups.close();
         sites.close();
@@ -211,6 +217,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
                 cluster;
                 caches;
                 sites;
+                drbd;
                 databases) {
             acme.close();
             volumes.close();

@@ -29,6 +29,7 @@ import io.aplomb.host.rpc.AdminHandler;
 import io.aplomb.host.rpc.Caller;
 import io.aplomb.sites.node.Sites;
 import io.aplomb.storage.backup.node.CatalogStore;
+import io.aplomb.storage.drbd.node.DrbdStore;
 import io.aplomb.storage.rsync.MirrorClient;
 import io.aplomb.storage.rsync.MirrorStatuses;
 import io.aplomb.storage.volume.node.VolumeStore;
@@ -45,6 +46,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -258,8 +260,12 @@ final class NodeRpcRouter implements Peers, MachineStreams, AutoCloseable {
 
     private ClusterOverview cluster(ClusterNode node) {
         return ClusterStatusMapper.of(node.state(), node.view(), clock.instant())
-                .withVolumes(new VolumeStore(node).statuses())
-                .withBackups(new CatalogStore(node).statuses());
+                .withBackups(new CatalogStore(node).statuses())
+                .withVolumes(
+                        Stream.concat(
+                                        new VolumeStore(node).statuses().stream(),
+                                        new DrbdStore(node).statuses().stream())
+                                .toList());
     }
 
     synchronized PlatformSnapshot snapshot() throws IOException {

@@ -5,6 +5,7 @@ import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.MirrorStatus;
 import io.aplomb.api.platform.SiteStatus;
 import io.aplomb.api.platform.VolumeStatus;
+import io.aplomb.doctor.gather.DrbdResourceFiles;
 import io.aplomb.doctor.gather.RunningCluster;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,7 @@ record ReplicatedData(
     static ReplicatedData of(Map<String, String> environment) {
         return new ReplicatedData(
                 RunningCluster.databases(environment),
-                RunningCluster.volumes(environment),
+                DrbdResourceFiles.withUnmanaged(RunningCluster.volumes(environment)),
                 RunningCluster.mirrors(environment),
                 RunningCluster.backups(environment),
                 RunningCluster.site(environment));

@@ -5,7 +5,8 @@ import {number} from './format.js';
 import {tag} from './parts.js';
 import {known, t} from './messages.js';
 
-const STATES = {healthy: 'up', online: 'up', stopped: 'down', unavailable: 'down', 'split-brain': 'down', 'no-disk': 'down'};
+const STATES = {healthy: 'up', online: 'up', primary: 'up', secondary: 'up',
+  stopped: 'down', unavailable: 'down', 'split-brain': 'down', 'no-disk': 'down'};
 
 const state = name => tag(STATES[name] ?? 'failing', known('volume.state.', name));
 
@@ -14,7 +15,13 @@ export function volumes(all) {
   return all.map(volume => html`<section class="volume"><h2>${t('volume.title', volume.name)} ${state(volume.state)}</h2>
     <div class="wide"><table><thead><tr><th scope="col">${t('machine')}</th><th scope="col">${t('volume.brick')}</th>
       <th scope="col">${t('machine.state')}</th><th scope="col" class="n">${t('volume.heals')}</th><th scope="col" class="n">${t('volume.used')}</th></tr></thead>
-      <tbody>${volume.bricks.map(row)}</tbody></table></div></section>`);
+      <tbody>${volume.bricks.map(row)}</tbody></table></div>
+    ${volume.resync ? resync(volume.resync) : nothing}</section>`);
+}
+
+function resync({remainingBytes, sizeBytes, bytesPerSecond}) {
+  const percent = Math.floor(100 - 100 * remainingBytes / Math.max(1, sizeBytes));
+  return html`<p>${t('volume.resync', number(percent, 0), number(bytesPerSecond / 2 ** 20, 1))}</p>`;
 }
 
 function row(brick) {

@@ -65,17 +65,26 @@ public final class Guest implements AutoCloseable {
      */
     public static Guest boot(Path directory, List<String> modules, List<String> qemuOptions)
             throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(qemuCommand(directory));
+        return boot(List.of(), directory, modules, qemuOptions);
+    }
+
+    /**
+     * Boots a guest through a launcher, such as nsenter(1). The guest has the root file system that
+     * the launcher leads to, and the caller must end QEMU if the launcher is its parent.
+     */
+    public static Guest boot(
+            List<String> launcher, Path directory, List<String> modules, List<String> qemuOptions)
+            throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(launcher);
+        command.addAll(List.of("env", "-C", directory.toString()));
+        command.addAll(qemuCommand(directory));
         command.addAll(qemuOptions);
         Files.createDirectories(directory.resolve("share"));
         buildInitrd(directory, modules);
-        Process qemu =
-                new ProcessBuilder(command)
-                        .directory(directory.toFile())
-                        .redirectErrorStream(true)
-                        .start();
+        Process qemu = new ProcessBuilder(command).redirectErrorStream(true).start();
         Guest guest = new Guest(directory, qemu);
-        Thread _ = Thread.ofVirtual().start(guest::readOutput);
+        // A virtual thread would keep its carrier while it reads from the pipe.
+        Thread _ = Thread.ofPlatform().daemon().start(guest::readOutput);
         try {
             String _ = guest.awaitSuccess("boot");
             return guest;

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -143,6 +144,11 @@ public record ClusterState(
     public boolean isUp(String node) {
         NodeSession session = sessions.get(node);
         return session != null && session.up();
+    }
+
+    /** Returns a transient attribute of a node. */
+    public Optional<String> attribute(String node, String name) {
+        return Optional.ofNullable(Cibs.transients(status(node)).get(name));
     }
 
     /** Returns a cluster property, or null if it is unset. */

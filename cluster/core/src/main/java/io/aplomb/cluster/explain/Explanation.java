@@ -76,7 +76,28 @@ public final class Explanation {
             line(messages.get("resource.blocked"));
         }
         trace.nodeScores().forEach(nodeScore -> appendNodeScore(trace, nodeScore));
+        promotionNotes(name);
         changes(name, trace);
+    }
+
+    /**
+     * An agent can give its reason for a promotion score in the attribute {@code
+     * promotion-note-RESOURCE}.
+     */
+    private void promotionNotes(String name) {
+        String attribute = "promotion-note-" + name.replaceFirst("-clone$", "");
+        for (Element node : cib.childOrEmpty("status").children("node_state")) {
+            node.childOrEmpty("transient_attributes").children("instance_attributes").stream()
+                    .flatMap(set -> set.children("nvpair").stream())
+                    .filter(pair -> attribute.equals(pair.attribute("name")))
+                    .forEach(
+                            pair ->
+                                    line(
+                                            messages.format(
+                                                    "resource.notPromoted",
+                                                    node.attribute("uname", ""),
+                                                    pair.attribute("value", ""))));
+        }
     }
 
     private static String list(List<String> items) {

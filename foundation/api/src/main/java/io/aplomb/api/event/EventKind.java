@@ -111,6 +111,12 @@ public enum EventKind {
     HEAL_BLOCKED(Phase.DETECTION, Significance.TROUBLE),
     /** No file of a volume is in that condition any more. */
     HEAL_UNBLOCKED(null, Significance.ORDINARY),
+    /** One copy of a DRBD volume lacks writes. The subject is the volume. */
+    COPY_OUTDATED(Phase.DETECTION, Significance.TROUBLE),
+    /** Both copies are equal again. */
+    COPY_CURRENT(null, Significance.ORDINARY),
+    /** An administrator has chosen one of the copies. */
+    COPY_FORCED(Phase.TAKEOVER, Significance.MOVE),
     /** The configuration or the membership was changed. */
     CONFIGURATION(Phase.CAUSE, Significance.SIGN),
 
@@ -185,6 +191,7 @@ public enum EventKind {
         return switch (this) {
             case SERVER_UP -> SERVER_DOWN;
             case NODE_UP -> NODE_LOST;
+            case COPY_CURRENT -> COPY_OUTDATED;
             case BRICK_UP -> BRICK_DOWN;
             case HEAL_UNBLOCKED -> HEAL_BLOCKED;
             default -> null;

@@ -1,6 +1,7 @@
 package io.aplomb.api.platform;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Immutable status of a replicated volume.
@@ -10,6 +11,7 @@ import java.util.List;
  * @param layout the kind of replication, such as {@code 2 copies and an arbiter}
  * @param directory the mount point; empty if the cluster does not mount the volume
  * @param mountedOn the nodes on which the cluster has mounted it
+ * @param resync the running resynchronization of a DRBD volume, if any
  */
 public record VolumeStatus(
         String name,
@@ -19,12 +21,38 @@ public record VolumeStatus(
         String directory,
         List<String> mountedOn,
         List<BrickStatus> bricks,
-        List<VolumeProblem> problems) {
+        List<VolumeProblem> problems,
+        @Nullable Resync resync) {
     /** Copies the lists. */
     public VolumeStatus {
         mountedOn = List.copyOf(mountedOn);
         bricks = List.copyOf(bricks);
         problems = List.copyOf(problems);
+    }
+
+    /** Creates the status of a volume without a resynchronization. */
+    public VolumeStatus(
+            String name,
+            String engine,
+            String state,
+            String layout,
+            String directory,
+            List<String> mountedOn,
+            List<BrickStatus> bricks,
+            List<VolumeProblem> problems) {
+        this(name, engine, state, layout, directory, mountedOn, bricks, problems, null);
+    }
+
+    /**
+     * The progress of a resynchronization.
+     *
+     * @param sizeBytes the size of the device
+     */
+    public record Resync(long remainingBytes, long sizeBytes, long bytesPerSecond) {
+        /** Returns the share of the device that is equal on both nodes. */
+        public long percent() {
+            return 100 * (sizeBytes - remainingBytes) / Math.max(1, sizeBytes);
+        }
     }
 
     /**
@@ -33,7 +61,8 @@ public record VolumeStatus(
      * @param set the number of the replica set, from 1; the bricks of a set hold the same files
      * @param arbiter whether it holds only names and attributes
      * @param state {@code online}, {@code stopped}, {@code unconnected}, {@code no-disk} or {@code
-     *     unknown}
+     *     unknown}; for DRBD, {@code primary}, {@code secondary}, {@code syncing} or {@code
+     *     outdated} in place of the first and third
      * @param pendingHeals the files and directories with changes that another brick lacks
      * @param sizeBytes the size of its file system; 0 if unknown
      */

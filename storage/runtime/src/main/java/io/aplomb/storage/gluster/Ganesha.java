@@ -3,6 +3,7 @@ package io.aplomb.storage.gluster;
 import io.aplomb.linux.ChildProcess;
 import io.aplomb.linux.Processes;
 import io.aplomb.linux.RunningProcess;
+import io.aplomb.storage.program.Program;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;

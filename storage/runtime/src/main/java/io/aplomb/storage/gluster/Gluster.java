@@ -1,6 +1,7 @@
 package io.aplomb.storage.gluster;
 
 import io.aplomb.host.process.ProcessRunner;
+import io.aplomb.storage.program.Program;
 import io.aplomb.storage.volume.Brick;
 import io.aplomb.storage.volume.Conflict;
 import io.aplomb.storage.volume.Definition;

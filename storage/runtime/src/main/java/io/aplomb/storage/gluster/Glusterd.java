@@ -1,6 +1,7 @@
 package io.aplomb.storage.gluster;
 
 import io.aplomb.linux.ProcessTable;
+import io.aplomb.storage.program.Program;
 import io.aplomb.storage.volume.GlusterReply;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -19,7 +19,7 @@ final class ClientResources {
     static final Duration LIMIT = Duration.ofSeconds(150);
 
     /** A failed start is forgotten after this time, and so is tried again. */
-    private static final String RETRY = "failure-timeout=10s";
+    static final String RETRY = "failure-timeout=10s";
 
     private ClientResources() {}
 

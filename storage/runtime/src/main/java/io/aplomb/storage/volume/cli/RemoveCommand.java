@@ -19,7 +19,7 @@ final class RemoveCommand {
 
     private RemoveCommand() {}
 
-    private record Removal(String name, boolean destroyed) {}
+    record Removal(String name, boolean destroyed) {}
 
     static int run(Session session) throws CommandFailure, IOException, InterruptedException {
         String name = session.parse(List.of("NAME"), Set.of("--force"), Set.of(DESTROY)).getFirst();

@@ -10,15 +10,20 @@ import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Member;
 import io.aplomb.host.control.PlatformJson;
+import io.aplomb.storage.drbd.DrbdVolume;
+import io.aplomb.storage.drbd.node.DrbdClient;
+import io.aplomb.storage.drbd.node.DrbdStore;
 import io.aplomb.storage.gluster.Gluster;
 import io.aplomb.storage.volume.Brick;
 import io.aplomb.storage.volume.Volume;
+import io.aplomb.storage.volume.VolumeEngine;
 import io.aplomb.storage.volume.node.ServerClient;
 import io.aplomb.storage.volume.node.VolumeResources;
 import io.aplomb.storage.volume.node.VolumeStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** One run of a subcommand of {@code aplomb volume}. Not thread-safe. */
 final class Session {
@@ -147,10 +153,47 @@ final class Session {
         return peers;
     }
 
+    DrbdStore drbd() {
+        return new DrbdStore(store.node());
+    }
+
+    /** Returns the client for a node's copy of a DRBD volume. */
+    DrbdClient drbd(String node, String name) {
+        return new DrbdClient(peers.transport(), node, name);
+    }
+
+    /** Returns the names of the volumes of both engines. */
+    List<String> names() {
+        return Stream.concat(
+                        store.all().stream().map(Volume::name),
+                        drbd().all().stream().map(DrbdVolume::name))
+                .sorted()
+                .toList();
+    }
+
+    VolumeStatus status(String name) throws CommandFailure {
+        Optional<DrbdVolume> mirrored = drbd().find(name);
+        return mirrored.isPresent() ? drbd().status(mirrored.get()) : store.status(observe(name));
+    }
+
+    /** Returns whether the arguments ask for DRBD, or name a volume of that engine. */
+    boolean concernsDrbd() {
+        List<String> line = call.arguments();
+        String engine = VolumeEngine.DRBD.label();
+        return line.contains("--engine=" + engine)
+                || Collections.indexOfSubList(line, List.of("--engine", engine)) >= 0
+                || line.stream()
+                        .skip(1)
+                        .filter(each -> !each.startsWith("-"))
+                        .findFirst()
+                        .flatMap(drbd()::find)
+                        .isPresent();
+    }
+
     Volume volume(String name) throws CommandFailure {
         Optional<Volume> volume = store.find(name);
         if (volume.isEmpty()) {
-            List<String> names = store.all().stream().map(Volume::name).toList();
+            List<String> names = names();
             throw CommandFailure.because(
                     "there is no volume '%s'".formatted(name),
                     names.isEmpty()
@@ -224,7 +267,7 @@ final class Session {
 
     /** Prints the state in which a command has left a volume, and returns the exit code 0. */
     int finish(String name) throws CommandFailure {
-        VolumeStatus status = store.status(observe(name));
+        VolumeStatus status = status(name);
         return print(status, VolumeText.text(status));
     }
 

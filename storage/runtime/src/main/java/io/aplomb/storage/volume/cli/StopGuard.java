@@ -4,6 +4,9 @@ import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.Tool;
 import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.storage.drbd.DrbdDiagnosis;
+import io.aplomb.storage.drbd.DrbdVolume;
+import io.aplomb.storage.drbd.node.DrbdStore;
 import io.aplomb.storage.volume.BrickState;
 import io.aplomb.storage.volume.Safety;
 import io.aplomb.storage.volume.Volume;
@@ -87,6 +90,10 @@ public record StopGuard(ServerClient peers, Tool pcs) implements Tool {
                                                 "%s does not report, and may have the only good copy of volume %s"
                                                         .formatted(each, volume.name())));
             }
+        }
+        DrbdStore mirrored = new DrbdStore(node);
+        for (DrbdVolume volume : mirrored.all()) {
+            DrbdDiagnosis.objectionToStop(mirrored.current(volume), leaving).ifPresent(found::add);
         }
         return found;
     }

@@ -8,6 +8,7 @@ import java.util.List;
 /** The Prometheus metrics of volumes. */
 final class VolumeMetrics {
     private static final String PREFIX = "aplomb_volume_";
+    private static final List<String> SERVING = List.of("online", "primary", "secondary");
 
     private VolumeMetrics() {}
 
@@ -23,7 +24,17 @@ final class VolumeMetrics {
                         "The files with changes that another brick lacks.");
         var size = page.gauge(PREFIX + "brick_size_bytes", "The size of the brick's file system.");
         var free = page.gauge(PREFIX + "brick_free_bytes", "The free space on it.");
+        var remaining =
+                page.gauge(
+                        PREFIX + "resync_remaining_bytes",
+                        "The amount that a resynchronization has yet to copy.");
+        var rate = page.gauge(PREFIX + "resync_bytes_per_second", "Its speed.");
         for (VolumeStatus volume : volumes) {
+            VolumeStatus.Resync resync = volume.resync();
+            if (resync != null) {
+                remaining.add((double) resync.remainingBytes(), List.of("volume", volume.name()));
+                rate.add((double) resync.bytesPerSecond(), List.of("volume", volume.name()));
+            }
             state.add(1, List.of("volume", volume.name(), "state", volume.state()));
             problems.add(volume.problems().size(), List.of("volume", volume.name()));
             for (BrickStatus brick : volume.bricks()) {
@@ -35,7 +46,7 @@ final class VolumeMetrics {
                                 brick.node(),
                                 "path",
                                 brick.path());
-                online.add(brick.state().equals("online") ? 1 : 0, labels);
+                online.add(SERVING.contains(brick.state()) ? 1 : 0, labels);
                 if (brick.sizeBytes() > 0) {
                     pending.add((double) brick.pendingHeals(), labels);
                     size.add((double) brick.sizeBytes(), labels);

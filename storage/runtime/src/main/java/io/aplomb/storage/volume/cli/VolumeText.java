@@ -5,7 +5,7 @@ import io.aplomb.api.platform.VolumeStatus.BrickStatus;
 import io.aplomb.api.platform.VolumeStatus.VolumeProblem;
 import io.aplomb.base.TextTable;
 import io.aplomb.cluster.cli.CommandFailure;
-import io.aplomb.storage.volume.Volume;
+import io.aplomb.storage.volume.VolumeEngine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -25,11 +25,8 @@ final class VolumeText {
             return session.finish(named.getFirst());
         }
         List<VolumeStatus> all = new ArrayList<>();
-        for (String name :
-                named.isEmpty()
-                        ? session.store().all().stream().map(Volume::name).toList()
-                        : named) {
-            all.add(session.store().status(session.observe(name)));
+        for (String name : named.isEmpty() ? session.names() : named) {
+            all.add(session.status(name));
         }
         if (metrics) {
             return session.print(all, VolumeMetrics.page(all));
@@ -59,10 +56,11 @@ final class VolumeText {
                                             ? "no node"
                                             : String.join(", ", volume.mountedOn())));
         }
-        List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("SET", "NODE", "BRICK", "ROLE", "STATE", "PENDING HEALS", "FREE"));
-        volume.bricks().forEach(each -> rows.add(row(each)));
-        text.append(TextTable.of(rows));
+        text.append(TextTable.of(rows(volume)));
+        VolumeStatus.Resync resync = volume.resync();
+        if (resync != null) {
+            text.append(progress(resync)).append('\n');
+        }
         for (VolumeProblem each : volume.problems()) {
             text.append(
                     "%s: %s\n  %s\n"
@@ -72,6 +70,27 @@ final class VolumeText {
                                     each.advice()));
         }
         return text.toString();
+    }
+
+    static String progress(VolumeStatus.Resync resync) {
+        return "Resynchronization: %d %%, %s left, %s/s"
+                .formatted(
+                        resync.percent(),
+                        size(resync.remainingBytes()),
+                        size(resync.bytesPerSecond()));
+    }
+
+    private static List<List<String>> rows(VolumeStatus volume) {
+        List<List<String>> rows = new ArrayList<>();
+        if (volume.engine().equals(VolumeEngine.DRBD.label())) {
+            rows.add(List.of("NODE", "DISK", "STATE"));
+            volume.bricks()
+                    .forEach(each -> rows.add(List.of(each.node(), each.path(), each.state())));
+        } else {
+            rows.add(List.of("SET", "NODE", "BRICK", "ROLE", "STATE", "PENDING HEALS", "FREE"));
+            volume.bricks().forEach(each -> rows.add(row(each)));
+        }
+        return rows;
     }
 
     private static List<String> row(BrickStatus brick) {

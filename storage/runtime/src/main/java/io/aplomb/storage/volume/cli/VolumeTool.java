@@ -33,6 +33,17 @@ public final class VolumeTool implements Tool {
               export NAME --on X,Y... --clients NETWORK,...
                                             serve the volume by NFS
               remove NAME [--destroy NAME]  unmount and forget the volume, or also delete all its files
+            With DRBD, which mirrors a disk between two nodes and mounts it on one:
+              create NAME --engine drbd --nodes A,B --disk DEVICE[,DEVICE] [--link ADDRESS,ADDRESS]
+                     [--mount DIRECTORY [--address ADDRESS --clients NETWORK,...]] [--overwrite NODE:DEVICE,...]
+              adopt NAME --engine drbd [--fix] [--keep NODE] [--mount DIRECTORY [--address ADDRESS --clients NETWORK,...]]
+                                            check /etc/drbd.d/NAME.res, and take the resource over
+              grow NAME                     use the space that was added to both disks
+              heal NAME [--overwrite NODE:DEVICE]
+                                            reconnect, or copy everything to one disk
+              resolve NAME [--keep NODE [--force]]
+                                            compare the copies, or give up the writes of one
+              export NAME --address ADDRESS --clients NETWORK,...
             """;
 
     private static final Map<String, Subcommand> SUBCOMMANDS =
@@ -45,6 +56,16 @@ public final class VolumeTool implements Tool {
                     "resolve", HealCommands::resolve,
                     "export", ClientResources::export,
                     "remove", RemoveCommand::run);
+
+    private static final Map<String, Subcommand> DRBD_SUBCOMMANDS =
+            Map.of(
+                    "create", DrbdCreateCommand::run,
+                    "adopt", DrbdAdoptCommand::run,
+                    "grow", DrbdRepairCommands::grow,
+                    "heal", DrbdRepairCommands::heal,
+                    "resolve", DrbdRepairCommands::resolve,
+                    "export", DrbdResources::export,
+                    "remove", DrbdResources::remove);
 
     private final ServerClient peers;
     private final Tool pcs;
@@ -88,7 +109,11 @@ public final class VolumeTool implements Tool {
                     "  " + Suggestions.advice(name, new TreeSet<>(SUBCOMMANDS.keySet())));
         }
         try {
-            return subcommand.run(new Session(call, peers, pcs));
+            Session session = new Session(call, peers, pcs);
+            return (session.concernsDrbd()
+                            ? DRBD_SUBCOMMANDS.getOrDefault(name, subcommand)
+                            : subcommand)
+                    .run(session);
         } catch (IOException failed) {
             throw CommandFailure.because(String.valueOf(failed.getMessage()));
         }

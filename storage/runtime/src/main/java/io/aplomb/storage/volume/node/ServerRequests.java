@@ -8,7 +8,7 @@ import io.aplomb.storage.gluster.Gluster;
 import io.aplomb.storage.gluster.Glusterd;
 import io.aplomb.storage.gluster.LocalBrick;
 import io.aplomb.storage.gluster.MountPoint;
-import io.aplomb.storage.gluster.Program;
+import io.aplomb.storage.program.Program;
 import io.aplomb.storage.volume.Brick;
 import io.aplomb.storage.volume.BrickReport;
 import io.aplomb.storage.volume.Conflict;

@@ -8,7 +8,7 @@ import io.aplomb.cluster.agent.Failure;
 import io.aplomb.cluster.agent.MonitorResult;
 import io.aplomb.cluster.agent.ResourceAgent;
 import io.aplomb.storage.gluster.MountPoint;
-import io.aplomb.storage.gluster.Program;
+import io.aplomb.storage.program.Program;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

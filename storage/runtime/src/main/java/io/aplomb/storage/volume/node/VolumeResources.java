@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +36,7 @@ public record VolumeResources(ClusterState state) {
         return descendants(state.configuration()).anyMatch(each -> id.equals(each.attribute("id")));
     }
 
-    /** Returns whether a resource exists and has one of the two agents. */
+    /** Returns whether a resource exists and has a built-in agent. */
     public boolean has(String resource, String agent) {
         return primitive(resource, agent).isPresent();
     }
@@ -52,7 +53,21 @@ public record VolumeResources(ClusterState state) {
 
     /** Returns the directory on which the cluster mounts a volume. */
     public Optional<String> directory(String volume) {
-        return primitive(volume, MOUNT_AGENT).flatMap(each -> value(each, "directory"));
+        return parameter(volume, MOUNT_AGENT, "directory");
+    }
+
+    /** Returns a parameter of a resource that has a built-in agent. */
+    public Optional<String> parameter(String resource, String agent, String name) {
+        return primitive(resource, agent).flatMap(each -> value(each, name));
+    }
+
+    /** Returns the resources that have a built-in agent. */
+    public List<String> withAgent(String agent) {
+        return section("resources")
+                .filter(each -> each.is("primitive"))
+                .map(Element::id)
+                .filter(id -> has(id, agent))
+                .toList();
     }
 
     private static Optional<String> value(Element owner, String name) {
@@ -65,9 +80,18 @@ public record VolumeResources(ClusterState state) {
 
     /** Returns the nodes on which a resource has been started. */
     public List<String> runningOn(String resource) {
+        return nodes(resource, _ -> true);
+    }
+
+    /** Returns the nodes on which a resource has been promoted. */
+    public List<String> promotedOn(String resource) {
+        return nodes(resource, route -> route.role() == Route.Role.PROMOTED);
+    }
+
+    private List<String> nodes(String resource, Predicate<Route> wanted) {
         Set<String> addresses =
                 state.routes().routes().stream()
-                        .filter(each -> each.resource().equals(resource))
+                        .filter(each -> each.resource().equals(resource) && wanted.test(each))
                         .map(Route::address)
                         .collect(Collectors.toSet());
         return state.membership().members().stream()

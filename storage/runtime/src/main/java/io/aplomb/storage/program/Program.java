@@ -1,4 +1,4 @@
-package io.aplomb.storage.gluster;
+package io.aplomb.storage.program;
 
 import io.aplomb.host.process.ProcessRunner;
 import io.aplomb.linux.ProcessTable;
@@ -21,11 +21,18 @@ public enum Program {
     RPCBIND("rpcbind", "rpcbind"),
     GETFATTR("getfattr", "attr"),
     CHATTR("chattr", "e2fsprogs"),
+    DRBDADM("drbdadm", "drbd-utils"),
+    DRBDSETUP("drbdsetup", "drbd-utils"),
+    SH("sh", "dash"),
     UMOUNT("umount", "mount"),
     SYSTEMCTL("systemctl", "systemd");
 
     private static final String SEARCH_PATH =
             "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+
+    /** The complete environment of the programs. */
+    public static final Map<String, String> ENVIRONMENT =
+            Map.of("PATH", SEARCH_PATH, "LC_ALL", "C.UTF-8");
 
     /** A list of 100,000 pending heals has about 12 MB. */
     private static final int MAX_OUTPUT_BYTES = 16 << 20;
@@ -43,9 +50,12 @@ public enum Program {
 
     /** Returns the message for a program that is not installed, or nothing if it is. */
     public Optional<String> absence() {
-        return ProcessRunner.find(file, SEARCH_PATH).isPresent()
-                ? Optional.empty()
-                : Optional.of(notInstalled());
+        return path().isPresent() ? Optional.empty() : Optional.of(notInstalled());
+    }
+
+    /** Returns the program's file, if it is installed. */
+    public Optional<Path> path() {
+        return ProcessRunner.find(file, SEARCH_PATH);
     }
 
     private String notInstalled() {
@@ -57,15 +67,14 @@ public enum Program {
      *
      * @throws IOException if it is not installed, or does not finish in time
      */
-    ProcessRunner.Result attempt(List<String> arguments) throws IOException, InterruptedException {
-        Path path =
-                ProcessRunner.find(file, SEARCH_PATH)
-                        .orElseThrow(() -> new IOException(notInstalled()));
+    public ProcessRunner.Result attempt(List<String> arguments)
+            throws IOException, InterruptedException {
+        Path path = path().orElseThrow(() -> new IOException(notInstalled()));
         ProcessRunner.Result result =
                 new ProcessRunner(
                                 Stream.concat(Stream.of(path.toString()), arguments.stream())
                                         .toList())
-                        .environment(Map.of("PATH", SEARCH_PATH, "LC_ALL", "C.UTF-8"))
+                        .environment(ENVIRONMENT)
                         .directory("/")
                         .capture(MAX_OUTPUT_BYTES)
                         .run(TIMEOUT_S, TimeUnit.SECONDS);
@@ -76,7 +85,7 @@ public enum Program {
     }
 
     /** Runs the program, and throws its message if it fails. */
-    void run(String... arguments) throws IOException, InterruptedException {
+    public void run(String... arguments) throws IOException, InterruptedException {
         ProcessRunner.Result result = attempt(List.of(arguments));
         if (result.status() != 0) {
             String message = (result.errors() + result.output()).strip();
@@ -88,7 +97,7 @@ public enum Program {
     }
 
     /** Returns the process in a PID file, if it is alive and has that name. */
-    static Optional<RunningProcess> process(Path pidFile, String name) {
+    public static Optional<RunningProcess> process(Path pidFile, String name) {
         try {
             int pid = Integer.parseInt(Files.readString(pidFile).strip());
             return ProcessTable.running(pid)

@@ -1,0 +1,114 @@
+package io.aplomb.storage.drbd;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.aplomb.api.platform.VolumeStatus.VolumeProblem;
+import io.aplomb.storage.drbd.proto.DrbdProto;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Converts a {@link DrbdVolume} to and from the format of the cluster's store. */
+public final class DrbdCodec {
+    private DrbdCodec() {}
+
+    /** Returns the stored form. */
+    public static ByteString encode(DrbdVolume volume) {
+        DrbdProto.DrbdVolume.Builder out =
+                DrbdProto.DrbdVolume.newBuilder()
+                        .setName(volume.name())
+                        .setDevice(volume.device())
+                        .setOwner(volume.owner())
+                        .setForced(volume.forced());
+        volume.outdated()
+                .ifPresent(
+                        each ->
+                                out.setOutdatedNode(each.node())
+                                        .setOutdatedSinceMs(each.sinceMs()));
+        for (DrbdVolume.Copy copy : volume.copies()) {
+            DrbdProto.Copy.Builder stored =
+                    DrbdProto.Copy.newBuilder().setNode(copy.node()).setDisk(copy.disk());
+            CopyReport report = volume.reports().get(copy.node());
+            out.addCopies(report == null ? stored : stored.setReport(encode(report)));
+        }
+        return out.build().toByteString();
+    }
+
+    private static DrbdProto.CopyReport.Builder encode(CopyReport report) {
+        DeviceState device = report.device();
+        DrbdProto.CopyReport.Builder out =
+                DrbdProto.CopyReport.newBuilder()
+                        .setSession(report.session())
+                        .setRole(device.role().name())
+                        .setDisk(device.disk().name())
+                        .setLink(device.link().name())
+                        .setPeerDisk(device.peerDisk().name())
+                        .setSuspended(device.suspended())
+                        .setSizeBytes(device.sizeBytes())
+                        .setOutOfSyncBytes(device.outOfSyncBytes())
+                        .setSplit(report.split())
+                        .setBytesPerSecond(report.progress().bytesPerSecond())
+                        .setStalled(report.progress().stalled());
+        for (VolumeProblem each : report.findings()) {
+            out.addFindings(
+                    DrbdProto.Finding.newBuilder()
+                            .setKind(each.kind())
+                            .setText(each.text())
+                            .setAdvice(each.advice()));
+        }
+        return out;
+    }
+
+    /**
+     * Reads the stored form.
+     *
+     * @throws IllegalArgumentException if it is malformed
+     */
+    public static DrbdVolume decode(ByteString bytes) {
+        DrbdProto.DrbdVolume in;
+        try {
+            in = DrbdProto.DrbdVolume.parseFrom(bytes);
+        } catch (InvalidProtocolBufferException malformed) {
+            throw new IllegalArgumentException("malformed DRBD volume", malformed);
+        }
+        return new DrbdVolume(
+                in.getName(),
+                in.getDevice(),
+                in.getCopiesList().stream()
+                        .map(each -> new DrbdVolume.Copy(each.getNode(), each.getDisk()))
+                        .toList(),
+                in.getOwner(),
+                Optional.of(new DrbdVolume.Outdated(in.getOutdatedNode(), in.getOutdatedSinceMs()))
+                        .filter(each -> !each.node().isEmpty()),
+                in.getForced(),
+                in.getCopiesList().stream()
+                        .filter(DrbdProto.Copy::hasReport)
+                        .collect(
+                                Collectors.toMap(
+                                        DrbdProto.Copy::getNode,
+                                        each -> decode(each.getReport()))));
+    }
+
+    private static CopyReport decode(DrbdProto.CopyReport in) {
+        return new CopyReport(
+                in.getSession(),
+                new DeviceState(
+                        DeviceState.Role.valueOf(in.getRole()),
+                        DeviceState.Disk.valueOf(in.getDisk()),
+                        DeviceState.Link.valueOf(in.getLink()),
+                        DeviceState.Disk.valueOf(in.getPeerDisk()),
+                        in.getSuspended(),
+                        in.getSizeBytes(),
+                        in.getOutOfSyncBytes()),
+                in.getSplit(),
+                new CopyReport.Progress(in.getBytesPerSecond(), in.getStalled()),
+                in.getFindingsList().stream()
+                        .map(
+                                each ->
+                                        new VolumeProblem(
+                                                each.getKind(),
+                                                false,
+                                                each.getText(),
+                                                each.getAdvice()))
+                        .toList());
+    }
+}

@@ -1,0 +1,205 @@
+package io.aplomb.storage.drbd;
+
+import io.aplomb.api.platform.VolumeStatus;
+import io.aplomb.api.platform.VolumeStatus.BrickStatus;
+import io.aplomb.api.platform.VolumeStatus.Resync;
+import io.aplomb.api.platform.VolumeStatus.VolumeProblem;
+import io.aplomb.base.Diagnostics;
+import io.aplomb.storage.drbd.DeviceState.Disk;
+import io.aplomb.storage.drbd.DeviceState.Role;
+import io.aplomb.storage.volume.VolumeEngine;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Derives the status of a DRBD volume from its committed state, without the reports of ended
+ * sessions.
+ */
+public final class DrbdDiagnosis {
+    private DrbdDiagnosis() {}
+
+    /**
+     * Returns the status.
+     *
+     * @param directory the mount point, or empty
+     * @param promotedOn the nodes on which the cluster has promoted the volume
+     */
+    public static VolumeStatus of(DrbdVolume volume, String directory, List<String> promotedOn) {
+        List<BrickStatus> copies =
+                volume.copies().stream()
+                        .map(
+                                each ->
+                                        new BrickStatus(
+                                                1,
+                                                each.node(),
+                                                each.disk(),
+                                                false,
+                                                copyState(volume, each.node()),
+                                                0,
+                                                0,
+                                                0))
+                        .toList();
+        return new VolumeStatus(
+                volume.name(),
+                VolumeEngine.DRBD.label(),
+                state(volume, promotedOn),
+                "2 copies of " + volume.device(),
+                directory,
+                directory.isEmpty() ? List.of() : promotedOn,
+                copies,
+                problems(volume),
+                resync(volume).orElse(null));
+    }
+
+    /** Returns the errors and warnings about a resource's files as problems. */
+    public static List<VolumeProblem> findings(Diagnostics diagnostics) {
+        return diagnostics.all().stream()
+                .map(
+                        each ->
+                                new VolumeProblem(
+                                        "unsafe-setting",
+                                        false,
+                                        each.position() + ": " + each.message(),
+                                        Objects.requireNonNullElse(each.suggestion(), "")))
+                .toList();
+    }
+
+    /** Returns why some nodes should not be taken out of service. */
+    public static Optional<String> objectionToStop(DrbdVolume volume, Set<String> leaving) {
+        return volume.outdated()
+                .map(each -> volume.peer(each.node()))
+                .filter(leaving::contains)
+                .filter(node -> volume.state(node).role() != Role.DOWN)
+                .map(
+                        node ->
+                                "%s has the only current copy of volume %s"
+                                        .formatted(node, volume.name()));
+    }
+
+    private static String state(DrbdVolume volume, List<String> promotedOn) {
+        if (volume.isSplit()) {
+            return "split-brain";
+        }
+        if (isStopped(volume)) {
+            return "stopped";
+        }
+        if (promotedOn.stream()
+                .map(volume::state)
+                .noneMatch(each -> each.isPrimary() && !each.suspended())) {
+            return "unavailable";
+        }
+        if (resync(volume).isPresent()) {
+            return "healing";
+        }
+        return volume.outdated().isEmpty()
+                        && volume.nodes().stream().allMatch(node -> volume.state(node).isInSync())
+                ? "healthy"
+                : "degraded";
+    }
+
+    private static boolean isStopped(DrbdVolume volume) {
+        return volume.nodes().stream().allMatch(node -> volume.state(node).role() == Role.DOWN);
+    }
+
+    private static String copyState(DrbdVolume volume, String node) {
+        DeviceState device = volume.state(node);
+        if (device.role() == Role.DOWN) {
+            return volume.reports().containsKey(node) ? "stopped" : "unknown";
+        }
+        if (device.disk() == Disk.NONE) {
+            return "no-disk";
+        }
+        if (device.link() == DeviceState.Link.SYNC_TARGET) {
+            return "syncing";
+        }
+        if (volume.isOutdated(node) || device.disk().isBehind()) {
+            return "outdated";
+        }
+        return device.isPrimary() ? "primary" : "secondary";
+    }
+
+    private static Optional<Resync> resync(DrbdVolume volume) {
+        return Stream.of(volume.owner(), volume.peer(volume.owner()))
+                .flatMap(node -> Stream.ofNullable(volume.reports().get(node)))
+                .filter(each -> each.device().isSyncing())
+                .findFirst()
+                .map(
+                        each ->
+                                new Resync(
+                                        each.device().outOfSyncBytes(),
+                                        each.device().sizeBytes(),
+                                        each.progress().bytesPerSecond()));
+    }
+
+    private static List<VolumeProblem> problems(DrbdVolume volume) {
+        List<VolumeProblem> found = new ArrayList<>();
+        String name = volume.name();
+        if (volume.isSplit()) {
+            found.add(
+                    new VolumeProblem(
+                            "split-brain",
+                            volume.primary().isEmpty(),
+                            "both copies were changed, and DRBD refuses to connect them",
+                            "choose one: aplomb volume resolve " + name));
+        }
+        volume.outdated().ifPresent(each -> found.add(outdated(volume, each)));
+        if (volume.outdated().isEmpty() && !isStopped(volume) && volume.primary().isEmpty()) {
+            found.add(
+                    new VolumeProblem(
+                            "no-primary",
+                            true,
+                            "no node is primary",
+                            "see: aplomb explain " + name));
+        }
+        if (volume.reports().values().stream().anyMatch(each -> each.progress().stalled())) {
+            found.add(
+                    new VolumeProblem(
+                            "resync-stalled",
+                            false,
+                            "the resynchronization has made no progress for a minute",
+                            "check the disks and the link, then: aplomb volume heal " + name));
+        }
+        for (DrbdVolume.Copy copy : volume.copies()) {
+            if (copyState(volume, copy.node()).equals("no-disk")) {
+                found.add(
+                        new VolumeProblem(
+                                "no-disk",
+                                false,
+                                "the disk %s has failed or is detached".formatted(copy.label()),
+                                "after replacing it: aplomb volume heal %s --overwrite %s"
+                                        .formatted(name, copy.label())));
+            }
+        }
+        volume.nodes().stream()
+                .flatMap(node -> Stream.ofNullable(volume.reports().get(node)))
+                .flatMap(each -> each.findings().stream())
+                .distinct()
+                .forEach(found::add);
+        return found;
+    }
+
+    private static VolumeProblem outdated(DrbdVolume volume, DrbdVolume.Outdated record) {
+        String old = record.node();
+        String current = volume.peer(old);
+        String text = "the copy on %s is outdated since %s".formatted(old, record.since());
+        if (volume.state(current).role() == Role.DOWN && volume.state(old).role() != Role.DOWN) {
+            return new VolumeProblem(
+                    "outdated",
+                    true,
+                    "%s and is not promoted; only %s has the later writes".formatted(text, current),
+                    "start %s, or give up those writes: aplomb volume resolve %s --keep %s"
+                            .formatted(current, volume.name(), old));
+        }
+        return new VolumeProblem(
+                "no-redundancy",
+                false,
+                "there is no redundancy: " + text,
+                volume.state(current).isConnected()
+                        ? "this ends when the resynchronization has finished"
+                        : "check %s and the link between the nodes".formatted(old));
+    }
+}

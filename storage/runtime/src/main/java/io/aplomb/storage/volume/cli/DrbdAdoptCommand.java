@@ -1,0 +1,144 @@
+package io.aplomb.storage.volume.cli;
+
+import io.aplomb.base.Diagnostics;
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.storage.drbd.DeviceState;
+import io.aplomb.storage.drbd.DrbdVolume;
+import io.aplomb.storage.drbd.config.ResourceFile;
+import io.aplomb.storage.drbd.node.DrbdClient;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/** The subcommand {@code adopt} for DRBD. Without {@code --fix}, it changes no file. */
+final class DrbdAdoptCommand {
+    private static final String FIX = "--fix";
+
+    private DrbdAdoptCommand() {}
+
+    static int run(Session session) throws CommandFailure, IOException, InterruptedException {
+        String name =
+                CreateCommand.validName(
+                        session.parse(
+                                        List.of("NAME"),
+                                        Set.of(FIX),
+                                        DrbdResources.options(DrbdRepairCommands.KEEP))
+                                .getFirst());
+        ResourceFile first = find(session, name);
+        List<DrbdVolume.Copy> copies =
+                first.hosts().stream()
+                        .map(each -> new DrbdVolume.Copy(each.node(), each.disk()))
+                        .toList();
+        List<String> nodes =
+                session.nodes(copies.getFirst().node() + "," + copies.getLast().node());
+        DrbdResources resources = DrbdResources.of(session, name);
+        resources.check(session, nodes);
+        ResourceFile file = checked(session, name, nodes);
+        DrbdVolume volume =
+                DrbdVolume.of(
+                        name,
+                        file.device(),
+                        copies,
+                        owner(session, name, nodes),
+                        System.currentTimeMillis());
+        session.drbd().add(volume);
+        ResourceFile managed = file.managed(DrbdCreateCommand.newSecret());
+        for (String node : nodes) {
+            if (session.arguments().has(FIX)) {
+                session.drbd(node, name).write(managed);
+            }
+            session.drbd(node, name).start();
+        }
+        resources.create(session, volume);
+        return session.finish(name);
+    }
+
+    private static ResourceFile find(Session session, String name)
+            throws CommandFailure, IOException {
+        for (String node : session.onlineNodes()) {
+            DrbdClient.Configuration files = session.drbd(node, name).read();
+            if (!files.resource().isEmpty()) {
+                return parse(node, name, files, new Diagnostics());
+            }
+        }
+        throw CommandFailure.because("no node has " + ResourceFile.path(name));
+    }
+
+    private static ResourceFile parse(
+            String node, String name, DrbdClient.Configuration files, Diagnostics found)
+            throws CommandFailure {
+        return ResourceFile.parse(name, files.resource(), files.common(), found)
+                .orElseThrow(
+                        () ->
+                                CommandFailure.because(
+                                        "the configuration on %s is invalid\n%s"
+                                                .formatted(node, found.render().strip())));
+    }
+
+    /** Returns the file that both nodes have, after printing its unsafe settings. */
+    private static ResourceFile checked(Session session, String name, List<String> nodes)
+            throws CommandFailure, IOException {
+        Diagnostics found = new Diagnostics();
+        List<ResourceFile> files = new ArrayList<>();
+        for (String node : nodes) {
+            files.add(parse(node, name, session.drbd(node, name).read(), found));
+        }
+        if (!files.getFirst().text().equals(files.getLast().text())) {
+            throw CommandFailure.because(
+                    "%s differs between %s"
+                            .formatted(ResourceFile.path(name), String.join(" and ", nodes)));
+        }
+        files.forEach(each -> each.checkSafety(found));
+        if (!found.isEmpty()) {
+            session.progress(found.render().strip());
+        }
+        if (found.hasErrors() && !session.arguments().has(FIX)) {
+            throw CommandFailure.because(
+                    "nothing was changed; add %s to correct these settings".formatted(FIX));
+        }
+        return files.getFirst();
+    }
+
+    /** Returns the node whose copy is known to be current. */
+    private static String owner(Session session, String name, List<String> nodes)
+            throws CommandFailure, IOException {
+        Map<String, DeviceState> states = new LinkedHashMap<>();
+        for (String node : nodes) {
+            states.put(node, session.drbd(node, name).state());
+        }
+        List<String> primaries =
+                nodes.stream()
+                        .filter(node -> Objects.requireNonNull(states.get(node)).isPrimary())
+                        .toList();
+        Optional<String> named = session.arguments().value(DrbdRepairCommands.KEEP);
+        if (primaries.size() > 1
+                || (named.isPresent()
+                        && !(primaries.isEmpty() ? nodes : primaries).contains(named.get()))) {
+            throw CommandFailure.because(
+                    "--keep must name one of the two nodes, and the other must not be primary");
+        }
+        return named.or(() -> primaries.stream().findFirst())
+                .or(
+                        () ->
+                                states.entrySet().stream()
+                                        .filter(
+                                                each ->
+                                                        each.getValue().isConnected()
+                                                                && each.getValue().disk()
+                                                                        == DeviceState.Disk
+                                                                                .UP_TO_DATE)
+                                        .map(Map.Entry::getKey)
+                                        .findFirst())
+                .orElseThrow(
+                        () ->
+                                CommandFailure.because(
+                                        "it is not known which copy is current",
+                                        "  run 'drbdadm up %s' on both nodes, so that they compare their copies, or name it: --keep NODE"
+                                                .formatted(name)));
+    }
+}

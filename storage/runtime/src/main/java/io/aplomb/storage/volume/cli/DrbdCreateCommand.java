@@ -1,0 +1,189 @@
+package io.aplomb.storage.volume.cli;
+
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.storage.drbd.DrbdVolume;
+import io.aplomb.storage.drbd.config.ResourceFile;
+import io.aplomb.storage.drbd.host.DrbdFiles;
+import io.aplomb.storage.drbd.node.DrbdClient;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * The subcommand {@code create} for DRBD. It examines both nodes first, and changes nothing unless
+ * both are suitable.
+ */
+final class DrbdCreateCommand {
+    static final String OVERWRITE = "--overwrite";
+
+    private static final String LINK = "--link";
+    private static final Duration CONNECT_LIMIT = Duration.ofSeconds(60);
+
+    /** DRBD accepts up to 63 characters. */
+    private static final int SECRET_BYTES = 24;
+
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    private DrbdCreateCommand() {}
+
+    static String newSecret() {
+        byte[] secret = new byte[SECRET_BYTES];
+        RANDOM.nextBytes(secret);
+        return HexFormat.of().formatHex(secret);
+    }
+
+    static int run(Session session) throws CommandFailure, IOException, InterruptedException {
+        String name =
+                CreateCommand.validName(
+                        session.parse(
+                                        List.of("NAME"),
+                                        Set.of(),
+                                        DrbdResources.options("--nodes", "--disk", LINK, OVERWRITE))
+                                .getFirst());
+        List<String> nodes = session.nodes(session.required("--nodes"));
+        if (nodes.size() != 2) {
+            throw CommandFailure.because("DRBD mirrors a disk between two nodes");
+        }
+        List<DrbdVolume.Copy> copies = copies(session, nodes);
+        DrbdResources resources = DrbdResources.of(session, name);
+        resources.check(session, nodes);
+        ResourceFile file = file(session, name, copies);
+        checkDisks(session, name, copies);
+        DrbdVolume volume =
+                DrbdVolume.of(
+                        name, file.device(), copies, nodes.getFirst(), System.currentTimeMillis());
+        session.drbd().add(volume);
+        try {
+            initialize(session, volume, file);
+            session.drbd(volume.owner(), name)
+                    .format(volume.device(), !resources.directory().isEmpty());
+        } catch (CommandFailure | IOException failed) {
+            session.progress(
+                    "To start again: aplomb volume remove %1$s --destroy %1$s".formatted(name));
+            throw failed;
+        }
+        resources.create(session, volume);
+        return session.finish(name);
+    }
+
+    private static List<DrbdVolume.Copy> copies(Session session, List<String> nodes)
+            throws CommandFailure {
+        String[] disks = session.required("--disk").split(",", 2);
+        for (String disk : disks) {
+            if (!disk.matches("/dev/[\\w/.:+-]+")) {
+                throw CommandFailure.because(
+                        "'%s' is not the path of a block device".formatted(disk));
+            }
+        }
+        return List.of(
+                new DrbdVolume.Copy(nodes.getFirst(), disks[0]),
+                new DrbdVolume.Copy(nodes.getLast(), disks[disks.length - 1]));
+    }
+
+    private static ResourceFile file(Session session, String name, List<DrbdVolume.Copy> copies)
+            throws CommandFailure, IOException {
+        Set<Integer> used = new HashSet<>();
+        String common = "";
+        for (DrbdVolume.Copy copy : copies) {
+            DrbdClient.Configuration existing = session.drbd(copy.node(), name).read();
+            if (!existing.resource().isEmpty()) {
+                throw CommandFailure.because(
+                        "%s has %s; see aplomb volume adopt"
+                                .formatted(copy.node(), ResourceFile.path(name)));
+            }
+            String user = existing.usedDisks().get(copy.label());
+            if (user != null) {
+                throw CommandFailure.because(
+                        "%s is the disk of %s; adopt that resource, or delete its file"
+                                .formatted(copy.label(), user));
+            }
+            used.addAll(existing.usedMinors());
+            common = existing.common();
+        }
+        int minor =
+                IntStream.rangeClosed(0, used.size())
+                        .filter(each -> !used.contains(each))
+                        .findFirst()
+                        .orElseThrow();
+        List<ResourceFile.Host> hosts = new ArrayList<>();
+        for (DrbdVolume.Copy copy : copies) {
+            String address = linkAddress(session, copy.node(), hosts.size());
+            hosts.add(
+                    new ResourceFile.Host(
+                            copy.node(),
+                            copy.disk(),
+                            (address.contains(":") ? "[" + address + "]" : address)
+                                    + ":"
+                                    + (DrbdFiles.FIRST_PORT + minor)));
+        }
+        return ResourceFile.of(name, minor, hosts, common).managed(newSecret());
+    }
+
+    private static String linkAddress(Session session, String node, int index)
+            throws CommandFailure, IOException {
+        if (!session.arguments().has(LINK)) {
+            return InetAddress.getByName(session.member(node).addresses().getFirst())
+                    .getHostAddress();
+        }
+        String[] addresses = session.required(LINK).split(",", -1);
+        if (addresses.length != 2) {
+            throw CommandFailure.because(LINK + " takes the addresses of the two nodes");
+        }
+        return DrbdResources.address(addresses[index]);
+    }
+
+    private static void checkDisks(Session session, String name, List<DrbdVolume.Copy> copies)
+            throws CommandFailure, IOException {
+        List<String> confirmed =
+                List.of(session.arguments().value(OVERWRITE).orElse("").split(",", -1));
+        List<String> errors = new ArrayList<>();
+        List<String> labels = new ArrayList<>();
+        for (DrbdVolume.Copy copy : copies) {
+            DrbdClient.Disk disk = session.drbd(copy.node(), name).inspect(copy.disk());
+            if (!disk.contents().isEmpty()) {
+                labels.add(copy.label());
+                if (!confirmed.contains(copy.label())) {
+                    errors.add(
+                            "%s (%s) holds data: %s"
+                                    .formatted(
+                                            copy.label(),
+                                            VolumeText.size(disk.sizeBytes()),
+                                            disk.contents()));
+                }
+            }
+        }
+        if (!errors.isEmpty()) {
+            errors.add(
+                    "  nothing was changed; to destroy that data, add %s %s"
+                            .formatted(OVERWRITE, String.join(",", labels)));
+        }
+        ClientResources.refuse(errors);
+    }
+
+    private static void initialize(Session session, DrbdVolume volume, ResourceFile file)
+            throws CommandFailure, IOException, InterruptedException {
+        for (DrbdVolume.Copy copy : volume.copies()) {
+            DrbdClient client = session.drbd(copy.node(), volume.name());
+            client.write(file);
+            client.initialize(copy.disk());
+            client.start();
+        }
+        String waiting =
+                "connecting %s and %s"
+                        .formatted(
+                                file.hosts().getFirst().address(),
+                                file.hosts().getLast().address());
+        DrbdClient first = session.drbd(volume.owner(), volume.name());
+        session.await(
+                CONNECT_LIMIT,
+                () -> first.state().isConnected() ? Optional.empty() : Optional.of(waiting));
+    }
+}

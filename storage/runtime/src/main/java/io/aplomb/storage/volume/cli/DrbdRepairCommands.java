@@ -1,0 +1,222 @@
+package io.aplomb.storage.volume.cli;
+
+import io.aplomb.api.platform.VolumeStatus;
+import io.aplomb.base.Suggestions;
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.storage.drbd.CopyReport;
+import io.aplomb.storage.drbd.DeviceState;
+import io.aplomb.storage.drbd.DrbdTransitions;
+import io.aplomb.storage.drbd.DrbdVolume;
+import io.aplomb.storage.drbd.node.DrbdClient;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The subcommands {@code heal}, {@code resolve} and {@code grow} for DRBD. */
+final class DrbdRepairCommands {
+    static final String KEEP = "--keep";
+
+    private static final String FORCE = "--force";
+
+    /** The command only follows a resynchronization, which goes on without it. */
+    private static final Duration RESYNC_LIMIT = Duration.ofDays(1);
+
+    private DrbdRepairCommands() {}
+
+    static int heal(Session session) throws CommandFailure, IOException, InterruptedException {
+        String name =
+                session.parse(List.of("NAME"), Set.of(), Set.of(DrbdCreateCommand.OVERWRITE))
+                        .getFirst();
+        DrbdVolume volume = DrbdResources.volume(session, name);
+        List<String> nodes = session.nodes(String.join(",", volume.nodes()));
+        if (session.arguments().has(DrbdCreateCommand.OVERWRITE)) {
+            overwrite(session, volume, session.required(DrbdCreateCommand.OVERWRITE));
+        } else if (volume.isSplit()) {
+            throw CommandFailure.because(
+                    "both copies were changed", "  choose one: aplomb volume resolve " + name);
+        } else {
+            for (String node : nodes) {
+                CopyReport report = volume.reports().get(node);
+                if (report != null && report.device().role() != DeviceState.Role.DOWN) {
+                    session.drbd(node, name).start();
+                    if (report.progress().stalled() && volume.isOutdated(node)) {
+                        session.drbd(node, name).reconnect();
+                    }
+                }
+            }
+        }
+        return awaitEqual(session, name);
+    }
+
+    private static void overwrite(Session session, DrbdVolume volume, String label)
+            throws CommandFailure, IOException, InterruptedException {
+        String name = volume.name();
+        DrbdVolume.Copy copy =
+                volume.copies().stream()
+                        .filter(each -> each.label().equals(label))
+                        .findFirst()
+                        .orElseThrow(
+                                () ->
+                                        CommandFailure.because(
+                                                "'%s' is not a disk of %s".formatted(label, name),
+                                                "  "
+                                                        + Suggestions.advice(
+                                                                label,
+                                                                volume.copies().stream()
+                                                                        .map(DrbdVolume.Copy::label)
+                                                                        .toList())));
+        String source = volume.peer(copy.node());
+        DeviceState state = session.drbd(source, name).state();
+        if (!state.isPrimary()
+                || state.disk() != DeviceState.Disk.UP_TO_DATE
+                || session.drbd()
+                        .decide(
+                                name,
+                                known ->
+                                        DrbdTransitions.discard(
+                                                known, copy.node(), System.currentTimeMillis()))
+                        .isEmpty()) {
+            throw CommandFailure.because(
+                    "%s must be primary and up to date; nothing was changed".formatted(source));
+        }
+        DrbdClient target = session.drbd(copy.node(), name);
+        target.initialize(copy.disk());
+        target.start();
+        // The primary may have cleared the record before the disk was detached.
+        Optional<DrbdVolume> _ =
+                session.drbd()
+                        .decide(
+                                name,
+                                known ->
+                                        DrbdTransitions.discard(
+                                                known, copy.node(), System.currentTimeMillis()));
+    }
+
+    /** Waits for a connection, and then for the end of the resynchronization. */
+    private static int awaitEqual(Session session, String name)
+            throws CommandFailure, IOException, InterruptedException {
+        session.await(
+                ClientResources.LIMIT,
+                () -> {
+                    DrbdVolume now = DrbdResources.volume(session, name);
+                    return Optional.of("waiting for the nodes to connect")
+                            .filter(_ -> now.isSplit() || !now.state(now.owner()).isConnected());
+                });
+        session.await(
+                RESYNC_LIMIT,
+                () -> {
+                    DrbdVolume now = DrbdResources.volume(session, name);
+                    VolumeStatus.Resync resync = session.status(name).resync();
+                    return resync != null
+                            ? Optional.of(VolumeText.progress(resync))
+                            : Optional.of("waiting for the resynchronization")
+                                    .filter(
+                                            _ ->
+                                                    now.outdated().isPresent()
+                                                            && now.state(now.owner())
+                                                                    .isConnected());
+                });
+        int _ = session.finish(name);
+        return DrbdResources.volume(session, name).outdated().isEmpty() ? 0 : 1;
+    }
+
+    static int resolve(Session session) throws CommandFailure, IOException, InterruptedException {
+        String name = session.parse(List.of("NAME"), Set.of(FORCE), Set.of(KEEP)).getFirst();
+        DrbdVolume volume = DrbdResources.volume(session, name);
+        List<String> choices =
+                volume.nodes().stream().filter(node -> isChoice(volume, node)).toList();
+        if (!session.arguments().has(KEEP)) {
+            List<String> lines =
+                    choices.stream()
+                            .map(node -> "%s %s: %s\n".formatted(KEEP, node, loss(volume, node)))
+                            .toList();
+            return session.print(
+                    lines,
+                    lines.isEmpty() ? "There is nothing to resolve.\n" : String.join("", lines));
+        }
+        String node = session.member(session.required(KEEP)).name();
+        if (!choices.contains(node)) {
+            throw CommandFailure.because(
+                    "the copy on %s cannot be chosen: it is incomplete or stopped, or there is nothing to resolve"
+                            .formatted(node),
+                    "  see: aplomb volume status " + name);
+        }
+        if (!session.arguments().has(FORCE)) {
+            throw CommandFailure.because(
+                    loss(volume, node), "  nothing was changed; to accept that, add " + FORCE);
+        }
+        session.progress("Warning: " + loss(volume, node));
+        Optional<DrbdVolume> _ =
+                session.drbd()
+                        .decide(
+                                name,
+                                known ->
+                                        Optional.of(
+                                                DrbdTransitions.keep(
+                                                        known, node, System.currentTimeMillis())));
+        session.await(
+                ClientResources.LIMIT,
+                () ->
+                        Optional.of("promoting " + node)
+                                .filter(
+                                        _ ->
+                                                !session.resources()
+                                                        .promotedOn(name)
+                                                        .equals(List.of(node))));
+        if (!volume.isSplit()) {
+            return session.finish(name);
+        }
+        session.drbd(volume.peer(node), name).discard();
+        return awaitEqual(session, name);
+    }
+
+    /**
+     * A copy can be chosen in a split brain, or if it is outdated and the current one is not
+     * running.
+     */
+    private static boolean isChoice(DrbdVolume volume, String node) {
+        DeviceState.Disk disk = volume.state(node).disk();
+        boolean peerServes = volume.state(volume.peer(node)).disk() != DeviceState.Disk.NONE;
+        return disk != DeviceState.Disk.NONE
+                && disk != DeviceState.Disk.INCONSISTENT
+                && (volume.isSplit()
+                        || (!peerServes
+                                && (volume.isOutdated(node) || disk == DeviceState.Disk.OUTDATED)));
+    }
+
+    private static String loss(DrbdVolume volume, String kept) {
+        String other = volume.peer(kept);
+        return volume.outdated()
+                .filter(each -> each.node().equals(kept))
+                .map(
+                        each ->
+                                "the copy on %s is outdated since %s, so what %s has written since then is lost"
+                                        .formatted(kept, each.since(), other))
+                .orElse("the writes that only %s has are lost".formatted(other));
+    }
+
+    static int grow(Session session) throws CommandFailure, IOException, InterruptedException {
+        String name = session.parse(List.of("NAME"), Set.of(), Set.of()).getFirst();
+        DrbdVolume volume = DrbdResources.volume(session, name);
+        if (!session.status(name).state().equals("healthy")) {
+            throw CommandFailure.because(
+                    "the volume is not healthy", "  see: aplomb volume status " + name);
+        }
+        DrbdClient primary = session.drbd(volume.primary().orElseThrow(), name);
+        long before = primary.state().sizeBytes();
+        session.progress(primary.grow(volume.device()).strip());
+        long after = primary.state().sizeBytes();
+        if (after == before) {
+            throw CommandFailure.because(
+                    "%s still has %s; enlarge both disks first"
+                            .formatted(name, VolumeText.size(after)));
+        }
+        return session.print(
+                Map.of("sizeBytes", after),
+                "%s has grown from %s to %s.\n"
+                        .formatted(name, VolumeText.size(before), VolumeText.size(after)));
+    }
+}
