@@ -15,11 +15,11 @@ SITES = {"mesrs": ("app1", "bdd1,bdd2"), "cerist": ("dr-app", "dr-bdd")}
 acknowledged = []  # (begin, end, email)
 
 
-def lab(*arguments):
+def lab(*arguments, messages=False):
     result = subprocess.run([APLOMB, "lab", arguments[0], "--lab", LAB, *arguments[1:]], capture_output=True, text=True, timeout=LIMIT_S)
     if result.returncode != 0:
         sys.exit(f"bench: lab {' '.join(arguments)}: {result.stdout}{result.stderr}")
-    return result.stdout + result.stderr
+    return result.stdout + (result.stderr if messages else "")
 
 
 def wait_for(description, condition, pause_s=0.2):
@@ -70,8 +70,9 @@ def planned(command, target):
 
 
 def drill():
-    result = json.loads(lab("exec", "dr-app", "sh", "-c", "aplomb site drill --json 2>/dev/null; true"))
-    check = result["check"].splitlines()[0]
+    # The check fails if the copy of the database is newer than that of the documents, which is a result like any other.
+    result = json.loads(lab("exec", "dr-app", "sh", "-c", 'out=$(aplomb site drill --json); [ -n "$out" ] && printf %s "$out"'))
+    check = next((line for line in result["check"].splitlines() if not line.startswith("curl:")), result["check"])
     print(f"{'drill':11} RPO {result['rpoMs'] / 1000:.1f} s, RTO {result['rtoMs'] / 1000:.1f} s   check: {check}", flush=True)
     settle("mesrs")
 
@@ -81,7 +82,7 @@ def site_loss():
     for machine in ("app1", "bdd1", "bdd2"):
         lab("kill", machine)
     start = time.time()
-    shown = lab("exec", "dr-app", "aplomb", "site", "failover", "--confirm-off", "mesrs")
+    shown = lab("exec", "dr-app", "aplomb", "site", "failover", "--confirm-off", "mesrs", messages=True)
     print(f"{'site loss':11} serves {await_registration(start) - start:5.1f} s after the command (target 30)")
     last = max(end for begin, end, _ in acknowledged if begin < start)
     within = True

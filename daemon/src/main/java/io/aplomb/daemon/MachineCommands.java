@@ -13,7 +13,6 @@ import io.aplomb.cluster.node.NodeFiles;
 import io.aplomb.host.process.StateDirectory;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,7 +58,7 @@ final class MachineCommands {
         commands.put("cluster token", this::token);
         commands.put("cluster recover", this::recover);
         commands.putAll(others);
-        commands.putAll(new SecretCommands(state.path(), InstantSource.system()).commands());
+        commands.putAll(new SecretCommands(state.path()).commands());
         return commands;
     }
 

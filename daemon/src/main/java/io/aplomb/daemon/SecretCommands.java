@@ -9,15 +9,13 @@ import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.controller.SecretReferences;
-import io.aplomb.cluster.controller.StoredSecret;
 import io.aplomb.cluster.node.ClusterNode;
-import io.aplomb.cluster.pki.SecretCipher;
+import io.aplomb.cluster.node.SecretStore;
 import io.aplomb.host.rpc.Caller;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,11 +29,9 @@ final class SecretCommands {
     private static final int MAX_CHARS = 16 << 10;
 
     private final Path state;
-    private final InstantSource clock;
 
-    SecretCommands(Path state, InstantSource clock) {
+    SecretCommands(Path state) {
         this.state = state;
-        this.clock = clock;
     }
 
     /** Returns the commands, keyed by their leading arguments. */
@@ -50,10 +46,9 @@ final class SecretCommands {
         String name = name(call);
         ClusterNode node = call.cluster().node();
         try {
-            String ciphertext = SecretCipher.load(state).encrypt(name, value(call.caller(), name));
+
             String author = LiveCluster.author(call.caller().request(), Optional.of(node));
-            StoredSecret secret = new StoredSecret(ciphertext, author, clock.millis());
-            LiveCluster.submit(node, new Command.SetSecret(name, secret, null));
+            new SecretStore(node, state).set(name, value(call.caller(), name), author);
             return 0;
         } catch (IOException failed) {
             throw CommandFailure.because(String.valueOf(failed.getMessage()));

@@ -61,9 +61,10 @@ class SiteSoak {
         assertThat(lab.run("b1", "site drill")).contains("passed");
         lab.awaitHealthy("a1");
         cancelledByAnOpenFile();
-
         lab.run("b1", "site switchover");
         writes.awaitWrites(false);
+        assertThat(lab.cluster().daemon(lab.cluster().machine("b1")).log())
+                .containsPattern("the last run has copied \\d+ changes in \\d+ ms\\R");
         assertThat(writes.lost(false)).isEmpty();
         lab.awaitHealthy("b1");
 
@@ -71,8 +72,12 @@ class SiteSoak {
         writes.awaitWrites(true);
         assertThat(writes.lost(true)).isEmpty();
         lab.awaitHealthy("a1");
+        switchOverTheMainDatabase();
         assertThat(List.of(writes.moves(true), writes.moves(false))).containsOnly(2L);
-        assertThat(lab.run("a1", "db history progres") + lab.run("a1", "mirror history documents"))
+        assertThat(
+                        lab.run("a1", "db history progres")
+                                + lab.run("b1", "db history progres")
+                                + lab.run("a1", "mirror history documents"))
                 .doesNotContain("diverged");
 
         lab.run("b1", "site unlink");
@@ -80,6 +85,26 @@ class SiteSoak {
         writes.awaitWrites(true);
         assertThat(lab.run("a1", "pcs status")).containsPattern("portal.*Started");
         assertThat(lab.run("b1", "pcs status")).containsPattern("portal.*Stopped");
+    }
+
+    /** The recovery site must be able to follow a server that has joined after the failback. */
+    private void switchOverTheMainDatabase() throws Exception {
+        lab.repeat("a1", "db switchover progres");
+        long sinceNs = System.nanoTime();
+        lab.await(
+                "b1",
+                "a newer copy of the database",
+                it ->
+                        it.copies().stream()
+                                .anyMatch(
+                                        each ->
+                                                each.kind().equals("database")
+                                                        && each.problem().isEmpty()
+                                                        && each.lagMs() >= 0
+                                                        && each.lagMs()
+                                                                < TimeUnit.NANOSECONDS.toMillis(
+                                                                        System.nanoTime()
+                                                                                - sinceNs)));
     }
 
     private void cancelledByAnOpenFile() throws Exception {
@@ -240,9 +265,60 @@ class SiteSoak {
                         () -> standby.runChecked("cat", "/etc/aplomb/haproxy.cfg").contains("204"));
 
         lab.cluster().machine("a3").runChecked("sh", "-c", "echo a > /srv/page");
-        applyFile("a3", text.replace("%d", "200 content-type text/plain file /srv/page"));
+        cancelledByAFileThatChanges(
+                text.replace("%d", "200 content-type text/plain file /srv/page"));
         lab.await("a1", "the refusal", it -> it.problems().toString().contains("file haproxy.cfg"));
         assertThat(standby.runChecked("cat", "/etc/aplomb/haproxy.cfg")).contains("204");
+    }
+
+    /** An open file keeps the site in the step freezing until the text has been applied. */
+    private void cancelledByAFileThatChanges(String text) throws Exception {
+        lab.run("a1", "site set switchover-timeout=30");
+        var holder =
+                lab.cluster()
+                        .machine("a3")
+                        .start("sh", "-c", "exec sleep 600 >/srv/documents/open");
+        FutureTask<String> command =
+                new FutureTask<>(() -> lab.attempt("a1", "site switchover").text());
+        Thread _ = Thread.ofVirtual().start(command);
+        lab.await("a1", "the freeze", it -> it.step().equals("freezing"));
+        applyFile("a3", text);
+        holder.killAll();
+        assertThat(command.get()).contains("a file or a secret has not been copied");
+    }
+
+    @Test
+    void forcedFailover_needsItsOptions_endsADrill_andRunsTheHook() throws Exception {
+        LabMachine standby = lab.cluster().machine("b1");
+        standby.runChecked(
+                "sh",
+                "-c",
+                "printf %s \"$0\" >/srv/hook && chmod +x /srv/hook",
+                "#!/bin/sh\necho $APLOMB_SITE $APLOMB_SITE_EPOCH $APLOMB_SITE_ADDRESS >/srv/entry\n");
+        lab.run("b1", "pcs resource create trial ocf:heartbeat:Dummy --disabled");
+        lab.run("b1", "site set entry-hook=/srv/hook entry-address=192.0.2.1 drill-resource=trial");
+        lab.run("b1", "site drill --keep");
+        assertThat(lab.run("b1", "pcs status")).containsPattern("trial.*Started");
+        lab.awaitHealthy("a1");
+        assertThat(lab.attempt("b1", "site failover").text()).contains("add: --force");
+        lab.run("b1", "pcs resource disable documents-clone --wait");
+        assertThat(lab.attempt("b1", "site failover --force").text())
+                .contains("add: --allow-incomplete");
+
+        lab.run("b1", "site failover --force --allow-incomplete");
+
+        assertThat(standby.runChecked("cat", "/srv/entry")).contains("cerist 2 192.0.2.1");
+        assertThat(lab.run("b1", "pcs status")).containsPattern("trial.*Stopped");
+        lab.cluster()
+                .await(
+                        "the end of the drill's server",
+                        () -> !standby.runChecked("ss", "-Htln").matches("(?s).*:1(5432|3306) .*"));
+        lab.run("b1", "pcs resource enable documents-clone");
+        lab.run("b1", "site drill --end");
+        assertThat(lab.run("b1", "pcs constraint --full")).doesNotContain("site-drill");
+        writes.awaitWrites(false);
+        lab.awaitHealthy("b1");
+        assertThat(writes.moves(true)).isEqualTo(1);
     }
 
     private void applyFile(String node, String text) throws IOException {

@@ -100,6 +100,9 @@ public sealed interface Change {
     /** A consequence of the site's ticket, or of the other site's report. It may be repeated. */
     sealed interface OfSite extends Change {}
 
+    /** The servers keep a log that another site can follow. Only Galera has none until then. */
+    record EnableLog() implements OfSite {}
+
     /** The set has these servers at the other site, as IP addresses by node. */
     record SetRemoteServers(Map<String, String> servers) implements OfSite {}
 

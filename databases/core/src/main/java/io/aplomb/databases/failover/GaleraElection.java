@@ -118,7 +118,10 @@ final class GaleraElection implements Candidates {
         return bootstrapped(set.with(component.withDiverged(diverged)), winner, Kind.BOOTSTRAP);
     }
 
-    /** Any server that is not known to be at or before the winner's position is copied again. */
+    /**
+     * Any server that is not known to be at or before the winner's position is copied again. The
+     * other site may also be ahead, so the GTIDs after that position must not be used again.
+     */
     private ReplicaSet forced(String winner) {
         Set<String> diverged = new TreeSet<>(component.diverged());
         for (Member each : set.members()) {
@@ -126,8 +129,10 @@ final class GaleraElection implements Candidates {
                 diverged.add(each.node());
             }
         }
-        return bootstrapped(
-                set.with(component.withDiverged(diverged)), winner, Kind.FORCED_FAILOVER);
+        ReplicaSet next =
+                bootstrapped(
+                        set.with(component.withDiverged(diverged)), winner, Kind.FORCED_FAILOVER);
+        return component.domain().isLogged() ? GaleraSiteTransitions.inNewDomain(next) : next;
     }
 
     private ReplicaSet bootstrapped(ReplicaSet base, String winner, Kind kind) {

@@ -30,6 +30,9 @@ final class GaleraPlanner implements Planner {
     private final String self;
     private final Retries retries = new Retries();
 
+    /** The planner while the set is a standby, whose servers are ordinary replicas. */
+    private @Nullable NodePlanner standby;
+
     private long epoch;
     private boolean electing;
     private long begunAtMs;
@@ -52,6 +55,9 @@ final class GaleraPlanner implements Planner {
         if (set.epoch() != epoch || electing != set.phase() instanceof Phase.Electing) {
             begin(set, nowMs);
         }
+        if (standby != null) {
+            return standby.next(set, server, stalled, nowMs);
+        }
         Change change = pending;
         if (change != null) {
             pending = null;
@@ -69,7 +75,8 @@ final class GaleraPlanner implements Planner {
             case Phase.Initializing _ ->
                     writer ? initialize(set, nowMs) : stopForAdoption(set, server, nowMs);
             case Phase.Electing it -> elect(set, it, server, nowMs);
-            case Phase.Suspended _, Phase.Standby _ -> WAIT;
+            case Phase.Suspended it -> writer && it.end().isEmpty() ? suspend(set, server) : WAIT;
+            case Phase.Standby _ -> throw new IllegalStateException("a standby begins an epoch");
             case Phase.Promoting _, Phase.Serving _, Phase.SwitchingOver _ ->
                     writer ? writer(set, server, nowMs) : replica(set, server, stalled, nowMs);
         };
@@ -77,7 +84,9 @@ final class GaleraPlanner implements Planner {
 
     @Override
     public void succeeded(Step step, long nowMs) {
-        if (step instanceof Step.Promote) {
+        if (standby != null) {
+            standby.succeeded(step, nowMs);
+        } else if (step instanceof Step.Promote) {
             promoted = true;
             syncedAtMs = nowMs;
         } else if (step instanceof Step.Follow follow && follow.request() != Member.Request.NONE) {
@@ -90,6 +99,10 @@ final class GaleraPlanner implements Planner {
 
     @Override
     public void failed(Step step, String reason, long nowMs) {
+        if (standby != null) {
+            standby.failed(step, reason, nowMs);
+            return;
+        }
         switch (step) {
             case Step.Promote _ -> killReason = "its promotion failed: " + reason;
             case Step.HandOver _ -> pending = new Change.SwitchoverCancelled(epoch, reason);
@@ -105,6 +118,14 @@ final class GaleraPlanner implements Planner {
         promoted = false;
         killReason = "";
         retries.reset();
+        standby = set.phase() instanceof Phase.Standby ? new NodePlanner(self) : null;
+        pending = standby == null ? pending : null;
+    }
+
+    private Step suspend(ReplicaSet set, Observation server) {
+        return server instanceof Observation.Stopped
+                ? report(set, State.STOPPED, "").orElse(WAIT)
+                : new Step.Kill();
     }
 
     /** The first writer of an adopted cluster stops last, so that it has every write. */

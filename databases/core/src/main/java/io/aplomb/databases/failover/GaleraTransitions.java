@@ -2,6 +2,7 @@ package io.aplomb.databases.failover;
 
 import io.aplomb.databases.model.Component;
 import io.aplomb.databases.model.Engine;
+import io.aplomb.databases.model.GtidDomain;
 import io.aplomb.databases.model.HistoryEntry;
 import io.aplomb.databases.model.HistoryEntry.Kind;
 import io.aplomb.databases.model.Member;
@@ -47,7 +48,10 @@ final class GaleraTransitions {
             case Change.Initialized _ when effective ->
                     common.with(known.bootstrapped(set.epoch(), set.primary()));
             case Change.Opened _ when effective ->
-                    common.with(known.withWriters(Set.of(set.primary())));
+                    common.with(
+                            known.withWriters(Set.of(set.primary()))
+                                    .withDomain(new GtidDomain(known.domain().id(), false)));
+            case Change.OfSite it -> GaleraSiteTransitions.changed(set, it, common, facts.nowMs());
             case Change.Report it
                     when it.epoch() == set.epoch()
                             && !(set.phase() instanceof Phase.Electing)
@@ -57,7 +61,9 @@ final class GaleraTransitions {
                     common.with(known.withDiverged(Sets.without(known.diverged(), it.node())));
             case Change.Frozen it when effective -> frozen(set, it);
             case Change.HandedOver _
-                    when set.phase() instanceof Phase.SwitchingOver it && effective ->
+                    when set.phase() instanceof Phase.SwitchingOver it
+                            && effective
+                            && !it.target().isEmpty() ->
                     handedOver(set, it.target(), facts.nowMs());
             case Change.View it
                     when it.epoch() == set.epoch()
@@ -69,9 +75,7 @@ final class GaleraTransitions {
     }
 
     private static void requireApplicable(Change change) throws RefusedException {
-        if (change instanceof Change.OfSite) {
-            throw new RefusedException("a Galera cluster cannot be replicated to another site");
-        }
+
         if (change instanceof Change.SetTags it && !it.tags().acknowledges()) {
             throw new RefusedException(
                     "acknowledge=never does not apply to Galera, where every server receives every write");

@@ -24,6 +24,7 @@ final class SiteTransitions {
             case Change.SetRemoteServers it ->
                     set.with(set.settings().withRemoteServers(it.servers()));
             case Change.Suspend it -> it.orderly() ? draining(set, nowMs) : suspended(set, nowMs);
+            case Change.EnableLog _ -> set;
             case Change.Resume _ -> resumed(set, nowMs);
             case Change.FollowRemote it -> following(set, it, nowMs);
             case Change.Activate it -> activated(set, it, nowMs);
@@ -99,7 +100,7 @@ final class SiteTransitions {
                 .withEvent(nowMs, Kind.SITE, it.node(), "takes over from the other site");
     }
 
-    private static Member joining(Member member) {
+    static Member joining(Member member) {
         return member.state() == State.OFFLINE ? member : member.with(State.JOINING);
     }
 }

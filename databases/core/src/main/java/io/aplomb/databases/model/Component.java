@@ -18,6 +18,7 @@ import java.util.TreeSet;
  * @param view the servers and the arbitrator that the writer has last seen in the component
  * @param diverged the servers whose data may have writes that a bootstrap has given up
  * @param returns counts the times that a server which was down has begun to return
+ * @param domain the domain of the binary log
  */
 public record Component(
         long generation,
@@ -25,10 +26,11 @@ public record Component(
         Set<String> writers,
         Set<String> view,
         Set<String> diverged,
-        long returns) {
+        long returns,
+        GtidDomain domain) {
     /** The value before the first bootstrap, and for the other engines. */
     public static final Component NONE =
-            new Component(0, Set.of(), Set.of(), Set.of(), Set.of(), 0);
+            new Component(0, Set.of(), Set.of(), Set.of(), Set.of(), 0, GtidDomain.NONE);
 
     /** Copies the sets. */
     public Component {
@@ -45,31 +47,36 @@ public record Component(
     /** Returns the component that a single server begins in an epoch. */
     public Component bootstrapped(long epoch, String node) {
         Set<String> alone = Set.of(node);
-        return new Component(epoch, alone, alone, alone, diverged, returns);
+        return new Component(epoch, alone, alone, alone, diverged, returns, domain);
     }
 
     /** Returns a copy with other servers. */
     public Component withNodes(Set<String> changed) {
-        return new Component(generation, changed, writers, view, diverged, returns);
+        return new Component(generation, changed, writers, view, diverged, returns, domain);
     }
 
     /** Returns a copy with other writers. */
     public Component withWriters(Set<String> changed) {
-        return new Component(generation, nodes, changed, view, diverged, returns);
+        return new Component(generation, nodes, changed, view, diverged, returns, domain);
     }
 
     /** Returns a copy with another view. */
     public Component withView(Set<String> changed) {
-        return new Component(generation, nodes, writers, changed, diverged, returns);
+        return new Component(generation, nodes, writers, changed, diverged, returns, domain);
     }
 
     /** Returns a copy with other diverged servers. */
     public Component withDiverged(Set<String> changed) {
-        return new Component(generation, nodes, writers, view, changed, returns);
+        return new Component(generation, nodes, writers, view, changed, returns, domain);
     }
 
     /** Returns a copy that counts one more return. */
     public Component withReturn() {
-        return new Component(generation, nodes, writers, view, diverged, returns + 1);
+        return new Component(generation, nodes, writers, view, diverged, returns + 1, domain);
+    }
+
+    /** Returns a copy in another GTID domain. */
+    public Component withDomain(GtidDomain changed) {
+        return new Component(generation, nodes, writers, view, diverged, returns, changed);
     }
 }

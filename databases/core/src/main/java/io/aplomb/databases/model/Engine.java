@@ -26,6 +26,11 @@ public enum Engine {
         return defaultPort;
     }
 
+    /** Returns the engine of a copy at another site, or in a drill. */
+    public Engine ofCopy() {
+        return this == GALERA ? MARIADB : this;
+    }
+
     /** Returns the name that users write. */
     public String label() {
         return name().toLowerCase(Locale.ROOT);

@@ -134,7 +134,9 @@ public final class ReplicaSetCodec {
                 .addAllWriters(it.writers())
                 .addAllView(it.view())
                 .addAllDiverged(it.diverged())
-                .setReturnCount(it.returns());
+                .setReturnCount(it.returns())
+                .setGtidDomain(it.domain().id())
+                .setGtidDomainPending(it.domain().pending());
     }
 
     private static Component read(ReplicaSetProto.Component it) {
@@ -144,7 +146,8 @@ public final class ReplicaSetCodec {
                 Set.copyOf(it.getWritersList()),
                 Set.copyOf(it.getViewList()),
                 Set.copyOf(it.getDivergedList()),
-                it.getReturnCount());
+                it.getReturnCount(),
+                new GtidDomain(it.getGtidDomain(), it.getGtidDomainPending()));
     }
 
     private static ReplicaSetProto.Position write(Position it) {

@@ -101,7 +101,15 @@ public record Settings(
      * certificate.
      */
     public String replicationSecret() {
-        return "db-" + name + (engine == Engine.GALERA ? "-certificate" : "-replication");
+        return engine == Engine.GALERA ? "db-" + name + "-certificate" : loginSecret();
+    }
+
+    /**
+     * Returns the name of the secret with which replicas log in. Galera has one only for another
+     * site.
+     */
+    public String loginSecret() {
+        return "db-" + name + "-replication";
     }
 
     /** Returns a copy with an option set. */

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.databases.model.Engine;
+import io.aplomb.databases.model.GtidDomain;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Member.State;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
 import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.model.ReplicaSetCodec;
 import io.aplomb.databases.model.Settings;
 import java.util.HashMap;
 import java.util.List;
@@ -77,6 +79,80 @@ class GaleraTest {
             }
         }
         assertThat(bootstraps).isGreaterThan(SEEDS);
+    }
+
+    private void serveWithLog() throws RefusedException {
+        apply(new Change.EnableLog());
+        apply(new Change.Opened(2));
+        for (String node : List.of("b", "c")) {
+            apply(new Change.Completed(node, Member.Request.CLONE));
+            apply(new Change.Report(node, 2, State.STREAMING, ""));
+        }
+    }
+
+    @Test
+    void enableLog_beginsOneDomainWhichTheOthersCopy() throws RefusedException {
+        apply(new Change.EnableLog());
+        apply(new Change.EnableLog());
+
+        assertThat(set.component().domain()).isEqualTo(new GtidDomain(2, true));
+        assertThat(set.component().generation()).isEqualTo(2);
+        assertThat(set.members())
+                .extracting(Member::request)
+                .containsExactly(Member.Request.NONE, Member.Request.CLONE, Member.Request.CLONE);
+        assertThat(ReplicaSetCodec.decode(ReplicaSetCodec.encode(set))).isEqualTo(set);
+    }
+
+    @Test
+    void takeover_beginsADomainAndKeepsDataThatHasNotFollowed() throws RefusedException {
+        serveWithLog();
+        apply(new Change.FollowRemote("remote", 7));
+        assertThat(Planner.of(Engine.GALERA, "a").next(set, new Observation.Stopped(), false, 0))
+                .isEqualTo(new Step.Follow("remote", 7, false, Member.Request.NONE));
+        apply(new Change.Report("b", 3, State.STREAMING, ""));
+        apply(new Change.Report("c", 3, State.STREAMING, ""));
+
+        apply(new Change.Activate("b", Position.START));
+
+        assertThat(set.component().domain()).isEqualTo(new GtidDomain(8, true));
+        assertThat(set.component().diverged()).containsExactly("a");
+        assertThat(set.member("c").request()).isEqualTo(Member.Request.CLONE);
+    }
+
+    @Test
+    void cancelledSiteSwitchover_resumesTheRunningCluster() throws RefusedException {
+        serveWithLog();
+        apply(new Change.Suspend(true));
+        apply(new Change.HandedOver(2, new Position(9, "2-1-9", 0)));
+        assertThat(set.isPassive()).isTrue();
+
+        apply(new Change.Resume());
+
+        assertThat(set.phase()).isInstanceOf(Phase.Promoting.class);
+        assertThat(set.component().generation()).isEqualTo(2);
+    }
+
+    @Test
+    void lostTicket_killsTheWriter() throws RefusedException {
+        serveWithLog();
+
+        apply(new Change.Suspend(false));
+
+        assertThat(
+                        Planner.of(Engine.GALERA, "a")
+                                .next(set, new Observation.Unavailable(""), false, 0))
+                .isEqualTo(new Step.Kill());
+    }
+
+    @Test
+    void forcedBootstrap_usesNoGtidAgain() throws RefusedException {
+        serveWithLog();
+        apply(new Change.PrimaryFailed(2, "its server has exited"));
+        apply(new Change.Frozen("b", 2, new Position(7, "uuid:7", 0)));
+
+        apply(new Change.Failover(2, "b", true));
+
+        assertThat(set.component().domain()).isEqualTo(new GtidDomain(3, true));
     }
 
     @Test

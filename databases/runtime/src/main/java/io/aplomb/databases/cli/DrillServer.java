@@ -49,6 +49,11 @@ public final class DrillServer {
         this.name = set + "-drill";
     }
 
+    /** Returns the id of the server's cluster resource. */
+    public String resource() {
+        return name + "-clone";
+    }
+
     /** Returns the server's TCP port. */
     public int port() {
         int usual = original.set().settings().port();
@@ -80,9 +85,11 @@ public final class DrillServer {
                 .removeAll(
                         List.of(
                                 Option.CONFIGURATION_FILE.label(),
-                                Option.ON_LAST_REPLICA_LOST.label()));
+                                Option.ON_LAST_REPLICA_LOST.label(),
+                                Option.ARBITRATOR.label(),
+                                Option.GROUP_PORT.label()));
         Settings settings =
-                new Settings(name, source.settings().engine(), options)
+                new Settings(name, source.settings().engine().ofCopy(), options)
                         .with(Option.DATA_DIRECTORY, directory)
                         .with(Option.PORT, Integer.toString(port()))
                         .with(Option.ROLE_PORT, "off");
@@ -113,7 +120,7 @@ public final class DrillServer {
                 throw CommandFailure.because(
                         "the set '%s' does not belong to a drill".formatted(name));
             }
-            it.resources().runQuietly("resource", "delete", name + "-clone");
+            it.resources().runQuietly("resource", "delete", resource());
             LiveCluster.submit(
                     it.node(), new Command.RemoveSecret(set.settings().replicationSecret()));
         }

@@ -351,12 +351,11 @@ final class SetupCommand {
     private void storePassword() throws CommandFailure, IOException, InterruptedException {
         String name = settings.replicationSecret();
         if (!cluster.secrets().containsKey(name)) {
-            byte[] bytes = new byte[PASSWORD_BYTES];
-            new SecureRandom().nextBytes(bytes);
+
             String value =
                     settings.engine() == Engine.GALERA
                             ? GaleraSetup.newCredentials()
-                            : HexFormat.of().formatHex(bytes);
+                            : newPassword();
             new SecretStore(it.node(), state)
                     .set(
                             name,
@@ -364,6 +363,12 @@ final class SetupCommand {
                             LiveCluster.author(
                                     it.call().caller().request(), Optional.of(it.node())));
         }
+    }
+
+    static String newPassword() {
+        byte[] bytes = new byte[PASSWORD_BYTES];
+        new SecureRandom().nextBytes(bytes);
+        return HexFormat.of().formatHex(bytes);
     }
 
     /** Creates the cluster resource of a set whose state and secret exist. */

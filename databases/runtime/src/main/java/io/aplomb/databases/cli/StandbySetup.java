@@ -43,7 +43,8 @@ public final class StandbySetup {
             throws CommandFailure {
         this.it = new Invocation(resources.call(), peers, resources.pcs());
         this.arguments = arguments;
-        Settings settings = new Settings(name, source.engine(), source.options(), source.servers());
+        Settings settings =
+                new Settings(name, source.engine().ofCopy(), source.options(), source.servers());
         for (Option option :
                 List.of(
                         Option.DATA_DIRECTORY,

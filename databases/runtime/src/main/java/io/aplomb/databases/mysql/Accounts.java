@@ -35,7 +35,7 @@ final class Accounts {
      * Returns the password, which is derived from the set's secret because that may be too long.
      */
     static String password(Environment environment) throws IOException {
-        String hash = hash(environment.secret(environment.settings().replicationSecret()));
+        String hash = hash(environment.secret(environment.settings().loginSecret()));
         // The prefix satisfies the usual password policies.
         return ("Ap-1" + hash).substring(0, MAX_LENGTH);
     }

@@ -57,6 +57,7 @@ final class GaleraJoiner {
         if (Primary.isWritable(instance.session())) {
             new Primary(instance).endWrites(instance.session());
         }
+
         rebuild.removeReplacedData();
     }
 
@@ -64,7 +65,7 @@ final class GaleraJoiner {
         environment.progress(process.isHalfTransferred() ? description : "joining the cluster");
     }
 
-    private void setDataAside(boolean diverged) throws IOException, InterruptedException {
+    void setDataAside(boolean diverged) throws IOException, InterruptedException {
         Path kept = installation.sibling("diverged-" + environment.set().component().generation());
         Path target = diverged ? kept : installation.sibling("aplomb-replaced");
         // A target that exists holds the data from before an earlier attempt.
@@ -85,11 +86,7 @@ final class GaleraJoiner {
     private Optional<Position> position() throws IOException, InterruptedException {
         Optional<Position> position =
                 process.recover().filter(each -> GaleraServer.isOf(environment, each));
-        boolean unused =
-                process.isHalfTransferred()
-                        || instance.data().isEmpty()
-                        || (!process.hasData()
-                                && Files.exists(installation.data().resolve("galera.cache")));
+        boolean unused = process.isUnused();
         if (position.isEmpty() && !unused) {
             throw new IOException(
                     "%s does not hold the data of this set; to replace it: aplomb db clone"

@@ -27,6 +27,7 @@ final class GaleraProbe implements AutoCloseable {
     private final Instance instance;
     private final Heartbeat heartbeat;
     private Future<?> diskWrite = CompletableFuture.completedFuture(null);
+    private long count;
 
     GaleraProbe(Instance instance) {
         this.instance = instance;
@@ -42,6 +43,10 @@ final class GaleraProbe implements AutoCloseable {
                 instance.environment().set().primary().equals(instance.environment().node());
         if (!writesToDisk(writer ? hangLimit : replicaLimit)) {
             return writer ? Health.UNRESPONSIVE : Health.UNACKNOWLEDGED;
+        }
+        if (++count % Probe.PROBES_PER_PURGE == 0
+                && instance.environment().set().component().domain().isLogged()) {
+            Probe.purge(instance);
         }
         try (Session session = instance.connect(hangLimit)) {
             session.execute(GaleraServer.NO_SYNC_WAIT);

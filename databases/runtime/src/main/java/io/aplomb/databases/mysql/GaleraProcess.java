@@ -1,5 +1,6 @@
 package io.aplomb.databases.mysql;
 
+import io.aplomb.databases.model.GtidDomain;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Option;
 import io.aplomb.databases.model.Position;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -87,10 +89,19 @@ final class GaleraProcess {
 
     /** Returns whether the running server belongs to the set's current generation. */
     boolean isCurrent() {
+        return hasArgument((GROUP_OPTION + group.name())::equals);
+    }
+
+    /** Returns whether the running server belongs to any generation, and is no ordinary replica. */
+    boolean isInGroup() {
+        return hasArgument(word -> word.startsWith(GROUP_OPTION));
+    }
+
+    private boolean hasArgument(Predicate<String> wanted) {
         return environment.processes().pid().stream()
                 .mapToObj(ProcessTable::find)
                 .flatMap(Optional::stream)
-                .anyMatch(each -> each.commandLine().contains(GROUP_OPTION + group.name()));
+                .anyMatch(each -> each.commandLine().stream().anyMatch(wanted));
     }
 
     private static List<RunningProcess> named(String name, String argument) throws IOException {
@@ -155,6 +166,13 @@ final class GaleraProcess {
         return instance.data().isInitialized() && !isHalfTransferred();
     }
 
+    /** Returns whether the directory has nothing but what an unfinished transfer has left. */
+    boolean isUnused() throws IOException {
+        return isHalfTransferred()
+                || instance.data().isEmpty()
+                || (!hasData() && Files.exists(installation.data().resolve("galera.cache")));
+    }
+
     /** The transfer receives into this directory, and removes it when the data is complete. */
     boolean isHalfTransferred() {
         return Files.isDirectory(installation.data().resolve(".sst"));
@@ -199,9 +217,7 @@ final class GaleraProcess {
 
     /** Starts a new primary component, whatever Galera itself thinks of the data. */
     void bootstrap(Optional<Position> position) throws IOException, InterruptedException {
-        String uuid =
-                position.map(each -> each.text().substring(0, each.text().indexOf(':')))
-                        .orElse(new UUID(0, 0).toString());
+        String uuid = position.map(GaleraState::uuid).orElse(new UUID(0, 0).toString());
         account.write(
                 installation.data().resolve("grastate.dat"),
                 "# GALERA saved state\nversion: 2.1\nuuid:    %s\nseqno:   -1\nsafe_to_bootstrap: 1\n"
@@ -258,6 +274,16 @@ final class GaleraProcess {
                         "--wsrep-sst-method=mariabackup",
                         "--wsrep-sst-auth=" + account.name() + ":",
                         "--wsrep-sst-receive-address=" + group.endpoint(environment.node(), 2)));
+        GtidDomain domain = environment.set().component().domain();
+        if (domain.isLogged()) {
+            // All servers give a write the same GTID, so the other site can follow any of them.
+            command.addAll(instance.binaryLogOptions());
+            command.addAll(
+                    List.of(
+                            "--server-id=1",
+                            "--wsrep-gtid-mode=ON",
+                            "--wsrep-gtid-domain-id=" + domain.id()));
+        }
         return command;
     }
 

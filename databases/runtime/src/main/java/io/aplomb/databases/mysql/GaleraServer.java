@@ -6,6 +6,7 @@ import io.aplomb.databases.failover.Step;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
+import io.aplomb.databases.mysql.DataDirectory.Marker;
 import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.DiskSpace;
 import io.aplomb.databases.server.Environment;
@@ -21,7 +22,8 @@ import java.util.Set;
 
 /**
  * A MariaDB server in a Galera cluster. The set's primary is the one server that is not read-only.
- * Galera replicates and certifies the writes, so there are no voters to configure.
+ * Galera replicates and certifies the writes, so there are no voters to configure. At a standby
+ * site, it is an ordinary {@link MysqlServer}.
  */
 public final class GaleraServer implements DatabaseServer {
     /** Lets a session read the server's own state without waiting for the cluster. */
@@ -36,6 +38,8 @@ public final class GaleraServer implements DatabaseServer {
     private final Primary primary;
     private final GaleraProbe probe;
     private final Heartbeat barrier;
+    private final MysqlServer ordinary;
+    private final GaleraStandby standby;
 
     private long arbitratorSeenNs = System.nanoTime();
 
@@ -46,6 +50,8 @@ public final class GaleraServer implements DatabaseServer {
         this.primary = new Primary(instance);
         this.probe = new GaleraProbe(instance);
         this.barrier = new Heartbeat(instance, Heartbeat.BARRIER_ROW);
+        this.ordinary = new MysqlServer(instance);
+        this.standby = new GaleraStandby(instance, process);
     }
 
     /**
@@ -58,9 +64,16 @@ public final class GaleraServer implements DatabaseServer {
         return new GaleraServer(environment, Installation.find(environment));
     }
 
-    /** Returns whether a position has the set's identity, which is the UUID of the cluster. */
+    /** Returns whether a position has the UUID of the set's current cluster. */
     static boolean isOf(Environment environment, Position position) {
-        return position.text().startsWith(environment.identity() + ":");
+        return position.text()
+                .startsWith(
+                        environment.set().component().domain().clusterUuid(environment.identity())
+                                + ":");
+    }
+
+    private boolean isStandby() {
+        return environment.set().phase() instanceof Phase.Standby;
     }
 
     @Override
@@ -95,6 +108,9 @@ public final class GaleraServer implements DatabaseServer {
 
     @Override
     public Observation observe() {
+        if (isStandby()) {
+            return ordinary.observe();
+        }
         try {
             if (!process.isRunning()) {
                 instance.disconnect();
@@ -163,7 +179,9 @@ public final class GaleraServer implements DatabaseServer {
 
     @Override
     public Health probe(Duration hangLimit, Duration replicaLimit) throws InterruptedException {
-        return probe.run(hangLimit, replicaLimit);
+        return isStandby()
+                ? ordinary.probe(hangLimit, replicaLimit)
+                : probe.run(hangLimit, replicaLimit);
     }
 
     /**
@@ -173,7 +191,7 @@ public final class GaleraServer implements DatabaseServer {
     @Override
     public Position freeze() throws IOException, InterruptedException {
         process.end();
-        return process.recover().filter(each -> isOf(environment, each)).orElse(Position.START);
+        return standby.position().orElse(Position.START);
     }
 
     /**
@@ -182,8 +200,12 @@ public final class GaleraServer implements DatabaseServer {
     @Override
     public void promote(long epoch, Quorum quorum, Position floor)
             throws IOException, InterruptedException {
+        boolean beginsDomain = environment.set().component().domain().pending();
         if (environment.set().component().generation() == epoch
                 && !(process.isRunning() && process.isCurrent())) {
+            if (beginsDomain) {
+                standby.endReplication(primary, floor);
+            }
             Position position = freeze();
             if (!isOf(environment, position)) {
                 throw new IOException(
@@ -197,7 +219,13 @@ public final class GaleraServer implements DatabaseServer {
             process.bootstrap(Optional.of(position));
             Session _ = awaitPrimaryComponent();
         }
+        instance.data().remove(Marker.IDENTITY);
         beginEpoch(epoch);
+        if (beginsDomain) {
+            // A state transfer carries gtid_slave_pos, but not the log's state in earlier domains.
+            instance.dialect().acceptLog(instance.session());
+            ordinary.createReplicationAccount(instance.session());
+        }
         primary.allowWrites(instance.session());
         arbitratorSeenNs = System.nanoTime();
     }
@@ -245,7 +273,10 @@ public final class GaleraServer implements DatabaseServer {
         return barrier.await(limit);
     }
 
-    /** Every server of the component has received the writes that have been committed. */
+    /**
+     * Every server of the component has received the writes that have been committed. The other
+     * site needs the end of the binary log.
+     */
     @Override
     public Position handOver(Phase.SwitchingOver switchover)
             throws IOException, InterruptedException {
@@ -253,8 +284,11 @@ public final class GaleraServer implements DatabaseServer {
             Session session = instance.session();
             session.execute("SET GLOBAL event_scheduler = OFF");
             primary.drain(session, switchover);
+            ScheduledEvents.record(session);
             primary.endWrites(session);
-            return GaleraState.of(session).position(0);
+            return switchover.target().isEmpty()
+                    ? instance.dialect().applied(session)
+                    : GaleraState.of(session).position(0);
         } catch (IOException failed) {
             primary.allowWrites(instance.session());
             throw failed;
@@ -263,6 +297,12 @@ public final class GaleraServer implements DatabaseServer {
 
     @Override
     public void follow(Step.Follow upstream) throws IOException, InterruptedException {
+        if (environment.set().find(upstream.primary()).isEmpty()) {
+            standby.leaveCluster(upstream.request());
+
+            ordinary.follow(upstream);
+            return;
+        }
         if (upstream.request() == Member.Request.CLONE
                 && process.isRunning()
                 && process.isCurrent()) {
@@ -272,17 +312,21 @@ public final class GaleraServer implements DatabaseServer {
     }
 
     @Override
-    public Path copyData() throws IOException {
-        throw new IOException("a Galera cluster has no copy at another site");
+    public Path copyData() throws IOException, InterruptedException {
+        return ordinary.copyData();
     }
 
     @Override
-    public void removeCopy() {}
+    public void removeCopy() throws IOException, InterruptedException {
+        ordinary.removeCopy();
+    }
 
     /** A server that leaves in order takes its vote with it, so the others keep their quorum. */
     @Override
     public void stop() throws IOException, InterruptedException {
-        if (process.isRunning()
+        if (instance.isMember()) {
+            ordinary.stop();
+        } else if (process.isRunning()
                 && environment.processes().isRunning()
                 && !Probe.hasStarted(instance)) {
             process.end(); // it ignores SIGTERM during a state transfer
@@ -299,6 +343,7 @@ public final class GaleraServer implements DatabaseServer {
 
     @Override
     public void close() {
+        ordinary.close();
         probe.close();
         barrier.close();
         primary.close();

@@ -68,6 +68,11 @@ record GaleraState(Map<String, String> variables) {
                 lastWriteMs);
     }
 
+    /** Returns the UUID in a position. */
+    static String uuid(Position position) {
+        return position.text().substring(0, position.text().indexOf(':'));
+    }
+
     /** Returns a position in Galera's notation. */
     static Position position(String uuid, long seqno, long lastWriteMs) {
         return new Position(seqno, uuid + ":" + seqno, lastWriteMs);

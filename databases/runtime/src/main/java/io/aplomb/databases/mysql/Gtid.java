@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A MariaDB global transaction ID. Immutable.
@@ -61,6 +62,19 @@ record Gtid(long domain, long server, long sequence) {
                                 each.domain == domain
                                         && each.server == server
                                         && each.sequence >= sequence);
+    }
+
+    /**
+     * Adds to the state of one log the entries of another, for each domain in which it contains the
+     * other's last transaction. In strict mode, it then has the earlier ones too, even if it no
+     * longer names their servers.
+     */
+    static List<Gtid> withAncestors(List<Gtid> state, List<Gtid> other) {
+        List<Long> shared =
+                latest(other).stream().filter(each -> each.isIn(state)).map(Gtid::domain).toList();
+        return Stream.concat(
+                        state.stream(), other.stream().filter(each -> shared.contains(each.domain)))
+                .toList();
     }
 
     /** Returns whether this transaction comes after a position. */

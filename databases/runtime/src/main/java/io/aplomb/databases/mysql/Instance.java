@@ -182,6 +182,7 @@ final class Instance {
         command.addAll(dialect.replicationOptions());
         command.addAll(addressOptions());
         command.addAll(logOptions());
+        command.addAll(binaryLogOptions());
         command.addAll(replicationOptions());
         command.addAll(tlsOptions(data.path()));
         command.addAll(additionalOptions);
@@ -211,13 +212,20 @@ final class Instance {
     }
 
     private List<String> logOptions() {
-        Settings settings = environment.settings();
         return List.of(
                 "--report-host=" + environment.node(),
                 "--server-id=" + new SecureRandom().nextInt(1, Integer.MAX_VALUE),
-                "--log-bin=" + installation.binaryLog(),
                 "--relay-log=" + RELAY_LOG,
-                "--relay-log-index=" + RELAY_LOG + ".index",
+                "--relay-log-index=" + RELAY_LOG + ".index");
+    }
+
+    /** Returns the options of a binary log that has every committed transaction. */
+    List<String> binaryLogOptions() {
+        Settings settings = environment.settings();
+        return List.of(
+                "--log-bin=" + installation.binaryLog(),
+                dialect.spell("--log-replica-updates=ON"),
+                "--sync-binlog=1",
                 "--max-binlog-size=%dM"
                         .formatted(
                                 Math.clamp(
@@ -231,9 +239,7 @@ final class Instance {
                         "--read-only=ON",
                         "--skip-replica-start",
                         "--event-scheduler=OFF",
-                        "--log-replica-updates=ON",
                         "--binlog-format=ROW",
-                        "--sync-binlog=1",
                         "--innodb-flush-log-at-trx-commit=1",
                         // An acknowledged transaction may be in the relay log only.
                         "--sync-relay-log=1",

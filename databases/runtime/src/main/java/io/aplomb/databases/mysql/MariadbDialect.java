@@ -37,7 +37,10 @@ record MariadbDialect(Installation installation, DataDirectory data) implements 
 
     @Override
     public List<String> commonOptions() {
-        return List.of();
+        // At a standby site, a server of a Galera cluster runs without Galera.
+        return installation.configured().containsKey("wsrep-on")
+                ? List.of("--wsrep-on=OFF")
+                : List.of();
     }
 
     @Override
@@ -181,13 +184,11 @@ record MariadbDialect(Installation installation, DataDirectory data) implements 
     @Override
     public Optional<Divergence> divergence(Optional<Session> local, Session primary)
             throws IOException {
-        List<Gtid> state = Gtid.parse(primary.text("@@gtid_binlog_state"));
-        List<Gtid> unknown =
-                local.isEmpty()
-                        ? List.of()
-                        : Gtid.parse(local.get().text("@@gtid_binlog_state")).stream()
-                                .filter(each -> !each.isIn(state))
-                                .toList();
+        List<Gtid> own =
+                local.isEmpty() ? List.of() : Gtid.parse(local.get().text("@@gtid_binlog_state"));
+        List<Gtid> logged = Gtid.parse(primary.text("@@gtid_binlog_state"));
+        List<Gtid> state = Gtid.withAncestors(withUnloggedDomains(logged, primary), own);
+        List<Gtid> unknown = own.stream().filter(each -> !each.isIn(state)).toList();
         if (local.isPresent() && unknown.isEmpty()) {
             return Optional.empty();
         }
@@ -221,6 +222,25 @@ record MariadbDialect(Installation installation, DataDirectory data) implements 
                 new Divergence(
                         first.gtid() + (extra.size() == 1 ? "" : " to " + extra.getLast().gtid()),
                         command));
+    }
+
+    /**
+     * Adds a server's positions in the domains that its log does not name, as after Galera's state
+     * transfer.
+     */
+    private static List<Gtid> withUnloggedDomains(List<Gtid> gtids, Session server)
+            throws IOException {
+        Session.Row row =
+                server.row("SELECT @@gtid_binlog_pos AS log, @@gtid_slave_pos AS replicated");
+        List<Gtid> logged = Gtid.parse(row.get("log"));
+        Stream<Gtid> unlogged =
+                Gtid.parse(row.get("replicated")).stream()
+                        .filter(
+                                each ->
+                                        logged.stream()
+                                                .noneMatch(
+                                                        other -> other.domain() == each.domain()));
+        return Stream.concat(gtids.stream(), unlogged).toList();
     }
 
     @Override
@@ -324,11 +344,15 @@ record MariadbDialect(Installation installation, DataDirectory data) implements 
                                 Instance.LONG_LIMIT);
         try (Session copy = scratch.connect();
                 Session source = upstream.connect()) {
-            copy.execute("RESET SLAVE ALL");
+            String position =
+                    Gtid.format(
+                            Gtid.latest(
+                                    withUnloggedDomains(
+                                            Gtid.parse(copy.text("@@gtid_slave_pos")), source)));
+            copy.execute(
+                    "RESET SLAVE ALL", "SET GLOBAL gtid_slave_pos = " + Session.literal(position));
             new DataDirectory(installation.account(), scratch.data())
-                    .write(
-                            Marker.INITIAL_GTIDS,
-                            initialState(copy.text("@@gtid_slave_pos"), source));
+                    .write(Marker.INITIAL_GTIDS, initialState(position, source));
         }
         return scratch.data();
     }

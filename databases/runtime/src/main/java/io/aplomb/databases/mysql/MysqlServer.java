@@ -26,9 +26,9 @@ public final class MysqlServer implements DatabaseServer {
     private final Replica replica;
     private final Probe probe;
 
-    private MysqlServer(Environment environment, Installation installation) {
-        this.environment = environment;
-        this.instance = new Instance(environment, installation);
+    MysqlServer(Instance instance) {
+        this.environment = instance.environment();
+        this.instance = instance;
         this.primary = new Primary(instance);
         this.replica = new Replica(instance);
         this.probe = new Probe(instance);
@@ -41,7 +41,7 @@ public final class MysqlServer implements DatabaseServer {
      */
     public static DatabaseServer open(Environment environment)
             throws IOException, InterruptedException {
-        return new MysqlServer(environment, Installation.find(environment));
+        return new MysqlServer(new Instance(environment, Installation.find(environment)));
     }
 
     @Override
@@ -83,7 +83,7 @@ public final class MysqlServer implements DatabaseServer {
         return identity;
     }
 
-    private void createReplicationAccount(Session session) throws IOException {
+    void createReplicationAccount(Session session) throws IOException {
         Dialect dialect = instance.dialect();
         session.execute(
                 "DROP USER IF EXISTS " + Accounts.REPLICATION,
@@ -176,7 +176,18 @@ public final class MysqlServer implements DatabaseServer {
     @Override
     public Path copyData() throws IOException, InterruptedException {
         instance.requireMember();
-        return copy().create(environment::progress);
+        Path copy = copy().create(environment::progress);
+        // The index has absolute paths, through which the second server would remove these logs.
+        Path data = instance.data().path();
+        Path index = instance.installation().binaryLogIndex();
+        if (index.startsWith(data)) {
+            instance.data()
+                    .account()
+                    .write(
+                            copy.resolve(data.relativize(index)),
+                            DataDirectory.text(index).replace(data + "/", copy + "/"));
+        }
+        return copy;
     }
 
     @Override

@@ -57,14 +57,7 @@ final class Primary implements AutoCloseable {
             semiSync.change(session, quorum);
             return;
         }
-        if (!replica.detach(session, true)) {
-            throw new IOException(dialect.status(session).problem());
-        }
-        Position applied = dialect.applied(session);
-        if (!applied.includes(floor)) {
-            throw new IOException(
-                    "its log ends at %s, before %s".formatted(applied.text(), floor.text()));
-        }
+        applyLog(session, floor);
         instance.data().write(Marker.PRIMARY, Long.toString(epoch));
         session.execute(
                 dialect.spell("RESET REPLICA ALL"),
@@ -76,6 +69,18 @@ final class Primary implements AutoCloseable {
         semiSync.require(session, quorum.required());
         semiSync.admit(session, quorum.nodes());
         allowWrites(session);
+    }
+
+    /** Detaches a replica, and fails unless it has then applied the log up to a position. */
+    void applyLog(Session session, Position floor) throws IOException, InterruptedException {
+        if (!replica.detach(session, true)) {
+            throw new IOException(dialect.status(session).problem());
+        }
+        Position applied = dialect.applied(session);
+        if (!applied.includes(floor)) {
+            throw new IOException(
+                    "its log ends at %s, before %s".formatted(applied.text(), floor.text()));
+        }
     }
 
     void allowWrites(Session session) throws IOException {

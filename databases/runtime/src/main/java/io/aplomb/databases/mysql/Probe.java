@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 final class Probe implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Probe.class);
     private static final Duration STEP = Duration.ofMillis(200);
-    private static final int PROBES_PER_PURGE = 10;
+    static final int PROBES_PER_PURGE = 10;
     private static final long MIB = 1 << 20;
     private static final int TOO_MANY_CONNECTIONS = 1040;
     private static final String CONNECTIONS_USED_UP = "max_connections is used up";
@@ -45,7 +45,7 @@ final class Probe implements AutoCloseable {
                             ? Health.ALIVE
                             : commit(session, hangLimit, replicaLimit);
             if (health != Health.UNRESPONSIVE && ++count % PROBES_PER_PURGE == 0) {
-                purge();
+                purge(instance);
             }
             return health;
         } catch (IOException failed) {
@@ -115,8 +115,11 @@ final class Probe implements AutoCloseable {
                 : Health.ALIVE;
     }
 
-    /** It has its own connection, because a waiting commit can delay it, which is not a hang. */
-    private void purge() {
+    /**
+     * Removes old binary logs. It has its own connection, because a waiting commit can delay it,
+     * which is not a hang.
+     */
+    static void purge(Instance instance) {
         long allowedBytes = instance.environment().settings().number(Option.MAX_RETAINED_LOG) * MIB;
         try (Session session = instance.connect(Duration.ofSeconds(1))) {
             List<Session.Row> logs = session.rows("SHOW BINARY LOGS");

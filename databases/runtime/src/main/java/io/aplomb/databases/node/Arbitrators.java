@@ -169,6 +169,7 @@ final class Arbitrators implements AutoCloseable {
             adoptOnce(directory);
             boolean unused =
                     !online
+                            || set.phase() instanceof Phase.Standby
                             || set.members().stream()
                                     .allMatch(each -> each.state() == Member.State.OFFLINE);
             if (unused || !wanted.equals(arguments)) {

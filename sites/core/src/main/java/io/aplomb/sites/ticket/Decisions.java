@@ -175,7 +175,7 @@ public final class Decisions {
         return cancelled(
                 now.done()
                         ? site.peerName() + " has not received everything"
-                        : "the writes have not ended");
+                        : "the writes have not ended, or a file or a secret has not been copied");
     }
 
     private boolean isLate() {

@@ -32,6 +32,7 @@ final class Drill {
     private static final Duration START_LIMIT = Duration.ofMinutes(10);
     private static final long CHECK_LIMIT_S = 600;
     private static final int OUTPUT_BYTES = 4000;
+    private static final String CONSTRAINT = "site-drill-";
 
     private final SiteCall it;
     private final Pairing site;
@@ -120,6 +121,7 @@ final class Drill {
         start(starts);
         long servedNs = System.nanoTime();
         Optional<ProcessRunner.Result> check = check();
+        requireStandby();
         return new Result(
                 check.stream().allMatch(each -> each.status() == 0),
                 copies,
@@ -172,18 +174,44 @@ final class Drill {
 
     private void start(List<Start> starts)
             throws CommandFailure, IOException, InterruptedException {
+        requireStandby();
+        items.setTicket(Application.DRILL_TICKET, true);
         for (Start each : starts) {
             each.server().start(each.node(), each.directory());
+            stopAtTakeover(each.server().resource());
             it.progress(
                     "a server on the copy listens on %s:%d"
                             .formatted(each.node(), each.server().port()));
         }
         if (!resource.isEmpty()) {
+            stopAtTakeover(resource);
             it.resources().run("resource", "enable", resource);
             it.await(
                     START_LIMIT,
                     "the start of " + resource,
-                    () -> items.application().serves(resource));
+                    () -> {
+                        requireStandby();
+                        return items.application().serves(resource);
+                    });
+        }
+    }
+
+    private void stopAtTakeover(String id) throws CommandFailure, InterruptedException {
+        it.resources()
+                .run(
+                        "constraint",
+                        "ticket",
+                        "add",
+                        Application.DRILL_TICKET,
+                        id,
+                        "loss-policy=stop",
+                        "id=" + CONSTRAINT + id);
+    }
+
+    private void requireStandby() throws CommandFailure, IOException {
+        Pairing now = it.store().pairing();
+        if (now.step() == Step.DRAINED || now.ticket().epoch() != site.ticket().epoch()) {
+            throw CommandFailure.because("the drill has ended, because the ticket is moving");
         }
     }
 
@@ -207,12 +235,16 @@ final class Drill {
                 .isPresent()) {
             it.resources().runQuietly("resource", "disable", resource, "--wait");
         }
+        if (items.application().hasConstraint(CONSTRAINT + resource)) {
+            it.resources().run("constraint", "remove", CONSTRAINT + resource);
+        }
         for (String name : items.databases().keySet()) {
             server(name).remove();
         }
         for (SiteMirror each : items.directories().values()) {
             each.removeDrillCopies();
         }
+        items.setTicket(Application.DRILL_TICKET, false);
     }
 
     private DrillServer server(String name) throws IOException {

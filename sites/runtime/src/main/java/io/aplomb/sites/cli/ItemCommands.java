@@ -4,6 +4,7 @@ import io.aplomb.api.platform.SiteStatus;
 import io.aplomb.base.Suggestions;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.Subcommands;
+import io.aplomb.databases.cli.SourceSetup;
 import io.aplomb.databases.cli.StandbySetup;
 import io.aplomb.databases.failover.Change;
 import io.aplomb.databases.model.SetSummary;
@@ -116,8 +117,11 @@ final class ItemCommands {
             throw CommandFailure.because(
                     "the set '%s' has no primary at this site".formatted(item.name()));
         }
-        new SiteDatabase(store, it.sites().services().servers())
-                .commit(new Change.SetRemoteServers(Map.of()));
+        SourceSetup.prepare(
+                it.resources(),
+                it.sites().services().servers(),
+                it.sites().member().secrets(),
+                store);
         orderAfterCheck(item.name() + "-clone");
         commit(item);
     }
@@ -241,9 +245,8 @@ final class ItemCommands {
         }
     }
 
-    private boolean hasConstraint(String id) throws CommandFailure {
-        return it.node().state().configuration().childOrEmpty("constraints").children().stream()
-                .anyMatch(each -> each.id().equals(id));
+    private boolean hasConstraint(String id) throws CommandFailure, IOException {
+        return it.items().application().hasConstraint(id);
     }
 
     int remove() throws CommandFailure, IOException, InterruptedException {
@@ -282,7 +285,8 @@ final class ItemCommands {
         }
     }
 
-    private void removeConstraint(String id) throws CommandFailure, InterruptedException {
+    private void removeConstraint(String id)
+            throws CommandFailure, IOException, InterruptedException {
         if (hasConstraint(id)) {
             it.resources().run("constraint", "remove", id);
         }

@@ -36,6 +36,9 @@ final class MoveCommands {
      */
     private static final Duration READY_LIMIT = Duration.ofSeconds(30);
 
+    /** The time for a run that is under way, and for one over the whole tree. */
+    private static final Duration CATCH_UP_LIMIT = Duration.ofHours(1);
+
     /** Reports arrive once a second. */
     private static final long ANSWER_LIMIT_MS = 3_000;
 
@@ -55,11 +58,32 @@ final class MoveCommands {
     static int switchover(SiteCall it) throws CommandFailure, IOException, InterruptedException {
         Pairing site = it.pairing();
         requireReady(it, site);
+        catchUp(it, site);
         long attempt =
                 site.step().holdsTicket()
                         ? it.sites().handOver(true)
                         : it.sites().member().callPeer(Sites.HAND_OVER, true, Long.class);
         return awaitHandOver(it, site, attempt);
+    }
+
+    /** Whatever is copied now does not prolong the outage. */
+    private static void catchUp(SiteCall it, Pairing site)
+            throws CommandFailure, IOException, InterruptedException {
+        try {
+            it.await(
+                    CATCH_UP_LIMIT,
+                    "the directories to catch up",
+                    () ->
+                            site.step().holdsTicket()
+                                    ? it.sites()
+                                            .member()
+                                            .callPeer(Sites.CATCH_UP, "", Boolean.class)
+                                    : it.sites().catchUp());
+        } catch (CommandFailure late) {
+            throw CommandFailure.because(
+                    "nothing was changed: the directories have not caught up within %d minutes"
+                            .formatted(CATCH_UP_LIMIT.toMinutes()));
+        }
     }
 
     /** Stops nothing unless the other site can be expected to catch up. */

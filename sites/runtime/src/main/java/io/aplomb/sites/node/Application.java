@@ -22,17 +22,29 @@ public record Application(ClusterState state, List<String> resources) {
     /** The name of the ticket in constraints. */
     public static final String TICKET = "site-active";
 
+    /** The ticket of a drill's resources, which a takeover revokes. */
+    public static final String DRILL_TICKET = "site-drill";
+
     /** Returns whether the scheduler counts the ticket as granted. */
     public boolean isGranted() {
+        return isGranted(TICKET);
+    }
+
+    boolean isGranted(String ticket) {
         return state.cib().childOrEmpty("status").childOrEmpty("tickets").children().stream()
                 .anyMatch(
                         each ->
-                                each.id().equals(TICKET)
+                                each.id().equals(ticket)
                                         && "true".equals(each.attribute("granted")));
     }
 
     /** Returns whether the ticket is revoked, and no instance is active. */
     boolean isStopped() {
+        return !isGranted() && !isRunning();
+    }
+
+    /** Returns whether any instance is active. */
+    boolean isRunning() {
         Set<String> ids =
                 resources.stream()
                         .flatMap(id -> find(id).stream())
@@ -40,12 +52,10 @@ public record Application(ClusterState state, List<String> resources) {
                         .filter(each -> each.is("primitive"))
                         .map(Element::id)
                         .collect(Collectors.toSet());
-        return !isGranted()
-                && ClusterStatus.of(state.cib(), OffsetDateTime.now(ZoneOffset.UTC))
-                        .instances()
-                        .stream()
-                        .noneMatch(
-                                each -> ids.contains(each.resource()) && !each.nodes().isEmpty());
+        return ClusterStatus.of(state.cib(), OffsetDateTime.now(ZoneOffset.UTC))
+                .instances()
+                .stream()
+                .anyMatch(each -> ids.contains(each.resource()) && !each.nodes().isEmpty());
     }
 
     /** Returns the resources that exist and are enabled. */
@@ -64,6 +74,12 @@ public record Application(ClusterState state, List<String> resources) {
     public boolean serves(String id) {
         return state.routes().routes().stream()
                 .anyMatch(each -> each.resource().equals(id) && each.role() != Route.Role.STOPPED);
+    }
+
+    /** Returns whether the cluster has a constraint. */
+    public boolean hasConstraint(String id) {
+        return state.configuration().childOrEmpty("constraints").children().stream()
+                .anyMatch(each -> each.id().equals(id));
     }
 
     /** Returns a resource, unless it is part of a group or a clone. */

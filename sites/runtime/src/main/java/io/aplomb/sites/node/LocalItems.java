@@ -1,7 +1,10 @@
 package io.aplomb.sites.node;
 
 import io.aplomb.cluster.controller.ClusterState;
+import io.aplomb.cluster.controller.Command;
+import io.aplomb.cluster.controller.Reply;
 import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.cluster.node.ResourceStates;
 import io.aplomb.cluster.node.SecretStore;
 import io.aplomb.databases.model.SetSummary;
 import io.aplomb.databases.node.SetStore;
@@ -47,6 +50,16 @@ public record LocalItems(ClusterNode node, Services services, Configuration conf
     /** Returns the resources that depend on the ticket, in the latest state. */
     public Application application() {
         return new Application(node.state(), configuration.names(Item.Kind.RESOURCE));
+    }
+
+    /** Grants or revokes a ticket of the scheduler, unless it is so already. */
+    public void setTicket(String ticket, boolean granted) throws IOException, InterruptedException {
+        if (application().isGranted(ticket) != granted) {
+            Reply _ =
+                    ResourceStates.submit(
+                            node,
+                            new Command.SetTicket(ticket, "granted", Boolean.toString(granted)));
+        }
     }
 
     /** Returns the files and the secrets. */
@@ -107,7 +120,7 @@ public record LocalItems(ClusterNode node, Services services, Configuration conf
                                                 each.store()
                                                         .set()
                                                         .settings()
-                                                        .replicationSecret()
+                                                        .loginSecret()
                                                         .equals(item.name())));
     }
 

@@ -1,12 +1,11 @@
 package io.aplomb.sites.node;
 
-import io.aplomb.cluster.controller.Command;
-import io.aplomb.cluster.controller.Reply;
-import io.aplomb.cluster.node.ResourceStates;
 import io.aplomb.databases.failover.Change;
 import io.aplomb.databases.model.SetSummary;
+import io.aplomb.sites.model.Item;
 import io.aplomb.sites.model.Pairing;
 import io.aplomb.sites.model.Progress;
+import io.aplomb.sites.model.SiteOption;
 import io.aplomb.sites.model.Step;
 import io.aplomb.sites.ticket.Situation;
 import io.aplomb.storage.mirror.Direction;
@@ -28,6 +27,9 @@ final class Reconciler {
     /** The time for which a takeover waits for the position of a server that is online. */
     private static final long POSITION_LIMIT_MS = 10_000;
 
+    /** The time for which a takeover waits for the application of a drill to stop. */
+    private static final long DRILL_LIMIT_MS = 20_000;
+
     private final long stepAgeMs;
     private final Pairing site;
     private final LocalItems items;
@@ -48,7 +50,15 @@ final class Reconciler {
 
     /** Returns the problems. One item's problem does not hold up the others. */
     List<String> run() throws InterruptedException {
-        attempt(this::setTicket);
+        attempt(this::setTickets);
+        if (site.step() == Step.FREEZING && site.progress().lossless()) {
+            uncopiedTexts()
+                    .forEach(
+                            each ->
+                                    problems.add(
+                                            "%s has not copied %s"
+                                                    .formatted(site.peerName(), each.label())));
+        }
         for (Map.Entry<String, SiteMirror> each : items.directories().entrySet()) {
             attempt(
                     () ->
@@ -73,15 +83,39 @@ final class Reconciler {
         }
     }
 
-    private void setTicket() throws IOException, InterruptedException {
-        boolean wanted = site.step().runsApplication();
-        if (items.application().isGranted() != wanted) {
-            Reply _ =
-                    ResourceStates.submit(
-                            items.node(),
-                            new Command.SetTicket(
-                                    Application.TICKET, "granted", Boolean.toString(wanted)));
+    private void setTickets() throws IOException, InterruptedException {
+        items.setTicket(Application.TICKET, site.step().runsApplication());
+        if (site.step().holdsTicket() || site.step() == Step.DRAINED) {
+            items.setTicket(Application.DRILL_TICKET, false);
         }
+    }
+
+    /**
+     * Returns the files and the secrets of both sites whose current text the other does not have.
+     */
+    private List<Item> uncopiedTexts() {
+        return peer.stream()
+                .flatMap(
+                        report ->
+                                items.texts().stream()
+                                        .filter(report.items()::contains)
+                                        .filter(
+                                                each ->
+                                                        !items.stamp(each)
+                                                                .equals(
+                                                                        report.copiedStamps()
+                                                                                .get(
+                                                                                        each
+                                                                                                .label()))))
+                .toList();
+    }
+
+    /** The application of a drill may have the port of the real one. */
+    private boolean awaitsDrill() {
+        String resource = site.configuration().text(SiteOption.DRILL_RESOURCE);
+        return !resource.isEmpty()
+                && stepAgeMs < DRILL_LIMIT_MS
+                && new Application(items.node().state(), List.of(resource)).isRunning();
     }
 
     private void direct(String name, SiteDatabase database)
@@ -136,15 +170,17 @@ final class Reconciler {
         return switch (site.step()) {
             case ACTIVATING ->
                     items.databases().values().stream().allMatch(SiteDatabase::isServing)
-                            && areWritable();
+                            && areWritable()
+                            && !awaitsDrill();
             case STARTING ->
                     items.application().isGranted() && items.application().missing().isEmpty();
             case STOPPING -> items.application().isStopped();
             case FREEZING ->
                     items.databases().values().stream().allMatch(SiteDatabase::hasStopped)
                             && (!site.progress().lossless()
-                                    || items.directorySummaries().values().stream()
-                                            .allMatch(each -> each.frozenAttempt() != 0));
+                                    || (uncopiedTexts().isEmpty()
+                                            && items.directorySummaries().values().stream()
+                                                    .allMatch(each -> each.frozenAttempt() != 0)));
             case ACTIVE, SUSPENDED, STANDBY, DRAINED, CLAIMING, REQUESTING -> false;
         };
     }

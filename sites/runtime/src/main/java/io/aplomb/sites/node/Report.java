@@ -18,6 +18,8 @@ import java.util.Map;
  * @param online the site's nodes that are online, the coordinator first
  * @param stamps for each file and secret, by {@linkplain Item#label label}, a text that changes
  *     with it
+ * @param copiedStamps the stamps of the other site's files and secrets of which this one has the
+ *     text
  * @param copies the state of a standby site's copies, which only its coordinator knows
  * @param renewed in an answer, whether the lease of the request's ticket is renewed
  */
@@ -31,6 +33,7 @@ public record Report(
         Map<String, SetSummary> databases,
         Map<String, MirrorSummary> directories,
         Map<String, String> stamps,
+        Map<String, String> copiedStamps,
         List<SiteCopy> copies,
         Readiness readiness,
         boolean renewed) {

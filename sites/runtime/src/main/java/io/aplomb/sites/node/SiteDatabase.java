@@ -110,7 +110,11 @@ public record SiteDatabase(SetStore store, MemberClient servers) {
                         each ->
                                 each.tags().promotable()
                                         && each.state() != Member.State.OFFLINE
-                                        && each.request() != Member.Request.CLONE)
+                                        && each.request() != Member.Request.CLONE
+                                        && !store.set()
+                                                .component()
+                                                .diverged()
+                                                .contains(each.node()))
                 .map(each -> new Candidate(each, status(each.node())))
                 .toList();
     }

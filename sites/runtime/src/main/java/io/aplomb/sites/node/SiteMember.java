@@ -203,6 +203,7 @@ public final class SiteMember {
                 items.databaseSummaries(),
                 items.directorySummaries(),
                 items.texts().stream().collect(Collectors.toMap(Item::label, items::stamp)),
+                texts.copiedStamps(),
                 ownCopies(),
                 new Report.Readiness(
                         !items.application().enabled().isEmpty(),

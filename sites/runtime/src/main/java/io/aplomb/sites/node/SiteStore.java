@@ -25,7 +25,7 @@ import java.util.concurrent.TimeoutException;
 /** The committed state of this site, in the cluster's store. Thread-safe. */
 public record SiteStore(ClusterNode node) {
 
-    private static final String KEY = "site/pairing";
+    static final String KEY = "site/pairing";
 
     /** Each refusal means that another node has committed, so few attempts are needed. */
     private static final int MAX_ATTEMPTS = 50;

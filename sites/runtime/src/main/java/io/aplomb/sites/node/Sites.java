@@ -4,6 +4,7 @@ import io.aplomb.api.platform.SiteStatus;
 import io.aplomb.cluster.agent.ResourceAgent;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Membership;
+import io.aplomb.cluster.controller.ResourceState;
 import io.aplomb.cluster.join.EnrolChannel;
 import io.aplomb.cluster.join.EnrolReply;
 import io.aplomb.cluster.join.EnrolRequest;
@@ -19,12 +20,14 @@ import io.aplomb.sites.model.Pairing;
 import io.aplomb.sites.model.Site;
 import io.aplomb.sites.ticket.Requests;
 import io.aplomb.storage.rsync.Mirrors;
+import io.aplomb.storage.rsync.SiteMirror;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +57,9 @@ public final class Sites implements ForeignMachines, AutoCloseable {
     /** The other site's request for a {@link Report}. */
     public static final String REPORT = "report";
 
+    /** The other site's request to {@link #catchUp}. */
+    public static final String CATCH_UP = "catch-up";
+
     /** The request for the status of the site, to which only its coordinator gives a response. */
     public static final String OWN_STATUS = "own-status";
 
@@ -69,6 +75,14 @@ public final class Sites implements ForeignMachines, AutoCloseable {
     private final Arbitrator arbitrator;
     private volatile @Nullable Attachment attachment;
     private volatile @Nullable SiteMember member;
+
+    /**
+     * The last stored state and its value, because most commits do not concern the site. Guarded by
+     * this.
+     */
+    private @Nullable ResourceState stored;
+
+    private Optional<Pairing> decoded = Optional.empty();
 
     private record Attachment(ClusterNode node, Services services) {}
 
@@ -103,7 +117,12 @@ public final class Sites implements ForeignMachines, AutoCloseable {
                         .find(source.node().self())
                         .filter(each -> each.runsResources())
                         .isPresent();
-        Optional<Pairing> site = SiteStore.decode(now).filter(_ -> takesPart);
+        ResourceState latest = now.resourceStates().get(SiteStore.KEY);
+        if (!Objects.equals(latest, stored)) {
+            decoded = SiteStore.decode(now);
+            stored = latest;
+        }
+        Optional<Pairing> site = decoded.filter(_ -> takesPart);
         try {
             SiteMember running = member;
             if (site.isEmpty()) {
@@ -259,9 +278,24 @@ public final class Sites implements ForeignMachines, AutoCloseable {
             case EXCHANGE -> member().answer(PlatformJson.read(argument, Report.class));
             case REPORT -> member().ownReport(new SiteStore(attachment().node()).current(), false);
             case HAND_OVER -> handOver(PlatformJson.read(argument, Boolean.class));
+            case CATCH_UP -> catchUp();
             case TEXT -> text(PlatformJson.read(argument, Item.class));
             default -> throw new IOException("unknown request: " + operation);
         };
+    }
+
+    /**
+     * Prepares a standby site's directories for a switchover, and returns whether they are ready.
+     */
+    public boolean catchUp() throws IOException {
+        boolean ready = true;
+        for (SiteMirror each :
+                member().items(new SiteStore(attachment().node()).pairing())
+                        .directories()
+                        .values()) {
+            ready &= each.catchUp();
+        }
+        return ready;
     }
 
     /** Begins to give the ticket to the other site, and returns the attempt. */

@@ -5,6 +5,7 @@ import io.aplomb.cluster.node.SecretStore;
 import io.aplomb.sites.model.Item;
 import io.aplomb.sites.model.Ticket;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -24,7 +25,7 @@ final class TextCopies {
     /**
      * The last attempt to copy an item.
      *
-     * @param stamp that of the other site's text
+     * @param stamp that of the other site's text, a space, and that of this site's
      * @param equalAtMs when both sites were last known to have the same text
      */
     private record State(
@@ -104,6 +105,20 @@ final class TextCopies {
         } catch (IOException _) {
             return false;
         }
+    }
+
+    /** See {@link Report#copiedStamps}. */
+    Map<String, String> copiedStamps() {
+        Map<String, String> all = new HashMap<>();
+        states.forEach(
+                (item, state) -> {
+                    if (state.problem().isEmpty()) {
+                        all.put(
+                                item.label(),
+                                state.stamp().substring(0, state.stamp().indexOf(' ')));
+                    }
+                });
+        return all;
     }
 
     /** Returns the state of an item's copy. */

@@ -40,6 +40,8 @@ final class Copier {
     private final MirrorDirectory directory;
     private final KeptFiles kept;
     private final AgentPaths paths;
+    private final Path list;
+    private final CatchUp catchUp;
     private final RsyncClient copying;
     private final RsyncClient comparing;
     private final List<Thread> threads;
@@ -60,12 +62,15 @@ final class Copier {
             Run run,
             MirrorDirectory directory,
             MachineStreams streams,
-            AgentPaths paths) {
+            MirrorFiles files,
+            CatchUp catchUp) {
         this.store = store;
         this.run = run;
         this.directory = directory;
         this.kept = new KeptFiles(directory.metadata());
-        this.paths = paths;
+        this.paths = files.paths();
+        this.list = files.staging().resolve("changes");
+        this.catchUp = catchUp;
         this.copying = new RsyncClient(streams, paths);
         this.comparing = new RsyncClient(streams, paths);
         Thread.Builder builder = Thread.ofPlatform().daemon().name("mirror-" + store.name());
@@ -119,6 +124,9 @@ final class Copier {
                     problem = "";
                 } catch (IOException failed) {
                     report(failed);
+                    if (!Thread.currentThread().isInterrupted()) {
+                        catchUp.end();
+                    }
                 }
                 awaitNextRun();
             }
@@ -142,6 +150,7 @@ final class Copier {
         do {
             Thread.sleep(POLL_MS);
         } while (run.attempt() == 0
+                && !catchUp.isRequested()
                 && verified == verifiedMs
                 && damage == damageFoundMs
                 && TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs)
@@ -157,7 +166,9 @@ final class Copier {
         options.add(run.setsAside() ? "--delete-before" : "--max-delete=0");
         boolean wasDirty = dirty;
         dirty = true;
-        RsyncReport report = pass(view, options);
+        RsyncClient.Result result =
+                pass(view, options, repairing == 0 ? since() : Optional.empty());
+        RsyncReport report = result.report();
         long deletions = report.skippedDeletions();
         if (deletions > 0 && !delete(view, report)) {
             return;
@@ -166,6 +177,9 @@ final class Copier {
             sync();
         }
         dirty = false;
+        if (result.changes().isPresent() && !isComplete(result.changes().get(), start)) {
+            return;
+        }
         if (repairing != 0) {
             verifiedMs = repairing;
             damageFoundMs = 0;
@@ -173,6 +187,37 @@ final class Copier {
         directory.write(mark().copied(run.epoch(), start.toEpochMilli(), verifiedMs));
         long diverged = run.setsAside() ? kept.countDiverged(run.epoch()) : 0;
         Mirror _ = store.commit(new MirrorChange.Completed(run, report.corrupt(), diverged));
+    }
+
+    private Optional<RsyncClient.Since> since() {
+        String base = catchUp.base();
+        return !run.setsAside() && (run.attempt() == 0 ? catchUp.isRequested() : !base.isEmpty())
+                ? Optional.of(new RsyncClient.Since(base, list))
+                : Optional.empty();
+    }
+
+    /**
+     * Returns whether a run has made a complete copy. One that has copied only the changes has not
+     * deleted anything, so it counts only if the target then equals the frozen source.
+     */
+    private boolean isComplete(Changes changes, Instant start)
+            throws IOException, InterruptedException {
+        if (run.attempt() == 0) {
+            catchUp.completed(changes.id(), Duration.between(start, Instant.now()));
+            return changes.paths().isEmpty();
+        }
+        catchUp.end();
+        boolean complete =
+                changes.paths().isEmpty()
+                        || TreeListing.of(directory.path(), Optional.empty()).digest()
+                                == changes.digest();
+        LOG.info(
+                "{}: the last run has copied {} in {} ms{}",
+                store.name(),
+                changes.paths().map(each -> each.size() + " changes").orElse("the whole tree"),
+                Duration.between(start, Instant.now()).toMillis(),
+                complete ? "" : "; the trees differ, so a full run follows");
+        return complete;
     }
 
     /**
@@ -185,13 +230,17 @@ final class Copier {
             Mirror _ = store.commit(new MirrorChange.Hold(run, first.skippedDeletions()));
             return false;
         }
-        if (pass(view, List.of("--max-delete=" + limit)).skippedDeletions() > 0) {
+        if (pass(view, List.of("--max-delete=" + limit), Optional.empty())
+                        .report()
+                        .skippedDeletions()
+                > 0) {
             throw new IOException("more files have disappeared from the source during the run");
         }
         return true;
     }
 
-    private RsyncReport pass(MirrorStore.View view, List<String> more)
+    private RsyncClient.Result pass(
+            MirrorStore.View view, List<String> more, Optional<RsyncClient.Since> since)
             throws IOException, InterruptedException {
         // The member has checked the public path, which may since have led elsewhere.
         Optional<String> mismatch = mark().problem(view.mirror(), view.mirror().target());
@@ -211,10 +260,10 @@ final class Copier {
                         "--backup-dir=" + kept.backupDirectory(run, Instant.now()),
                         "--temp-dir=" + Files.createDirectory(temporary),
                         "--partial-dir=" + Files.createDirectories(partial)));
-        RsyncReport report = copying.pull(view, run, options, directory.path());
+        RsyncClient.Result result = copying.pull(view, run, options, directory.path(), since);
         FileTrees.delete(partial);
         kept.rotate(Instant.now(), keepDays);
-        return report;
+        return result;
     }
 
     /** The lag may count only what a loss of power would not remove. */
@@ -268,7 +317,13 @@ final class Copier {
             return;
         }
         if (comparing
-                        .pull(view, run, List.of("--dry-run", "--checksum"), directory.path())
+                        .pull(
+                                view,
+                                run,
+                                List.of("--dry-run", "--checksum"),
+                                directory.path(),
+                                Optional.empty())
+                        .report()
                         .corrupt()
                 == 0) {
             verifiedMs = startMs;

@@ -15,6 +15,7 @@ public record MirrorClient(Transport transport) {
     static final String INSPECT = "inspect";
     static final String MARK = "mark";
     static final String KEPT = "kept";
+    static final String CATCH_UP = "catch-up";
     static final String COPY = "copy";
     static final String REMOVE_COPY = "remove-copy";
 
@@ -35,6 +36,11 @@ public record MirrorClient(Transport transport) {
      */
     long verify(String node, String mirror, long afterMs) throws IOException {
         return call(Long.class, node, VERIFY, mirror, Long.toString(afterMs));
+    }
+
+    /** See {@link CatchUp#request}. */
+    boolean catchUp(String node, String mirror) throws IOException {
+        return call(Boolean.class, node, CATCH_UP, mirror, "");
     }
 
     boolean isProtected(String node, String mirror) throws IOException {

@@ -12,8 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
@@ -44,6 +48,13 @@ final class MirrorMember {
     private final MirrorDirectory directory;
     private final WriteProtection protection;
     private final MirrorTimers timers;
+    private final CatchUp catchUp = new CatchUp();
+
+    /**
+     * A source's last listing, and the one that its receiver has last named, by {@link Changes#id}.
+     */
+    private final Map<String, TreeListing> listings = new ConcurrentHashMap<>();
+
     private final Semaphore wakeUp = new Semaphore(0);
     private final Thread thread;
 
@@ -139,6 +150,7 @@ final class MirrorMember {
             reconcileSource(mirror, valid);
         } else {
             awaited = "";
+            listings.clear();
             reconcileTarget(view);
         }
     }
@@ -205,7 +217,8 @@ final class MirrorMember {
                             due.get(),
                             new MirrorDirectory(protection.writable()),
                             streams,
-                            files.paths());
+                            files,
+                            catchUp);
             fresh.start();
             copier = fresh;
         }
@@ -271,6 +284,19 @@ final class MirrorMember {
         return timeMs;
     }
 
+    /**
+     * Implements {@link MirrorClient#catchUp}. Only a full run can leave out the excluded files.
+     */
+    boolean catchUp() {
+        Mirror mirror = store.mirror();
+        Copier running = copier;
+        return running == null
+                || !running.problem().isEmpty()
+                || !(mirror.phase() instanceof MirrorPhase.Following)
+                || !mirror.settings().excluded().isEmpty()
+                || catchUp.request();
+    }
+
     /** Implements {@link MirrorClient#copy}. */
     synchronized String copy(String id) throws IOException {
         if (!id.equals(copyId)) {
@@ -291,8 +317,13 @@ final class MirrorMember {
         new DrillCopy(directory.path(), files.paths()).remove();
     }
 
-    /** Serves a run, if this node is a source. */
-    void serve(Socket socket, boolean frozen) throws IOException, InterruptedException {
+    /**
+     * Serves a run, if this node is a source.
+     *
+     * @param base see {@link RsyncClient.Since#base}; empty for an ordinary run
+     */
+    void serve(Socket socket, boolean frozen, Optional<String> base)
+            throws IOException, InterruptedException {
         Mirror mirror = store.mirror();
         String refusal = "";
         try {
@@ -309,7 +340,19 @@ final class MirrorMember {
         }
         new RsyncServer.Greeting(mirror.epoch(), refusal).send(socket);
         if (refusal.isEmpty()) {
+            if (base.isPresent()) {
+                changesSince(base.get()).send(socket);
+            }
             RsyncServer.serve(socket, directory.path(), files.staging(), files.paths());
         }
+    }
+
+    private Changes changesSince(String base) throws IOException, InterruptedException {
+        TreeListing listing =
+                TreeListing.of(directory.path(), Optional.ofNullable(listings.get(base)));
+        String id = UUID.randomUUID().toString();
+        boolean _ = listings.keySet().retainAll(Set.of(base));
+        listings.put(id, listing);
+        return new Changes(id, listing.digest(), listing.changes());
     }
 }

@@ -193,6 +193,7 @@ public final class Mirrors implements AutoCloseable {
                                 .initialize(PlatformJson.read(request.get(2), Mark.class));
                         yield true;
                     }
+                    case MirrorClient.CATCH_UP -> member(subject).catchUp();
                     case MirrorClient.COPY -> member(subject).copy(request.get(2));
                     case MirrorClient.REMOVE_COPY -> removeCopy(subject);
                     case MirrorClient.KEPT ->
@@ -212,14 +213,20 @@ public final class Mirrors implements AutoCloseable {
         }
     }
 
-    /** Serves the stream of a run. The arguments are the mirror's name and the run's attempt. */
+    /**
+     * Serves the stream of a run. The arguments are the mirror's name, the run's attempt and,
+     * optionally, its base.
+     */
     public void serve(List<String> arguments, Socket socket) throws IOException {
         MirrorMember member = members.get(arguments.getFirst());
         try {
             if (member == null) {
                 new RsyncServer.Greeting(0, "the resource is not started").send(socket);
             } else {
-                member.serve(socket, !arguments.get(1).equals("0"));
+                member.serve(
+                        socket,
+                        !arguments.get(1).equals("0"),
+                        arguments.stream().skip(2).findFirst());
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

@@ -8,6 +8,7 @@ import io.aplomb.storage.mirror.MirrorSettings;
 import io.aplomb.storage.mirror.Run;
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,6 +71,19 @@ final class RsyncClient {
     private final AgentPaths paths;
     private volatile @Nullable Transfer transfer;
 
+    /**
+     * The request for a run that copies only the {@link Changes} since an earlier one.
+     *
+     * @param base the {@link Changes#id} of that run, or an empty text
+     * @param list a private file for the names
+     */
+    record Since(String base, Path list) {}
+
+    /** The outcome of a run, with the source's answer to a {@link Since}. */
+    record Result(RsyncReport report, Optional<Changes> changes) {}
+
+    private record Connection(Socket socket, Optional<Changes> changes) {}
+
     private record Transfer(String sender, Tunnel tunnel, RsyncReport report, long startNs) {}
 
     RsyncClient(MachineStreams streams, AgentPaths paths) {
@@ -90,24 +104,46 @@ final class RsyncClient {
      *
      * @throws IOException if none does, or rsync fails
      */
-    RsyncReport pull(MirrorStore.View view, Run run, List<String> options, Path destination)
+    Result pull(
+            MirrorStore.View view,
+            Run run,
+            List<String> options,
+            Path destination,
+            Optional<Since> since)
             throws IOException, InterruptedException {
-        List<String> command = command(view.mirror().settings(), options, destination);
         List<String> problems = new ArrayList<>();
         for (String node : view.mirror().source().nodes()) {
-            Socket socket;
+            Connection connection;
             try {
-                socket = connectInterruptibly(view, node, run);
+                connection = connectInterruptibly(view, node, run, since);
             } catch (IOException refused) {
                 problems.add(node + ": " + refused.getMessage());
                 continue;
             }
-            try (socket;
-                    Tunnel tunnel = new Tunnel(socket, command, paths)) {
-                return await(new Transfer(node, tunnel, new RsyncReport(), System.nanoTime()));
+            try (Socket socket = connection.socket()) {
+                List<String> all = new ArrayList<>(options);
+                all.addAll(selection(connection.changes().flatMap(Changes::paths), since));
+                try (Tunnel tunnel =
+                        new Tunnel(
+                                socket,
+                                command(view.mirror().settings(), all, destination),
+                                paths)) {
+                    return new Result(
+                            await(new Transfer(node, tunnel, new RsyncReport(), System.nanoTime())),
+                            connection.changes());
+                }
             }
         }
         throw new IOException(String.join("; ", problems));
+    }
+
+    private static List<String> selection(Optional<List<String>> changed, Optional<Since> since)
+            throws IOException {
+        if (changed.isEmpty()) {
+            return List.of();
+        }
+        Path list = Files.write(since.orElseThrow().list(), TreeListing.fileList(changed.get()));
+        return List.of("--files-from=" + list, "--from0", "--ignore-missing-args");
     }
 
     private List<String> command(MirrorSettings settings, List<String> options, Path destination)
@@ -125,17 +161,18 @@ final class RsyncClient {
     }
 
     /** Only on a virtual thread does an interrupt end the wait for a dead node. */
-    private Socket connectInterruptibly(MirrorStore.View view, String node, Run run)
+    private Connection connectInterruptibly(
+            MirrorStore.View view, String node, Run run, Optional<Since> since)
             throws IOException, InterruptedException {
-        CompletableFuture<Socket> opened = new CompletableFuture<>();
+        CompletableFuture<Connection> opened = new CompletableFuture<>();
         Thread connecting =
                 Thread.ofVirtual()
                         .start(
                                 () -> {
                                     try {
-                                        Socket socket = connect(view, node, run);
-                                        if (!opened.complete(socket)) {
-                                            socket.close();
+                                        Connection connection = connect(view, node, run, since);
+                                        if (!opened.complete(connection)) {
+                                            connection.socket().close();
                                         }
                                     } catch (IOException | RuntimeException failed) {
                                         opened.completeExceptionally(failed);
@@ -148,23 +185,25 @@ final class RsyncClient {
         } catch (InterruptedException interrupted) {
             connecting.interrupt();
             if (!opened.cancel(false) && opened.state() == Future.State.SUCCESS) {
-                opened.resultNow().close();
+                opened.resultNow().socket().close();
             }
             throw interrupted;
         }
     }
 
-    private Socket connect(MirrorStore.View view, String node, Run run) throws IOException {
+    private Connection connect(MirrorStore.View view, String node, Run run, Optional<Since> since)
+            throws IOException {
         if (!view.sessions().containsKey(node)) {
             throw new IOException("the node is offline");
         }
-        Socket socket =
-                streams.open(
-                        node,
+        List<String> request =
+                new ArrayList<>(
                         List.of(
                                 Mirrors.SERVICE,
                                 view.mirror().name(),
                                 Long.toString(run.attempt())));
+        since.ifPresent(each -> request.add(each.base()));
+        Socket socket = streams.open(node, request);
         try {
             socket.setSoTimeout(GREETING_TIMEOUT_MS);
             RsyncServer.Greeting greeting = RsyncServer.Greeting.receive(socket);
@@ -176,7 +215,10 @@ final class RsyncClient {
                         "it is the source of epoch %d, not %d"
                                 .formatted(greeting.epoch(), run.epoch()));
             }
-            return socket;
+            socket.setSoTimeout(RsyncServer.TIMEOUT_S * 1000);
+            return new Connection(
+                    socket,
+                    since.isPresent() ? Optional.of(Changes.receive(socket)) : Optional.empty());
         } catch (IOException failed) {
             socket.close();
             throw failed;

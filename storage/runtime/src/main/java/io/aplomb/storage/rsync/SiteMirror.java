@@ -103,6 +103,16 @@ public final class SiteMirror {
         return true;
     }
 
+    /**
+     * Has a target copy without a pause for some seconds, so that little is left after a freeze.
+     *
+     * @return whether further waiting would not shorten the last run
+     */
+    public boolean catchUp() throws IOException {
+        Optional<String> receiver = store.view().receiver();
+        return receiver.isEmpty() || peers.catchUp(receiver.get(), store.name());
+    }
+
     /** Asks the nodes of the end for the lag and for their problems. */
     public MirrorStatus status() {
         return MirrorStatuses.collect(store, peers);

@@ -17,8 +17,10 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,6 +43,7 @@ class RsyncTest {
     @TempDir private Path target;
     @TempDir private Path staging;
     private long sourceEpoch = 1;
+    private Optional<Changes> changes = Optional.empty();
 
     @BeforeEach
     void fill() throws IOException {
@@ -60,6 +63,9 @@ class RsyncTest {
                                                 try (Socket socket = listener.accept()) {
                                                     new RsyncServer.Greeting(sourceEpoch, "")
                                                             .send(socket);
+                                                    if (changes.isPresent()) {
+                                                        changes.get().send(socket);
+                                                    }
                                                     RsyncServer.serve(
                                                             socket, source, staging, paths);
                                                 }
@@ -73,7 +79,9 @@ class RsyncTest {
                             new MirrorStore.View(1, MIRROR, Map.of("a", 1L)),
                             new Run(new Mirror.Receiver("b", 1), 1, 0, false),
                             List.of(options),
-                            target);
+                            target,
+                            changes.map(_ -> new RsyncClient.Since("", staging.resolve("list"))))
+                    .report();
         }
     }
 
@@ -116,6 +124,22 @@ class RsyncTest {
         assertThat(pull("--dry-run", "--checksum").corrupt()).isEqualTo(1);
         assertThat(pull("--checksum").corrupt()).isEqualTo(1);
         assertThat(copy).hasContent("1");
+    }
+
+    @Test
+    void changes_areCopiedAlone_andMakeTheTreesEqual() throws Exception {
+        TreeListing before = TreeListing.of(source, Optional.empty());
+        pull();
+        Files.writeString(Files.createDirectory(source.resolve("new")).resolve("50% + 1"), "2");
+        Files.setPosixFilePermissions(source, PosixFilePermissions.fromString("rwxr-x--x"));
+        TreeListing after = TreeListing.of(source, Optional.of(before));
+        changes = Optional.of(new Changes("", after.digest(), after.changes()));
+
+        Files.writeString(source.resolve("new/unlisted"), "3");
+
+        pull("--delete", "--max-delete=0");
+
+        assertThat(TreeListing.of(target, Optional.empty()).digest()).isEqualTo(after.digest());
     }
 
     @Test

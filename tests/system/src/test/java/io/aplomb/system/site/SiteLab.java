@@ -111,6 +111,16 @@ public final class SiteLab implements AutoCloseable {
         return result.text();
     }
 
+    /** Runs a command until it succeeds. */
+    public void repeat(String node, String command) throws Exception {
+        Polling.await(
+                command,
+                LIMIT,
+                POLL_MS,
+                () -> attempt(node, command).succeeded(),
+                () -> lab.logs());
+    }
+
     /** Returns the status of a node's site. */
     public SiteStatus status(String node) throws IOException {
         return PlatformJson.read(attempt(node, "site status --json").output(), SiteStatus.class);

@@ -36,7 +36,8 @@ again test -S /var/lib/aplomb/cluster/admin.sock
 again aplomb cluster setup databases $(with_addresses $members) --start --enable
 [ -z "$witness" ] || again aplomb quorum witness add $(with_addresses "$witness")
 again aplomb property set stonith-enabled=false
-printf app | aplomb secret set app
+# A new cluster keeps secrets and databases once every node has been online.
+again sh -c 'printf app | aplomb secret set app'
 aplomb db setup app --engine "$engine" --nodes "$nodes" --data-directory /srv/database/data --database app --password-secret app
 if [ -n "$address" ]; then
   aplomb resource create app-address aplomb:IPaddr2 "ip=$address" cidr_netmask=24 --disabled

@@ -24,7 +24,8 @@ again aplomb cluster setup progres tomcat1 addr=192.168.112.177 tomcat2 addr=192
 again aplomb quorum witness add witness addr=192.168.112.190
 sed "s|@EXAMPLE@|$example|g" /etc/progres/cluster.xml >/run/cluster.xml
 again aplomb config apply /run/cluster.xml
-printf progres | aplomb secret set progres
+# A new cluster keeps secrets and databases once every node has been online.
+again sh -c 'printf progres | aplomb secret set progres'
 aplomb db setup database --engine postgresql --nodes tomcat1,tomcat2 --database progres --password-secret progres \
   --program-directory /run/postgresql-programs/bin --data-directory /srv/database/data
 aplomb resource create database-address aplomb:IPaddr2 ip=192.168.112.175 cidr_netmask=24 --disabled

@@ -33,7 +33,7 @@ cluster() {
 # tomcat NAME PORT DATABASE DOCUMENTS: a disabled Tomcat on this machine
 tomcat() {
   aplomb resource create "$1" aplomb:Tomcat "home=$example/platform/tomcat" "war=$example/progres" "port=$2" health=/alive \
-    "java_opts=-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx128m -Dprogres.documents=$4" \
+    "java_opts=-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx128m -Dorg.apache.tomcat.util.modeler.disable=true -Dprogres.documents=$4" \
     "environment=PROGRES_DATABASE=jdbc:postgresql://$3/progres?user=progres&password=progres&targetServerType=primary" --disabled
   aplomb constraint location "$1" rule resource-discovery=never score=-INFINITY '#uname' ne "$(hostname)"
 }

@@ -1,0 +1,185 @@
+package io.aplomb.storage.rsync;
+
+import java.io.IOException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+
+/**
+ * The state of a directory tree, as far as stat(2) shows it. It takes 8 bytes for each file.
+ * Immutable.
+ */
+final class TreeListing {
+    /** With more changes, a full run is about as fast. */
+    private static final int MAX_CHANGES = 10_000;
+
+    private static final String ATTRIBUTES =
+            "unix:mode,uid,gid,size,lastModifiedTime,ctime,isDirectory";
+    private static final long FNV_OFFSET = 0xcbf29ce484222325L;
+    private static final long FNV_PRIME = 0x100000001b3L;
+
+    /**
+     * The sorted hashes of each file's path and attributes, including the time of its last change.
+     */
+    private final long[] stamps;
+
+    private final long digest;
+    private final Optional<List<String>> changes;
+
+    private TreeListing(Scan scan) {
+        this.stamps = scan.stamps.build().sorted().toArray();
+        this.digest = scan.digest;
+        this.changes =
+                scan.earlier
+                        .filter(_ -> scan.changes.size() <= MAX_CHANGES)
+                        .map(_ -> List.copyOf(scan.changes));
+    }
+
+    /** Lists a directory of a mirror, without its metadata. */
+    static TreeListing of(Path root, Optional<TreeListing> earlier)
+            throws IOException, InterruptedException {
+        Scan scan = new Scan(root, earlier);
+        scan.add(root);
+        return new TreeListing(scan);
+    }
+
+    /**
+     * Returns a hash of all paths, modes and owners, and of the sizes and modification times of all
+     * but the directories. A complete copy has the same.
+     */
+    long digest() {
+        return digest;
+    }
+
+    /**
+     * Returns the relative paths of the files that are new or have changed since the earlier
+     * listing, percent-encoded (RFC 3986); empty if there is none, or too much has changed.
+     */
+    Optional<List<String>> changes() {
+        return changes;
+    }
+
+    /** Returns changes in the format of rsync's {@code --files-from} and {@code --from0}. */
+    static byte[] fileList(List<String> changes) {
+        // The leading dot makes rsync copy the attributes of the top directory too.
+        return changes.stream()
+                .map(
+                        each ->
+                                "./"
+                                        + URLDecoder.decode(
+                                                each.replace("+", "%2B"),
+                                                StandardCharsets.ISO_8859_1)
+                                        + '\0')
+                .collect(Collectors.joining())
+                .getBytes(StandardCharsets.ISO_8859_1);
+    }
+
+    private static final class Scan {
+        private final Path root;
+        private final String prefix;
+        private final Optional<TreeListing> earlier;
+        private final LongStream.Builder stamps = LongStream.builder();
+        private final List<String> changes = new ArrayList<>();
+        private long digest;
+        private boolean rootChanged;
+
+        Scan(Path root, Optional<TreeListing> earlier) {
+            this.root = root;
+            this.prefix = root.toUri().getRawPath();
+            this.earlier = earlier;
+        }
+
+        void add(Path path) throws IOException, InterruptedException {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            try {
+                Map<String, Object> found =
+                        Files.readAttributes(path, ATTRIBUTES, LinkOption.NOFOLLOW_LINKS);
+                boolean directory = Boolean.TRUE.equals(found.get("isDirectory"));
+                String copied =
+                        root.relativize(path)
+                                + "\0"
+                                + found.get("mode")
+                                + " "
+                                + found.get("uid")
+                                + " "
+                                + found.get("gid")
+                                + (directory
+                                        ? ""
+                                        : " "
+                                                + found.get("size")
+                                                + " "
+                                                + found.get("lastModifiedTime"));
+                digest += hash(copied);
+                addStamp(path, hash(copied + " " + found.get("ctime")));
+                if (directory) {
+                    addChildren(path);
+                }
+            } catch (NoSuchFileException | NotDirectoryException vanished) {
+                if (path.equals(root)) {
+                    throw vanished;
+                }
+            }
+        }
+
+        /** A change of the top directory is listed through its first entry. */
+        private void addStamp(Path path, long stamp) {
+            stamps.add(stamp);
+            boolean changed =
+                    earlier.filter(each -> Arrays.binarySearch(each.stamps, stamp) < 0).isPresent();
+            if (path.equals(root)) {
+                rootChanged = changed;
+            } else if ((changed || (rootChanged && changes.isEmpty()))
+                    && changes.size() <= MAX_CHANGES) {
+                // Unlike a string, the URI has the bytes of a name that is invalid in the daemon's
+                // locale.
+                changes.add(
+                        path.toUri()
+                                .getRawPath()
+                                .substring(prefix.length())
+                                .replaceFirst("/$", ""));
+            }
+        }
+
+        /**
+         * Each entry is examined at once, while a network file system has its attributes cached.
+         */
+        private void addChildren(Path directory) throws IOException, InterruptedException {
+            try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
+                for (Path each : entries) {
+                    if (!directory.equals(root)
+                            || !(each.endsWith(MirrorDirectory.METADATA)
+                                    || each.endsWith("lost+found"))) {
+                        add(each);
+                    }
+                }
+            } catch (DirectoryIteratorException failed) {
+                throw new IOException("cannot list " + directory, failed);
+            }
+        }
+
+        /** FNV-1a, followed by a mixing step, so that similar texts do not cancel out in a sum. */
+        private static long hash(String text) {
+            long hash = FNV_OFFSET;
+            for (int i = 0; i < text.length(); i++) {
+                hash = (hash ^ text.charAt(i)) * FNV_PRIME;
+            }
+            return new SplittableRandom(hash).nextLong();
+        }
+    }
+}
