@@ -53,6 +53,14 @@
             <artifactId>aplomb-cluster-runtime</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.aplomb</groupId>
+            <artifactId>aplomb-monitoring-core</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.aplomb</groupId>
+            <artifactId>aplomb-monitoring-runtime</artifactId>
+        </dependency>
+        <dependency>
             <groupId>com.google.code.gson</groupId>
             <artifactId>gson</artifactId>
         </dependency>

@@ -76,7 +76,8 @@ public final class DoctorCommand {
                         .auxiliaryTypes(Path.class)
                         .paramLabel("FILE")
                         .description(
-                                "Check only these files: haproxy.cfg, keepalived.conf, a cluster's"
+                                "Check only these files: haproxy.cfg, nginx.conf, VCL, keepalived.conf,"
+                                        + " mon.cf, hosts, Tomcat's context.xml, a cluster's"
                                         + " XML, a script of pcs commands. Pass those of all machines together.")
                         .build());
         return command;

@@ -10,7 +10,9 @@ import io.aplomb.base.net.IpAddress;
 import io.aplomb.doctor.EachProblemTest.Case;
 import io.aplomb.doctor.check.AdvertChecks;
 import io.aplomb.doctor.check.BackupChecks;
+import io.aplomb.doctor.check.AuxiliaryChecks;
 import io.aplomb.doctor.check.CertificateChecks;
+import io.aplomb.doctor.check.CheckRunner;
 import io.aplomb.doctor.check.ClusterChecks;
 import io.aplomb.doctor.check.ConfigurationChecks;
 import io.aplomb.doctor.check.DatabaseChecks;
@@ -24,6 +26,7 @@ import io.aplomb.doctor.check.Problem;
 import io.aplomb.doctor.check.SiteChecks;
 import io.aplomb.doctor.check.VolumeChecks;
 import io.aplomb.doctor.check.WeightChecks;
+import io.aplomb.doctor.facts.AuxiliaryFile;
 import io.aplomb.doctor.facts.CertificateFile;
 import io.aplomb.doctor.facts.ClockStatus;
 import io.aplomb.doctor.facts.Configurations;
@@ -124,6 +127,7 @@ final class ProblemCases {
         names();
         certificates();
         proxies();
+        auxiliaryFiles();
         routers();
         clusters();
         platform();
@@ -348,6 +352,37 @@ final class ProblemCases {
 
     private List<DetectedProblem> proxy(String text) {
         return ConfigurationChecks.proxy(read(text).proxies().getFirst());
+    }
+
+    private List<DetectedProblem> files(String... texts) {
+        return CheckRunner.of(read(texts), NOW, false);
+    }
+
+    private void auxiliaryFiles() {
+        String onServer = PROXY.replace("a 10.0.0.1:80", "a 10.0.0.100:8080");
+        add(Problem.SERVER_ADDRESS, files(onServer), files(onServer, ROUTER));
+        add(
+                Problem.MISNAMED_FILE,
+                AuxiliaryChecks.of(new AuxiliaryFile.Misnamed("haproxy.cnf", "haproxy.cfg")),
+                files(PROXY));
+        String watch = "watch web\n service http\n interval 5s\n monitor http.monitor\n";
+        add(
+                Problem.NO_ALERT,
+                files(watch),
+                files(watch + " period wd {Sun-Sat}\n alert mail.alert ops\n"));
+        String hosts = "192.168.1.1 lb1\n192.168.2.2 lb2\n192.0.2.3 www # public\n";
+        add(Problem.HOSTS_INVALID, files(hosts.replace("1.1", "1.1/24")), files(hosts));
+        add(Problem.HOSTS_STRAY, files(hosts.replace("168.2", "169.1")), files(hosts));
+        String manager =
+                """
+                <Context privileged="true">
+                  <Valve className="org.apache.catalina.valves.RemoteAddrValve" allow="%s"/>
+                </Context>
+                """;
+        add(
+                Problem.MANAGER_OPEN,
+                files(manager.formatted("^.*$")),
+                files(manager.formatted("127.*")));
     }
 
     private void proxies() {

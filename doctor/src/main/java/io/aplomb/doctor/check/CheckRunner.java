@@ -1,7 +1,9 @@
 package io.aplomb.doctor.check;
 
+import io.aplomb.base.net.IpAddress;
 import io.aplomb.doctor.facts.ClusterFile;
 import io.aplomb.doctor.facts.Configurations;
+import io.aplomb.doctor.facts.LocalAddress;
 import io.aplomb.doctor.facts.MachineFacts;
 import io.aplomb.doctor.facts.ProxyFile;
 import io.aplomb.doctor.facts.ReceivedAdvert;
@@ -9,7 +11,9 @@ import io.aplomb.doctor.facts.RouterFile;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Runs all checks and sorts the results, most severe first. */
 public final class CheckRunner {
@@ -40,28 +44,33 @@ public final class CheckRunner {
         found.addAll(NetworkChecks.names(name, machine.lookups(), !configs.members().isEmpty()));
         found.addAll(CertificateChecks.of(machine.certificates(), now.toInstant().toEpochMilli()));
         found.addAll(AdvertChecks.of(configs.routers(), machine.heard()));
-        found.addAll(configurations(configs, machine.heard(), now, french));
+        found.addAll(configurations(configs, machine.addresses(), machine.heard(), now, french));
         return sorted(found);
     }
 
     /** Checks configurations alone, independently of any machine. */
     public static List<DetectedProblem> of(
             Configurations configs, OffsetDateTime now, boolean french) {
-        return sorted(configurations(configs, List.of(), now, french));
+        return sorted(configurations(configs, List.of(), List.of(), now, french));
     }
 
     private static List<DetectedProblem> configurations(
             Configurations configs,
+            List<LocalAddress> local,
             List<ReceivedAdvert> adverts,
             OffsetDateTime now,
             boolean french) {
         List<DetectedProblem> found = new ArrayList<>();
+        Set<IpAddress> shareable = new HashSet<>(VirtualAddresses.of(configs));
+        local.forEach(each -> shareable.add(each.address()));
         for (ProxyFile file : configs.proxies()) {
             found.addAll(ConfigurationChecks.proxy(file));
+            found.addAll(ConfigurationChecks.listeners(file, shareable));
         }
         for (RouterFile file : configs.routers()) {
             found.addAll(ConfigurationChecks.routers(file));
         }
+        configs.auxiliary().forEach(file -> found.addAll(AuxiliaryChecks.of(file)));
         found.addAll(WeightChecks.of(configs.routers(), adverts, french));
         for (ClusterFile cluster : configs.clusters()) {
             found.addAll(ClusterChecks.of(cluster, now));

@@ -1,10 +1,13 @@
 package io.aplomb.doctor.check;
 
 import io.aplomb.balancer.model.BackendPart;
+import io.aplomb.balancer.model.Bind;
+import io.aplomb.balancer.model.EndpointSpec;
 import io.aplomb.balancer.model.Proxy;
 import io.aplomb.balancer.model.ProxyConfig;
 import io.aplomb.balancer.model.Server;
 import io.aplomb.base.Diagnostic;
+import io.aplomb.base.net.IpAddress;
 import io.aplomb.doctor.check.Problem.Severity;
 import io.aplomb.doctor.facts.ProxyFile;
 import io.aplomb.doctor.facts.RouterFile;
@@ -12,7 +15,11 @@ import io.aplomb.vip.model.Instance;
 import io.aplomb.vip.model.TrackScript;
 import io.aplomb.vip.model.VrrpConfig;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -58,7 +65,8 @@ public final class ConfigurationChecks {
     public static List<DetectedProblem> proxy(ProxyFile file) {
         List<DetectedProblem> found = new ArrayList<>(diagnostics(file.diagnostics()));
         ProxyConfig config = file.config();
-        if (config != null) {
+        // The backends of the other languages are generated, and HAProxy's advice does not apply.
+        if (config != null && file.language() == ProxyFile.Language.HAPROXY) {
             for (Proxy proxy : config.proxies()) {
                 BackendPart backend = proxy.backend();
                 if (backend != null && !proxy.disabled()) {
@@ -108,6 +116,50 @@ public final class ConfigurationChecks {
                                                 each.position(),
                                                 "backend",
                                                 proxy.name())));
+    }
+
+    /**
+     * Checks that no load balancer listens on the address of one of its servers.
+     *
+     * @param exempt the addresses that a balancer may share with a server: virtual IPs, and those
+     *     of the machine
+     */
+    public static List<DetectedProblem> listeners(ProxyFile file, Set<IpAddress> exempt) {
+        ProxyConfig config = file.config();
+        if (config == null) {
+            return List.of();
+        }
+        Map<IpAddress, String> servers = new HashMap<>();
+        Set<EndpointSpec> endpoints = new HashSet<>();
+        for (Proxy proxy : config.proxies()) {
+            for (Server server :
+                    proxy.backend() == null ? List.<Server>of() : proxy.backend().servers()) {
+                if (server.endpoint() instanceof EndpointSpec.Inet(IpAddress address, int _)
+                        && address != null) {
+                    endpoints.add(server.endpoint());
+                    servers.putIfAbsent(address, proxy.name() + '/' + server.name());
+                }
+            }
+        }
+        List<DetectedProblem> found = new ArrayList<>();
+        for (Bind bind : RequiredPorts.binds(file)) {
+            IpAddress address = NetworkChecks.floatingAddress(bind, List.of(), Set.of());
+            String server =
+                    address == null || exempt.contains(address) ? null : servers.get(address);
+            // The parser reports a server that has both the address and the port.
+            if (address != null && server != null && !endpoints.contains(bind.endpoint())) {
+                found.add(
+                        DetectedProblem.of(
+                                Problem.SERVER_ADDRESS,
+                                "place",
+                                bind.position(),
+                                "address",
+                                address,
+                                "server",
+                                server));
+            }
+        }
+        return found;
     }
 
     /** Checks a VRRP configuration, except for the weights, which {@link WeightChecks} covers. */

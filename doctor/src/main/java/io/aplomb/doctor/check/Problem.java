@@ -51,6 +51,12 @@ public enum Problem {
     WEIGHTS(Severity.WARNING),
     VRRP_PASSWORD(Severity.ADVICE),
     SHALLOW_SCRIPT(Severity.ADVICE),
+    SERVER_ADDRESS(Severity.WARNING),
+    MISNAMED_FILE(Severity.WARNING),
+    NO_ALERT(Severity.ADVICE),
+    HOSTS_INVALID(Severity.WARNING),
+    HOSTS_STRAY(Severity.WARNING),
+    MANAGER_OPEN(Severity.WARNING),
 
     // VRRP traffic
     ROUTER_CLASH(Severity.ERROR),

@@ -15,7 +15,8 @@ public record Configurations(
         List<RouterFile> routers,
         List<ClusterFile> clusters,
         List<Member> members,
-        List<DatabaseStatus> databases) {
+        List<DatabaseStatus> databases,
+        List<AuxiliaryFile> auxiliary) {
 
     /** No configurations. */
     public static final Configurations NONE =
@@ -27,5 +28,16 @@ public record Configurations(
         clusters = List.copyOf(clusters);
         members = List.copyOf(members);
         databases = List.copyOf(databases);
+        auxiliary = List.copyOf(auxiliary);
+    }
+
+    /** Creates configurations without auxiliary files. */
+    public Configurations(
+            List<ProxyFile> proxies,
+            List<RouterFile> routers,
+            List<ClusterFile> clusters,
+            List<Member> members,
+            List<DatabaseStatus> databases) {
+        this(proxies, routers, clusters, members, databases, List.of());
     }
 }

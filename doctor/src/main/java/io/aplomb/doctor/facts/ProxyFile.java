@@ -12,10 +12,20 @@ import org.jspecify.annotations.Nullable;
  * @param config null if it is invalid
  */
 public record ProxyFile(
-        List<String> files, @Nullable ProxyConfig config, List<Diagnostic> diagnostics) {
+        List<String> files,
+        Language language,
+        @Nullable ProxyConfig config,
+        List<Diagnostic> diagnostics) {
     public ProxyFile {
         files = List.copyOf(files);
         diagnostics = List.copyOf(diagnostics);
+    }
+
+    /** The language of the files. */
+    public enum Language {
+        HAPROXY,
+        NGINX,
+        VCL
     }
 
     /** Returns the display name. */

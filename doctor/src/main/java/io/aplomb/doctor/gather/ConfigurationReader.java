@@ -3,18 +3,22 @@ package io.aplomb.doctor.gather;
 import io.aplomb.balancer.haproxy.compile.FileResolver;
 import io.aplomb.balancer.haproxy.compile.HaproxyConfig;
 import io.aplomb.balancer.haproxy.syntax.ConfigSource;
+import io.aplomb.balancer.nginx.compile.NginxConfig;
 import io.aplomb.balancer.service.DiskFiles;
+import io.aplomb.balancer.service.VclLoader;
 import io.aplomb.balancer.service.cli.ConfigurationFiles;
 import io.aplomb.base.Diagnostic;
 import io.aplomb.base.Diagnostics;
 import io.aplomb.base.SourcePosition;
 import io.aplomb.cluster.cib.CibReader;
 import io.aplomb.cluster.model.Element;
+import io.aplomb.doctor.facts.AuxiliaryFile;
 import io.aplomb.doctor.facts.ClusterFile;
 import io.aplomb.doctor.facts.Configurations;
 import io.aplomb.doctor.facts.ProcessInfo;
 import io.aplomb.doctor.facts.ProcessInfo.Part;
 import io.aplomb.doctor.facts.ProxyFile;
+import io.aplomb.doctor.facts.ProxyFile.Language;
 import io.aplomb.doctor.facts.RouterFile;
 import io.aplomb.host.file.NamedFiles;
 import io.aplomb.vip.cli.KeepalivedDisk;
@@ -33,6 +37,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -47,6 +52,9 @@ public final class ConfigurationReader {
             Pattern.compile("(?m)^\\s*(global|defaults|frontend|backend|listen)\\b[^{;]*$");
     private static final Pattern PCS_COMMANDS =
             Pattern.compile("(?m)^\\s*(pcs|aplomb)\\s+\\w+\\s+\\w");
+
+    private static final Pattern VCL =
+            Pattern.compile("(?m)^\\s*(vcl\\s+4\\.\\d\\s*;|sub\\s+vcl_\\w+)");
 
     private final String host;
     private final FileResolver files;
@@ -153,6 +161,7 @@ public final class ConfigurationReader {
         List<ProxyFile> proxies = new ArrayList<>();
         List<RouterFile> routers = new ArrayList<>();
         List<ClusterFile> clusters = new ArrayList<>();
+        List<AuxiliaryFile> auxiliary = new ArrayList<>();
         for (Path path : paths) {
             String name = path.toString();
             String text = Files.readString(path, StandardCharsets.ISO_8859_1);
@@ -164,17 +173,34 @@ public final class ConfigurationReader {
                 routers.add(routers(name));
             } else if (PCS_COMMANDS.matcher(text).find()) {
                 clusters.add(PcsScript.read(name, text, now));
-            } else if (PROXIES.matcher(text).find()) {
+            } else if (isProxy(new ConfigSource(name, text))) {
                 proxies.add(proxy(List.of(name), Map.of()));
             } else {
-                throw new UnknownFileException(
-                        ("%s: unknown type of configuration; expected haproxy.cfg,"
-                                        + " keepalived.conf, a cluster's XML (aplomb cluster cib) or a script"
-                                        + " of pcs commands")
-                                .formatted(name));
+                auxiliary.add(
+                        AuxiliaryReader.of(name, text, local).orElseThrow(() -> unknown(name)));
             }
+            AuxiliaryReader.misnamed(path).ifPresent(auxiliary::add);
         }
-        return new Configurations(proxies, routers, clusters, List.of(), List.of());
+        return new Configurations(proxies, routers, clusters, List.of(), List.of(), auxiliary);
+    }
+
+    private static UnknownFileException unknown(String name) {
+        return new UnknownFileException(
+                name
+                        + ": unknown type of configuration; expected haproxy.cfg, nginx.conf, VCL,"
+                        + " keepalived.conf, mon.cf, a cluster's XML (aplomb cluster cib), a script"
+                        + " of pcs commands, a hosts file or the context.xml of Tomcat's manager");
+    }
+
+    private static boolean isProxy(ConfigSource source) {
+        return PROXIES.matcher(source.text()).find()
+                || isVcl(source)
+                || NginxConfig.isLanguageOf(List.of(source));
+    }
+
+    private static boolean isVcl(ConfigSource source) {
+        return source.name().endsWith(".vcl")
+                || (VCL.matcher(source.text()).find() && !source.name().endsWith(".cfg"));
     }
 
     private static ClusterFile cluster(
@@ -206,15 +232,28 @@ public final class ConfigurationReader {
                 sources.add(new ConfigSource(displayName(file, names), text));
             }
         } catch (ConfigurationFiles.MissingException | IOException unreadable) {
-            return new ProxyFile(names, null, List.of(unreadable(names.getFirst(), unreadable)));
+            return new ProxyFile(
+                    names,
+                    Language.HAPROXY,
+                    null,
+                    List.of(unreadable(names.getFirst(), unreadable)));
         }
-        var result =
-                HaproxyConfig.load(
-                        sources,
-                        environment,
-                        files,
-                        io.aplomb.balancer.haproxy.compile.LoadOptions.forHost(host));
-        return new ProxyFile(names, result.config(), result.diagnostics());
+        var options = io.aplomb.balancer.haproxy.compile.LoadOptions.forHost(host);
+        if (sources.stream().limit(1).anyMatch(ConfigurationReader::isVcl)) {
+            VclLoader cache =
+                    ServiceLoader.load(VclLoader.class, VclLoader.class.getClassLoader())
+                            .findFirst()
+                            .orElseThrow();
+            var result = cache.load(sources, environment);
+            return new ProxyFile(names, Language.VCL, result.config(), result.diagnostics());
+        }
+        if (NginxConfig.isLanguageOf(sources)) {
+            var result =
+                    NginxConfig.load(sources, new DiskFiles(Path.of("").toAbsolutePath()), options);
+            return new ProxyFile(names, Language.NGINX, result.config(), result.diagnostics());
+        }
+        var result = HaproxyConfig.load(sources, environment, files, options);
+        return new ProxyFile(names, Language.HAPROXY, result.config(), result.diagnostics());
     }
 
     /** Returns a file's name as the user gave it, if it was given explicitly. */

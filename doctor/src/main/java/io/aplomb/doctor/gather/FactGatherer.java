@@ -22,6 +22,7 @@ import io.aplomb.doctor.facts.ProcessInfo;
 import io.aplomb.doctor.facts.ProxyFile;
 import io.aplomb.doctor.facts.ReceivedAdvert;
 import io.aplomb.doctor.facts.RouterFile;
+import io.aplomb.host.control.ProcessRegistry;
 import io.aplomb.linux.UserDatabase;
 import io.aplomb.vip.model.Instance;
 import io.aplomb.vip.model.VrrpConfig;
@@ -157,7 +158,17 @@ public final class FactGatherer {
         List<ClusterFile> clusters =
                 cib.map(each -> List.of(new ClusterFile("cluster", voters, each, List.of())))
                         .orElse(List.of());
-        return new Configurations(read.proxies(), read.routers(), clusters, members, databases);
+        List<ProcessRegistry.Entry> running =
+                ProcessRegistry.entries(System.getenv()).stream()
+                        .filter(ProcessRegistry.Entry::isRunningHere)
+                        .toList();
+        return new Configurations(
+                read.proxies(),
+                read.routers(),
+                clusters,
+                members,
+                databases,
+                AuxiliaryReader.ofMachine(Path.of("/"), running));
     }
 
     private List<Member> members() throws IOException {

@@ -37,7 +37,12 @@ final class SeedFindingsTest {
                     List.of("these-corosync.haproxy.cfg"),
                     List.of("these-keepalived.haproxy.cfg"),
                     List.of("these-master.keepalived.conf", "these-slave.keepalived.conf"),
-                    List.of("these.pcs.sh"));
+                    List.of("these.pcs.sh"),
+                    List.of("these.hosts"),
+                    List.of("these.context.xml"),
+                    List.of("haproxy.cnf"),
+                    List.of("tp5.conf"),
+                    List.of("tp5-mistake.conf"));
 
     /** Pretends that the certificates and error pages named in the configurations exist. */
     private static final FileResolver FILES =

@@ -1,5 +1,7 @@
 package io.aplomb.monitoring.availability;
 
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -21,6 +23,7 @@ public enum AvailabilityClass {
     ULTRA_HIGH(0.9999999);
 
     private static final long YEAR_MS = 365L * 24 * 3_600_000;
+    private static final long MINUTE_MS = 60_000;
     private static final int MONTHS = 12;
 
     /** Tolerance for floating-point error in comparisons. */
@@ -50,6 +53,14 @@ public enum AvailabilityClass {
     /** Returns the allowed downtime per twelfth of a year. */
     public long downtimePerMonthMs() {
         return Math.round((1 - availability) * YEAR_MS / MONTHS);
+    }
+
+    /**
+     * Returns the yearly downtime in minutes to one significant digit, as the literature has it.
+     */
+    public BigDecimal roundedMinutesPerYear() {
+        return BigDecimal.valueOf(downtimePerYearMs())
+                .divide(BigDecimal.valueOf(MINUTE_MS), new MathContext(1));
     }
 
     /** Returns the highest class that an availability reaches, or empty if it reaches none. */

@@ -101,28 +101,33 @@ final class AvailabilityText {
                         messages.get("column.class"),
                         messages.get("column.available"),
                         messages.get("column.perYear"),
-                        messages.get("column.perMonth")));
+                        messages.get("column.perMonth"),
+                        messages.get("column.rounded")));
         for (AvailabilityClass each : AvailabilityClass.values()) {
             rows.add(
                     List.of(
                             each.number() + " " + title(each, messages),
                             percent(each.availability()),
                             duration(each.downtimePerYearMs()),
-                            duration(each.downtimePerMonthMs())));
+                            duration(each.downtimePerMonthMs()),
+                            messages.format(
+                                    "classes.rounded", decimal(each.roundedMinutesPerYear()))));
         }
-        return table(rows);
+        return table(rows) + "\n" + messages.get("classes.base") + "\n";
     }
 
     /** Formats a percentage, rounding down so that a service with an outage never shows 100 %. */
     private String percent(double share) {
-        String digits =
-                BigDecimal.valueOf(share)
-                        .movePointRight(2)
-                        .setScale(DIGITS, RoundingMode.DOWN)
-                        .stripTrailingZeros()
-                        .toPlainString();
+        return decimal(
+                        BigDecimal.valueOf(share)
+                                .movePointRight(2)
+                                .setScale(DIGITS, RoundingMode.DOWN))
+                + " %";
+    }
+
+    private String decimal(BigDecimal number) {
         char separator = DecimalFormatSymbols.getInstance(messages.locale()).getDecimalSeparator();
-        return digits.replace('.', separator) + " %";
+        return number.stripTrailingZeros().toPlainString().replace('.', separator);
     }
 
     private String duration(OptionalLong ms) {
