@@ -103,7 +103,8 @@ final class FakeProxies {
                 0,
                 0,
                 Wave.of(machine + name, 90).traffic(atS),
-                servers);
+                servers,
+                name.equals("mail") ? 0 : 600 + 25 * name.length());
     }
 
     private ServerStatus server(

@@ -31,7 +31,7 @@ class StatusTextTest {
                         List.of(new ProxyStatus.FrontendStatus("www", "http", "OPEN", traffic)),
                         List.of(
                                 new ProxyStatus.BackendStatus(
-                                        "app", "http", "DOWN", 0, 0, traffic, List.of(server))),
+                                        "app", "http", "DOWN", 0, 0, traffic, List.of(server), 0)),
                         List.of());
         return new MachineStatus(
                 name,

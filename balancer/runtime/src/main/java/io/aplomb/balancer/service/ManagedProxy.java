@@ -47,9 +47,7 @@ final class ManagedProxy implements ManagedService {
                 configuration,
                 List.of(
                         ProxyStatusMapper.of(
-                                server.statistics(),
-                                configuration,
-                                server.engine().proxies().caches().statuses())),
+                                server.statistics(), configuration, server.engine().proxies())),
                 List.of(),
                 List.of());
     }

@@ -10,6 +10,9 @@ import io.aplomb.balancer.observability.stats.InfoField;
 import io.aplomb.balancer.observability.stats.ProxyRows;
 import io.aplomb.balancer.observability.stats.StatsRow;
 import io.aplomb.balancer.observability.stats.StatsSnapshot;
+import io.aplomb.balancer.state.BackendRuntime;
+import io.aplomb.balancer.state.Counter;
+import io.aplomb.balancer.state.RunningProxies;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,11 +27,10 @@ final class ProxyStatusMapper {
      * Returns the status of all frontends and backends, in configuration order.
      *
      * @param configuration the files that the process was started with
+     * @param proxies the source of the figures that HAProxy's statistics do not have
      */
     static ProxyStatus of(
-            StatsSnapshot snapshot,
-            List<String> configuration,
-            List<ProxyStatus.CacheStatus> caches) {
+            StatsSnapshot snapshot, List<String> configuration, RunningProxies proxies) {
         List<FrontendStatus> frontends = new ArrayList<>();
         List<BackendStatus> backends = new ArrayList<>();
         for (ProxyRows rows : snapshot.proxies()) {
@@ -38,7 +40,7 @@ final class ProxyStatusMapper {
             }
             StatsRow backend = rows.backend();
             if (backend != null && !(frontend != null && rows.servers().isEmpty())) {
-                backends.add(backend(backend, rows.servers()));
+                backends.add(backend(backend, rows.servers(), proxies));
             }
         }
         return new ProxyStatus(
@@ -49,7 +51,7 @@ final class ProxyStatusMapper {
                 number(snapshot, InfoField.MAXCONN),
                 frontends,
                 backends,
-                caches);
+                proxies.caches().statuses());
     }
 
     private static long number(StatsSnapshot snapshot, InfoField field) {
@@ -67,7 +69,9 @@ final class ProxyStatusMapper {
                 traffic(row, row.number(Column.REQ_RATE)));
     }
 
-    private static BackendStatus backend(StatsRow row, List<StatsRow> servers) {
+    private static BackendStatus backend(
+            StatsRow row, List<StatsRow> servers, RunningProxies proxies) {
+        BackendRuntime running = proxies.backend(row.proxyName());
         return new BackendStatus(
                 row.proxyName(),
                 row.text(Column.MODE),
@@ -75,7 +79,8 @@ final class ProxyStatusMapper {
                 row.number(Column.QCUR),
                 row.number(Column.DOWNTIME),
                 traffic(row, upstreamRequestRate(row)),
-                servers.stream().map(ProxyStatusMapper::server).toList());
+                servers.stream().map(ProxyStatusMapper::server).toList(),
+                running == null ? 0 : running.counters().sum(Counter.VISITS));
     }
 
     private static ServerStatus server(StatsRow row) {

@@ -125,6 +125,8 @@ public enum Counter {
     H2_ENDED_CONNECTIONS,
     /** The {@link #H2_STREAMS} that have closed. */
     H2_ENDED_STREAMS,
+    /** The {@link Visits} that have begun on an HTTP backend. */
+    VISITS,
     /** {@code eject_tot}: ejections of outliers. */
     EJECTIONS,
     /** {@code circuit_trips}: times the circuit breaker opened. */

@@ -31,6 +31,7 @@ public final class RunningProxies implements ProxyDirectory {
     private volatile CapturedErrors errors = new CapturedErrors();
     private volatile long compressedBytesPerSecond;
     private volatile long serial;
+    private volatile Visits visits = new Visits();
 
     /** Copied on write, like {@link #sections}. */
     private volatile Map<String, BackendRuntime> backends = new LinkedHashMap<>();
@@ -79,6 +80,11 @@ public final class RunningProxies implements ProxyDirectory {
     /** Returns the number of configurations that were active before this one. */
     public long serial() {
         return serial;
+    }
+
+    /** Returns the recent clients, which outlast reloads. */
+    public Visits visits() {
+        return visits;
     }
 
     /** Returns the number of event loops. */
@@ -208,6 +214,7 @@ public final class RunningProxies implements ProxyDirectory {
     /** Takes over the counters of same-named proxies and servers from before a reload. */
     public void continueFrom(RunningProxies previous) {
         serial = previous.serial + 1;
+        visits = previous.visits;
         errors = previous.errors;
         compressions.continueFrom(previous.compressions);
         caches.continueFrom(previous.caches);

@@ -89,6 +89,8 @@ public record ProxyStatus(
      * @param status {@code UP} or {@code DOWN}
      * @param queued requests waiting for a server
      * @param downtimeS total downtime since process start, in seconds
+     * @param visits the visits since process start; a visit is a client address's series of HTTP
+     *     requests, and ends after 30 minutes without one
      */
     public record BackendStatus(
             String name,
@@ -97,7 +99,8 @@ public record ProxyStatus(
             long queued,
             long downtimeS,
             Traffic traffic,
-            List<ServerStatus> servers) {
+            List<ServerStatus> servers,
+            long visits) {
         public BackendStatus {
             servers = List.copyOf(servers);
         }

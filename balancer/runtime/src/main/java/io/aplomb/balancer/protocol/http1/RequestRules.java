@@ -9,8 +9,10 @@ import io.aplomb.balancer.routing.rules.Verdict;
 import io.aplomb.balancer.routing.rules.Verdict.Plain;
 import io.aplomb.balancer.routing.stream.BufferedBodies;
 import io.aplomb.balancer.routing.stream.Stream;
+import io.aplomb.balancer.routing.stream.StreamEnvironment;
 import io.aplomb.balancer.state.BackendRuntime;
 import io.aplomb.balancer.state.Counter;
+import io.aplomb.base.net.IpAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -210,7 +212,19 @@ final class RequestRules implements BufferedBodies {
         inBackend = true;
         backend.sessions().increment();
         stream.countBackend(Counter.SESSIONS);
-
+        countVisit(backend);
         return true;
+    }
+
+    private void countVisit(BackendRuntime backend) {
+        StreamEnvironment environment = stream.environment();
+        IpAddress client = stream.clientConnection().source();
+        if (client != null
+                && environment
+                        .proxies()
+                        .visits()
+                        .begins(backend.name(), client, environment.monotonicNs())) {
+            stream.countBackend(Counter.VISITS);
+        }
     }
 }
