@@ -6,6 +6,8 @@ import org.jspecify.annotations.Nullable;
 public enum EventKind {
     /** A lab or a test injected a fault or made a change at this instant. */
     ACT(Phase.CAUSE, Significance.TROUBLE),
+    /** A lab or a test undid a fault at this instant, for example by starting a machine. */
+    REPAIR(Phase.CAUSE, Significance.SIGN),
     /** An operator announced an upcoming action. */
     NOTE(Phase.CAUSE, Significance.TROUBLE),
     /** An Aplomb process is ready. */

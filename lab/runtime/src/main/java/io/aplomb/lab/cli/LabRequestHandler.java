@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -77,7 +78,8 @@ final class LabRequestHandler {
                 };
         String commandLine =
                 "aplomb lab %s %s".formatted(request, String.join(" ", arguments)).strip();
-        journal.emit(startNs, EventKind.ACT, commandLine, "", Map.of());
+        boolean repair = Set.of("start", "resume", "heal").contains(request);
+        journal.emit(startNs, repair ? EventKind.REPAIR : EventKind.ACT, commandLine, "", Map.of());
         return done;
     }
 

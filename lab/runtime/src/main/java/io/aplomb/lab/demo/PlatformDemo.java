@@ -1,6 +1,5 @@
 package io.aplomb.lab.demo;
 
-import io.aplomb.api.event.EventKind;
 import io.aplomb.host.events.EventDirectory;
 import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.process.ParentDeathWatcher;
@@ -122,7 +121,7 @@ final class PlatformDemo {
                             lab,
                             example(),
                             output,
-                            title -> journal.emit(EventKind.ACT, "", title, Map.of()));
+                            (kind, title) -> journal.emit(kind, "", title, Map.of()));
             demo.awaitHealthy();
             output.event("The platform is up. For your browser, while it lasts:");
             console.statusLines().forEach(output::note);

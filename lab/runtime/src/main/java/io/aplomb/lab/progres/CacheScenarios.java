@@ -29,7 +29,7 @@ final class CacheScenarios {
                                                 .map(stage::machine)
                                                 .allMatch(CacheScenarios::servesWithoutTomcat);
                             }),
-                    new DemoScenario(
+                    DemoScenario.repair(
                             "They are started again",
                             "all four Tomcats serve, and the waiting students can register",
                             stage -> {

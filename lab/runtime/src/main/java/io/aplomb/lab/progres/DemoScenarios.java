@@ -17,7 +17,7 @@ final class DemoScenarios {
                     });
 
     private static final DemoScenario BALANCER_RESTARTS =
-            new DemoScenario(
+            DemoScenario.repair(
                     "It is started again",
                     "haproxy1, which has the higher priority, has the address back",
                     stage -> {
@@ -72,14 +72,14 @@ final class DemoScenarios {
                                 stage.lab().isolate(stage.machine("haproxy1"));
                                 return () -> stage.isBalancer("haproxy2");
                             }),
-                    new DemoScenario(
+                    DemoScenario.repair(
                             "The cable is put in again",
                             "haproxy1 has the address back, alone",
                             stage -> {
                                 stage.lab().heal();
                                 return () -> stage.isOnlyBalancer("haproxy1", "haproxy2");
                             }),
-                    new DemoScenario(
+                    DemoScenario.repair(
                             "The former primary rejoins by itself",
                             "tomcat1 is a replica that has every committed write",
                             stage -> stage::isReplicated),
@@ -90,7 +90,7 @@ final class DemoScenarios {
                                 stage.machine("tomcat2").powerOff();
                                 return () -> stage.hasDatabase("tomcat1");
                             }),
-                    new DemoScenario(
+                    DemoScenario.repair(
                             "Its power is back",
                             "it has a replica of the database, and all four Tomcats serve",
                             stage -> {
@@ -110,7 +110,7 @@ final class DemoScenarios {
                                         stage.usesOnly(
                                                 "tomcat1-app1", "tomcat1-app2", "tomcat2-app2");
                             }),
-                    new DemoScenario(
+                    DemoScenario.repair(
                             "The demo starts the Tomcat again",
                             "all four Tomcats serve",
                             stage -> {
@@ -138,7 +138,7 @@ final class DemoScenarios {
                                 stage.lab().isolate(stage.machine("haproxy1"));
                                 return () -> stage.isBalancer("haproxy2");
                             }),
-                    new DemoScenario(
+                    DemoScenario.repair(
                             "It is resumed",
                             "haproxy1 has the address back",
                             stage -> {
@@ -152,7 +152,7 @@ final class DemoScenarios {
                                 stage.machine("tomcat2").powerOff();
                                 return () -> stage.usesOnly("tomcat1-app1", "tomcat1-app2");
                             }),
-                    new DemoScenario(
+                    DemoScenario.repair(
                             "Its power is back",
                             "all four Tomcats serve",
                             stage -> {

@@ -1,5 +1,6 @@
 package io.aplomb.lab.progres;
 
+import io.aplomb.api.event.EventKind;
 import io.aplomb.lab.Lab;
 import io.aplomb.lab.progres.StudentLoad.LoadStatistics;
 import io.aplomb.lab.progres.StudentLoad.Verification;
@@ -7,7 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 
 /**
  * Runs the demo's failure scenarios while simulated students register, and reports the impact of
@@ -38,14 +39,15 @@ public final class ProgresDemo {
     private final ProgresLab stage;
     private final Path example;
     private final DemoOutput output;
-    private final Consumer<String> faultListener;
+    private final BiConsumer<EventKind, String> faultListener;
 
     /**
      * @param lab a running lab with the {@code progres} topology
      * @param example the directory of the built example application
-     * @param faultListener notified of each fault immediately before it is injected
+     * @param faultListener notified of each fault and repair, with its title, immediately before it
      */
-    public ProgresDemo(Lab lab, Path example, DemoOutput output, Consumer<String> faultListener) {
+    public ProgresDemo(
+            Lab lab, Path example, DemoOutput output, BiConsumer<EventKind, String> faultListener) {
         this.stage = new ProgresLab(lab);
         this.example = example;
         this.output = output;
@@ -90,7 +92,7 @@ public final class ProgresDemo {
             throws IOException, InterruptedException {
         output.heading(scene.title());
         students.resetStatistics();
-        faultListener.accept(scene.title());
+        faultListener.accept(scene.kind(), scene.title());
         long startNs = System.nanoTime();
         DemoScenario.Condition handled = scene.trigger().perform(stage);
         boolean good = await(handled);

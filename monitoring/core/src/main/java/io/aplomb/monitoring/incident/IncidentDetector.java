@@ -6,8 +6,10 @@ import io.aplomb.api.event.EventKind.Significance;
 import io.aplomb.api.event.Measurement;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -20,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * joins the latest incident if that is still open, that is, if its last event is recent or
  * something is still in progress. A deliberate action starts a new incident, as does a new failure
  * after clients had recovered. A group with neither a failure nor a service move is not an
- * incident.
+ * incident. Neither is a starting load balancer's discovery of a server that another has reported
+ * as down.
  */
 final class IncidentDetector {
 
@@ -40,6 +43,9 @@ final class IncidentDetector {
 
     /** Maximum time from an operator's announcement to the action. */
     private static final long ANNOUNCEMENT_TIMEOUT_NS = 600_000_000_000L;
+
+    /** Time within which a new load balancer has checked all its servers. */
+    private static final long STARTUP_NS = 60_000_000_000L;
 
     /** Kinds of event that start a condition which lasts until another event ends it. */
     private static final Set<EventKind> CONDITION_KINDS =
@@ -63,6 +69,12 @@ final class IncidentDetector {
 
     private final List<Group> groups = new ArrayList<>();
 
+    /** The time at which each machine's load balancer last started. */
+    private final Map<String, Long> startedNs = new HashMap<>();
+
+    /** The first report of each server that is down. */
+    private final Map<String, AlignedEvent> downReports = new HashMap<>();
+
     private IncidentDetector() {}
 
     /** One incident, with its events in chronological order. */
@@ -81,6 +93,10 @@ final class IncidentDetector {
     private void assign(AlignedEvent next) {
         Event event = next.event();
         groups.forEach(group -> group.dropOrphanedConditions(event));
+        trackServers(next);
+        if (isKnownAtStartup(next)) {
+            return;
+        }
         Group target = endedBy(event);
         if (target == null && !groups.isEmpty()) {
             Group latest = groups.getLast();
@@ -95,6 +111,31 @@ final class IncidentDetector {
             groups.add(target);
         }
         target.add(next);
+    }
+
+    private void trackServers(AlignedEvent next) {
+        Event event = next.event();
+        if (event.kind() == EventKind.PROCESS_STARTED && event.component().equals("proxy")) {
+            startedNs.put(event.node(), next.ns());
+            // The new process reports no recovery of a server that it finds up.
+            downReports.values().removeIf(report -> report.event().node().equals(event.node()));
+        } else if (event.kind() == EventKind.SERVER_UP) {
+            downReports.remove(event.subject());
+        } else if (event.kind() == EventKind.SERVER_DOWN) {
+            downReports.putIfAbsent(event.subject(), next);
+        }
+    }
+
+    /** A load balancer assumes at first that all servers are up, including its own machine's. */
+    private boolean isKnownAtStartup(AlignedEvent next) {
+        Event event = next.event();
+        AlignedEvent report = downReports.get(event.subject());
+        Long sinceNs = startedNs.get(event.node());
+        return (event.kind() == EventKind.SERVER_FAILING || event.kind() == EventKind.SERVER_DOWN)
+                && sinceNs != null
+                && next.ns() - sinceNs < STARTUP_NS
+                && report != null
+                && report.ns() < sinceNs;
     }
 
     private @Nullable Group endedBy(Event event) {

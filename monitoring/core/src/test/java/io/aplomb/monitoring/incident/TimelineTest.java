@@ -137,6 +137,24 @@ class TimelineTest {
     }
 
     @Test
+    void machineThatReturns_isNoIncident() {
+        at(0, "n2", "proxy", EventKind.SERVER_DOWN, "app/n1");
+        at(100, "n2", "cluster", EventKind.NODE_LOST, "n1");
+        at(600_000, "lab", "lab", EventKind.REPAIR, "n1 is started");
+        at(603_000, "n1", "proxy", EventKind.PROCESS_STARTED, "aplomb proxy");
+        at(603_100, "n1", "proxy", EventKind.SERVER_FAILING, "app/n1");
+        at(604_000, "n1", "proxy", EventKind.SERVER_DOWN, "app/n1");
+        at(605_000, "n2", "cluster", EventKind.NODE_UP, "n1");
+        at(609_000, "n1", "proxy", EventKind.SERVER_UP, "app/n1");
+        at(609_100, "n2", "proxy", EventKind.SERVER_UP, "app/n1");
+
+        assertThat(only().absences()).allMatch(absence -> absence.backMs().isPresent());
+
+        at(620_000, "n1", "proxy", EventKind.SERVER_DOWN, "app/n1");
+        assertThat(Timeline.of(events)).as("a new failure after the start").hasSize(2);
+    }
+
+    @Test
     void longOutage_endsItsOwnIncidentNotTheLatest() {
         at(0, "lb1", "proxy", EventKind.SERVER_DOWN, "app/web1");
         at(1, "lb1", "proxy", EventKind.NO_SERVER, "app");
