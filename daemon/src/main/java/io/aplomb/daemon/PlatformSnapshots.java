@@ -153,7 +153,8 @@ final class PlatformSnapshots {
                                         own.position(),
                                         own.lagMs(),
                                         own.progress(),
-                                        known.problem()))
+                                        known.problem(),
+                                        own.load()))
                 .findFirst()
                 .orElse(known);
     }

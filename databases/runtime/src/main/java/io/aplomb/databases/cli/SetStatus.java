@@ -2,6 +2,7 @@ package io.aplomb.databases.cli;
 
 import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.DatabaseStatus.DatabaseArbitrator;
+import io.aplomb.api.platform.DatabaseStatus.DatabaseLoad;
 import io.aplomb.api.platform.DatabaseStatus.DatabaseMember;
 import io.aplomb.base.TextTable;
 import io.aplomb.cluster.node.ClusterNode;
@@ -168,12 +169,16 @@ public record SetStatus(
                             .flatMap(member -> ask(local, set, member))
                             .map(own -> Map.of(node.self(), own))
                             .orElse(Map.of());
-            all.add(of(set, store.isPaused(), live).forPlatform(set.settings()));
+            Map<String, DatabaseLoad> loads =
+                    local.load(node.self(), name)
+                            .map(own -> Map.of(node.self(), own))
+                            .orElse(Map.of());
+            all.add(of(set, store.isPaused(), live).forPlatform(set.settings(), loads));
         }
         return all;
     }
 
-    private DatabaseStatus forPlatform(Settings settings) {
+    private DatabaseStatus forPlatform(Settings settings, Map<String, DatabaseLoad> loads) {
         List<DatabaseMember> all =
                 members.stream()
                         .map(
@@ -185,7 +190,8 @@ public record SetStatus(
                                                 it.position(),
                                                 it.lagMs(),
                                                 it.progress(),
-                                                it.problem()))
+                                                it.problem(),
+                                                loads.get(it.node())))
                         .toList();
         Optional<DatabaseArbitrator> arbitrator =
                 settings.arbitrator()

@@ -7,6 +7,7 @@ import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
 import io.aplomb.databases.mysql.DataDirectory.Marker;
+import io.aplomb.databases.server.Activity;
 import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.DiskSpace;
 import io.aplomb.databases.server.Environment;
@@ -175,6 +176,11 @@ public final class GaleraServer implements DatabaseServer {
                         _ -> System.nanoTime() - arbitratorSeenNs > ARBITRATOR_LIMIT.toNanos())
                 .map(node -> "the arbitrator on %s is not connected".formatted(node))
                 .orElse("");
+    }
+
+    @Override
+    public Activity activity() throws IOException {
+        return instance.activity();
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Option;
 import io.aplomb.databases.model.Settings;
 import io.aplomb.databases.mysql.DataDirectory.Marker;
+import io.aplomb.databases.server.Activity;
 import io.aplomb.databases.server.Environment;
 import io.aplomb.databases.server.Poll;
 import io.aplomb.host.process.ProcessRunner;
@@ -133,6 +134,17 @@ final class Instance {
             return DataDirectory.text(file).strip().equals(Integer.toString(process.pid()));
         } catch (IOException _) {
             return false;
+        }
+    }
+
+    /** See {@link MysqlServer#activity}. */
+    Activity activity() throws IOException {
+        try (Session session = connect(Session.TIMEOUT)) {
+            return new Activity(
+                    Long.parseLong(session.status("Threads_connected")),
+                    Long.parseLong(session.text("@@max_connections")),
+                    Long.parseLong(session.status("Threads_running")),
+                    Long.parseLong(session.status("Questions")));
         }
     }
 

@@ -8,6 +8,7 @@ import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
 import io.aplomb.databases.model.Settings;
 import io.aplomb.databases.mysql.DataDirectory.Marker;
+import io.aplomb.databases.server.Activity;
 import io.aplomb.databases.server.DataCopy;
 import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.Environment;
@@ -133,6 +134,11 @@ public final class MysqlServer implements DatabaseServer {
                 Session.errorNumber(failed) > 0
                         ? "the server refuses the monitor: " + failed.getMessage()
                         : "the server does not answer");
+    }
+
+    @Override
+    public Activity activity() throws IOException {
+        return instance.activity();
     }
 
     @Override

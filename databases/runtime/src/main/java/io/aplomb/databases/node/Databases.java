@@ -222,6 +222,8 @@ public final class Databases implements AutoCloseable {
         try {
             return switch (request.getFirst()) {
                 case MemberClient.STATUS -> PlatformJson.write(member(request.get(1)).status());
+                case MemberClient.LOAD ->
+                        member(request.get(1)).load().map(PlatformJson::write).orElse("");
                 case MemberClient.INSPECT ->
                         PlatformJson.write(inspect(MemberClient.decode(request.get(1))));
                 case MemberClient.PREPARE -> {

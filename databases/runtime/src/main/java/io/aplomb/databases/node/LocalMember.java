@@ -1,5 +1,6 @@
 package io.aplomb.databases.node;
 
+import io.aplomb.api.platform.DatabaseStatus.DatabaseLoad;
 import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.databases.endpoint.NodeRole;
@@ -56,6 +57,7 @@ final class LocalMember {
     private final long session;
     private final DatabaseServer server;
     private final Worker worker;
+    private final LoadSampler load;
     private final Semaphore workerWakeUps = new Semaphore(0);
     private final Semaphore observerWakeUps = new Semaphore(0);
     private final List<Thread> threads;
@@ -77,6 +79,7 @@ final class LocalMember {
                 new NodeEnvironment(
                         node, paths, store::set, workerWakeUps::release, this::tryCommit);
         this.server = Engines.open(environment);
+        this.load = new LoadSampler(server::activity, System::nanoTime, Thread::startVirtualThread);
         this.worker = new Worker(node, store, environment, server, session, workerWakeUps);
         Thread.Builder builder = Thread.ofPlatform().daemon();
         this.threads =
@@ -125,6 +128,14 @@ final class LocalMember {
 
     ServerStatus status() {
         return worker.status();
+    }
+
+    /** Returns the server's load. A server that is starting or being rebuilt is not disturbed. */
+    Optional<DatabaseLoad> load() {
+        ServerStatus.Role role = status().role();
+        return role == ServerStatus.Role.PRIMARY || role == ServerStatus.Role.REPLICA
+                ? load.latest()
+                : Optional.empty();
     }
 
     void prepareHandOver() throws IOException, InterruptedException {

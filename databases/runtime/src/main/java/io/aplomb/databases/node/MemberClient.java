@@ -1,6 +1,7 @@
 package io.aplomb.databases.node;
 
 import com.google.protobuf.ByteString;
+import io.aplomb.api.platform.DatabaseStatus.DatabaseLoad;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.ReplicaSetCodec;
 import io.aplomb.databases.server.Inspection;
@@ -8,10 +9,12 @@ import io.aplomb.host.control.PlatformJson;
 import java.io.IOException;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 
 /** A client of the {@link Databases} of any machine. Thread-safe; its calls block. */
 public record MemberClient(Transport transport) {
     static final String STATUS = "status";
+    static final String LOAD = "load";
     static final String INSPECT = "inspect";
     static final String PREPARE = "prepare";
     static final String COPY = "copy";
@@ -26,6 +29,21 @@ public record MemberClient(Transport transport) {
     /** Returns the live state of a node's server. */
     public ServerStatus status(String node, String set) throws IOException {
         return PlatformJson.read(call(node, STATUS, set), ServerStatus.class);
+    }
+
+    /**
+     * Returns the load of a node's server, or empty if it is unknown. It does not wait for the
+     * server.
+     */
+    public Optional<DatabaseLoad> load(String node, String set) {
+        try {
+            String json = call(node, LOAD, set);
+            return json.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(PlatformJson.read(json, DatabaseLoad.class));
+        } catch (IOException notStarted) {
+            return Optional.empty();
+        }
     }
 
     /** Examines a node's installation for a set that need not exist yet. */

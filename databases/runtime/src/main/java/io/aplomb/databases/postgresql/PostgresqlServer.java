@@ -5,6 +5,7 @@ import io.aplomb.databases.failover.Quorum;
 import io.aplomb.databases.failover.Step;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
+import io.aplomb.databases.server.Activity;
 import io.aplomb.databases.server.DataCopy;
 import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.DiskSpace;
@@ -38,6 +39,13 @@ public final class PostgresqlServer implements DatabaseServer {
                             - pg_last_wal_replay_lsn(), 0)
             """
                     .formatted(Session.REPLICATION);
+
+    private static final String ACTIVITY =
+            """
+            SELECT count(*), current_setting('max_connections'), count(*) FILTER (WHERE state = 'active'),
+                   (SELECT sum(xact_commit + xact_rollback) FROM pg_stat_database)
+            FROM pg_stat_activity WHERE backend_type = 'client backend'
+            """;
 
     private static final String EARLIER_PROBE =
             """
@@ -114,6 +122,14 @@ public final class PostgresqlServer implements DatabaseServer {
         Set<String> attached = Set.copyOf(List.of(row.get(5).split(",", -1)));
         return new Observation.Primary(
                 position, SynchronousStandbys.parse(row.get(4)), attached, problem);
+    }
+
+    @Override
+    public Activity activity() throws IOException {
+        try (Session session = instance.connect(Session.MONITOR, Session.TIMEOUT)) {
+            List<Long> row = session.rows(ACTIVITY).getFirst().stream().map(Long::valueOf).toList();
+            return new Activity(row.get(0), row.get(1), row.get(2), row.get(3));
+        }
     }
 
     @Override

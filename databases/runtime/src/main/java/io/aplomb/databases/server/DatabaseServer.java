@@ -48,6 +48,9 @@ public interface DatabaseServer extends AutoCloseable {
         return -1;
     }
 
+    /** Reads the counters of the server's load through a new connection. Any thread may call it. */
+    Activity activity() throws IOException;
+
     /**
      * Checks the server through a new connection. On a primary, it also writes the heartbeat row to
      * disk, and waits for its acknowledgement. It is called once a second.

@@ -15,6 +15,7 @@ import io.aplomb.databases.model.Settings;
 import io.aplomb.databases.model.Voters;
 import io.aplomb.databases.mysql.DataDirectory.Marker;
 import io.aplomb.databases.server.Account;
+import io.aplomb.databases.server.Activity;
 import io.aplomb.databases.server.Health;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
@@ -132,6 +133,19 @@ abstract class EngineScenarios {
         for (TestNode each : nodes) {
             each.kill();
             each.server().close();
+        }
+    }
+
+    @Test
+    void activity_countsConnectionsAndStatements() throws Exception {
+        long before = primary().server().activity().total();
+        try (Session client = primary().client()) {
+            client.execute(Collections.nCopies(100, "DO 1").toArray(String[]::new));
+            Activity now = primary().server().activity();
+
+            assertThat(now.total()).isGreaterThanOrEqualTo(before + 100);
+            assertThat(now.connections()).isBetween(2L, now.maxConnections());
+            assertThat(now.active()).isPositive();
         }
     }
 

@@ -2,6 +2,7 @@ package io.aplomb.api.platform;
 
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Immutable status of a replicated database.
@@ -39,6 +40,7 @@ public record DatabaseStatus(
      * @param lagMs the age of its last heartbeat row, which is written once a second; -1 if unknown
      * @param progress the long work that is in progress, or empty
      * @param problem what needs attention, or empty
+     * @param load null if unknown
      */
     public record DatabaseMember(
             String node,
@@ -47,7 +49,30 @@ public record DatabaseStatus(
             String position,
             long lagMs,
             String progress,
-            String problem) {}
+            String problem,
+            @Nullable DatabaseLoad load) {
+
+        /** Creates the status of a server whose load is unknown. */
+        public DatabaseMember(
+                String node,
+                String state,
+                boolean voter,
+                String position,
+                long lagMs,
+                String progress,
+                String problem) {
+            this(node, state, voter, position, lagMs, progress, problem, null);
+        }
+    }
+
+    /**
+     * The load of a server, including Aplomb's own sessions.
+     *
+     * @param active the connections that are running a statement
+     * @param perSecond the rate of statements, or for PostgreSQL of transactions; -1 if unknown
+     */
+    public record DatabaseLoad(
+            long connections, long maxConnections, long active, long perSecond) {}
 
     /** The node of an arbitrator, and the TCP port on which it must be reachable. */
     public record DatabaseArbitrator(String node, int port) {}
