@@ -13,9 +13,13 @@ export function mirrors(all) {
       <tbody>${all.map(row)}</tbody></table></div></section>`;
 }
 
+/** Returns the display state of a mirror. */
+export function mirrorState(mirror) {
+  return mirror.phase === 'following' && mirror.problems.length === 0 ? 'up' : 'failing';
+}
+
 function row(mirror) {
-  const healthy = mirror.phase === 'following' && mirror.problems.length === 0;
   return html`<tr><th scope="row">${mirror.name}</th><td><code>${mirror.source}</code></td><td><code>${mirror.target}</code></td>
-    <td>${tag(healthy ? 'up' : 'failing', known('mirror.phase.', mirror.phase))} <span class="faint">${mirror.progress}</span></td>
+    <td>${tag(mirrorState(mirror), known('mirror.phase.', mirror.phase))} <span class="faint">${mirror.progress}</span></td>
     <td class="n">${mirror.lagMs < 0 ? nothing : `${number(mirror.lagMs / 1000, 0)} s`}</td></tr>`;
 }

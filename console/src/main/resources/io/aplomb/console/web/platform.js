@@ -1,4 +1,4 @@
-// The live platform diagram: clients, addresses, load balancers, servers and cluster resources.
+// The live platform diagram: clients, addresses, load balancers, servers, data, other resources and the second site.
 // Short lists are shown in full; in long ones, healthy items are collapsed.
 
 import {html, nothing} from './lib/lit-html.js';
@@ -7,6 +7,7 @@ import {mirrors} from './mirrors.js';
 import {backups} from './backups.js';
 import {sites} from './sites.js';
 import {volumes} from './volumes.js';
+import {dataWires, siteCards, storeCard, stores} from './data.js';
 import {bytes, count, duration, number} from './format.js';
 import {mark, statusLabel, tag, when} from './parts.js';
 import {open, opener} from './sheets.js';
@@ -20,11 +21,16 @@ const FULL_POOLS = 4; // beyond this, each healthy backend gets one line
 const FULL_CARDS = 6; // healthy load balancers or groups; the rest are collapsed
 const FULL_MACHINES = 12;
 const FULL_PROBLEMS = 8;
+const HAS_OWN_CARD = /^aplomb:+(Database|Volume|Mirror|Site)$/;
 
 /** Renders the page. */
 export function platformPage() {
   const overview = survey(state.snapshot);
-  requestAnimationFrame(() => drawWires(document.querySelector('.flow'), wiresOf(overview)));
+  const data = stores(state.snapshot.cluster);
+  const site = state.snapshot.cluster?.site;
+  const others = overview.resources.filter(group => group.state !== 'up' || !group.resources.every(one => HAS_OWN_CARD.test(one.agent)));
+  const poolCards = [...overview.pools.map(one => 'p:' + one.name), 'p:'];
+  requestAnimationFrame(() => drawWires(document.querySelector('.flow'), [...wiresOf(overview), ...dataWires(poolCards, data, site)]));
   return html`${headline(overview)}
     <section class="flow" aria-label=${t('picture')}>
       <svg class="wires" aria-hidden="true"></svg>
@@ -32,7 +38,8 @@ export function platformPage() {
       ${lane('addresses', overview.addresses.map(address))}
       ${lane('balancers', folded(overview.balancers, one => balancer(one, overview), 'balancers.more'))}
       ${lane('servers', pools(overview.pools))}
-      ${lane('resources', resources(overview.resources))}
+      ${lane('resources', [...data.map(storeCard), ...resources(others)])}
+      ${lane('site', siteCards(site))}
     </section>
     ${databases(state.snapshot.cluster?.databases ?? [])}
     ${volumes(state.snapshot.cluster?.volumes ?? [])}

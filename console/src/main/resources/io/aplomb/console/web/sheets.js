@@ -66,7 +66,8 @@ function server(overview, poolName, name) {
 }
 
 function resource(overview, id) {
-  const one = overview.snapshot.cluster?.resources.find(part => part.id === id);
+  const instances = overview.snapshot.cluster?.resources.filter(part => part.id === id) ?? [];
+  const one = instances.find(part => part.trouble) ?? instances[0];
   if (!one) return undefined;
   return sheet(id, html`
     <p>${tag(resourceState(one), known('role.', one.role))}</p>

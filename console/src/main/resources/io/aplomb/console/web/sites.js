@@ -11,7 +11,7 @@ const SILENT_MS = 5000;
 /** Renders a table for the sites, and one for the copies. */
 export function sites(site) {
   if (!site) return nothing;
-  const silent = site.silentMs < 0 || site.silentMs >= SILENT_MS;
+  const silent = isSilent(site);
   return html`<section class="sites"><h2>${t('site.title')}</h2>
     <div class="wide"><table><thead><tr><th scope="col">${t('site.name')}</th><th scope="col">${t('machine.state')}</th></tr></thead>
       <tbody>${row(site, site.name, step(site.step))}${row(site, site.peer, silent ? tag('down', t('site.silent')) : step(site.peerStep))}</tbody></table></div>
@@ -19,8 +19,18 @@ export function sites(site) {
       <th scope="col" class="n">${t('mirror.lag')}</th></tr></thead><tbody>${site.copies.map(copy)}</tbody></table></div>`}</section>`;
 }
 
+/** Returns whether the other site has stopped reporting. */
+export function isSilent(site) {
+  return site.silentMs < 0 || site.silentMs >= SILENT_MS;
+}
+
+/** Returns the display state of a site's step. */
+export function stepState(name) {
+  return ['active', 'standby'].includes(name) ? 'up' : name === 'suspended' ? 'down' : 'failing';
+}
+
 function step(name) {
-  return tag(['active', 'standby'].includes(name) ? 'up' : name === 'suspended' ? 'down' : 'failing', known('site.step.', name));
+  return tag(stepState(name), known('site.step.', name));
 }
 
 function row(site, name, state) {

@@ -2,7 +2,7 @@
 
 import {html, nothing} from './lib/lit-html.js';
 import {callApi} from './api.js';
-import {bytes, count, duration} from './format.js';
+import {bytes, count, duration, number} from './format.js';
 import {choice, mark, whenLoaded, save} from './parts.js';
 import {plot} from './plot.js';
 import {open} from './sheets.js';
@@ -47,6 +47,7 @@ export function statisticsPage() {
       ${choice('kind', t('plots.of'), [['frontend', t('frontends')], ['backend', t('backends')]], view.kind, kind => set({kind}))}</div>
       ${whenLoaded(view.series, series => html`<div class="four">${PLOTS.map(([key, format]) =>
         plot(t('plot.' + key), series.atMs, linesOf(series, key), format))}</div>`)}</section>
+    ${visits(all)}
     <section><div class="bar">
       <label><span class="unseen">${t('filter')}</span><input type="search" placeholder=${t('filter')} .value=${view.filter} @input=${event => set({filter: event.target.value})}></label>
       ${choice('show', t('show'), [['all', t('show.all')], ['unwell', t('show.unwell')], ['servers', t('show.servers')], ['sums', t('show.sums')]], view.show, show => set({show}))}
@@ -55,6 +56,19 @@ export function statisticsPage() {
       <span class="faint end">${many('rows', rows.length)}</span>
       <button type="button" @click=${() => save('aplomb.csv', 'text/csv', csv(rows))}>${t('csv')}</button></div>
       <div class="wide tall" tabindex="0" role="region" aria-label=${t('page.statistics')}><table class="stats-table"><thead><tr>${COLUMNS.map(head)}</tr></thead><tbody>${rows.map(line)}</tbody></table></div></section>`;
+}
+
+/** Renders the visits of each HTTP backend, summed over the load balancers, busiest first. */
+function visits(rows) {
+  const byName = Map.groupBy(rows.filter(row => row.kind === 'backend' && row.visits > 0), row => row.name);
+  const sum = (parts, read) => parts.reduce((total, part) => total + read(part), 0);
+  const applications = [...byName].map(([name, parts]) => ({name, visits: sum(parts, part => part.visits), requests: sum(parts, part => part.traffic.requests)}));
+  if (applications.length === 0) return nothing;
+  return html`<section class="visits"><h2>${t('visits.title')}</h2><p class="faint">${t('visits.what')}</p>
+    <div class="wide"><table><thead><tr><th scope="col">${t('visits.application')}</th><th scope="col" class="n">${t('visits.count')}</th>
+      <th scope="col" class="n">${t('column.requests')}</th><th scope="col" class="n">${t('visits.depth')}</th></tr></thead>
+      <tbody>${applications.sort((a, b) => b.visits - a.visits).map(one => html`<tr><th scope="row">${one.name}</th><td class="n">${count(one.visits)}</td>
+        <td class="n">${count(one.requests)}</td><td class="n">${number(one.requests / one.visits, 1)}</td></tr>`)}</tbody></table></div></section>`;
 }
 
 function set(members) {

@@ -177,7 +177,13 @@ function monitorsOf(machines) {
 /** Returns the problems, most severe first. Weight 3: affects clients; 2: needs attention; 1: intentional, shown as a reminder. */
 function problems(overview) {
   const found = [];
-  const add = (weight, key, values, sheet) => found.push({weight, key, values, sheet});
+  const seen = new Set();
+  // The instances of a clone can have the same problem.
+  const add = (weight, key, values, sheet) => {
+    const identity = JSON.stringify([key, values]);
+    if (!seen.has(identity)) found.push({weight, key, values, sheet});
+    seen.add(identity);
+  };
   const cluster = overview.snapshot.cluster;
   if (cluster && !cluster.quorum) add(3, 'quorum', [cluster.trouble], null);
   else if (cluster?.trouble) add(2, 'cluster', [cluster.trouble], null);
@@ -186,8 +192,9 @@ function problems(overview) {
   overview.pools.forEach(pool => checkPool(pool, add));
   const dead = overview.hosts.filter(one => one.state === 'down').map(one => one.name);
   overview.hosts.forEach(one => checkHost(one, dead, add));
+  const running = new Set(cluster?.resources.filter(one => one.nodes.length > 0).map(one => one.id));
   for (const resource of cluster?.resources ?? []) {
-    const runs = resource.nodes.length > 0;
+    const runs = running.has(resource.id);
     const sheet = ['resource', resource.id];
     if (resource.trouble) add(runs ? 2 : 3, runs ? 'resource.failed' : 'resource.down', [resource.id, resource.trouble], sheet);
     else if (!resource.managed) add(1, 'resource.unmanaged', [resource.id], sheet);

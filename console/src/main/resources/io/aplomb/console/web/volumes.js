@@ -8,7 +8,10 @@ import {known, t} from './messages.js';
 const STATES = {healthy: 'up', online: 'up', primary: 'up', secondary: 'up',
   stopped: 'down', unavailable: 'down', 'split-brain': 'down', 'no-disk': 'down'};
 
-const state = name => tag(STATES[name] ?? 'failing', known('volume.state.', name));
+/** Returns the display state of a volume or a brick. */
+export const volumeState = name => STATES[name] ?? 'failing';
+
+const state = name => tag(volumeState(name), known('volume.state.', name));
 
 /** Renders one table for each volume. */
 export function volumes(all) {

@@ -194,7 +194,12 @@ final class FakeCluster {
                                                 "0/3000060",
                                                 400,
                                                 "",
-                                                ""))
+                                                "",
+                                                new DatabaseStatus.DatabaseLoad(
+                                                        37,
+                                                        100,
+                                                        4,
+                                                        name.equals(primary) ? 820 : 15)))
                         .toList();
         return new DatabaseStatus(
                 "database",

@@ -145,6 +145,37 @@ class BrowserTest {
     }
 
     @Test
+    void picture_reachesTheDataAndTheOtherSite_andLoadAndVisitsAreShown() {
+        logIn(Role.VIEWER);
+
+        assertThat(browser.text("[data-wire='d:database']")).contains("primary, 820/s", "replica");
+        assertThat(browser.text("[data-wire='v:documents']")).contains("arbiter");
+        assertThat(browser.text(".lane.site")).contains("cerist", "standby", "documents", "3 s");
+        assertThat(browser.texts(".database tbody tr").getFirst()).contains("37 / 100", "820");
+        browser.go(address() + "#/statistics");
+        browser.await("Visits per application");
+        assertThat(browser.texts(".visits tbody tr"))
+                .as("the sum of two balancers, without the TCP backend")
+                .anyMatch(row -> row.matches("(?s)shop\\s+1,400\\s.*"))
+                .noneMatch(row -> row.startsWith("mail"));
+    }
+
+    @Test
+    void cloneWithAStoppedInstance_isOneProblem_thatDoesNotAffectClients() {
+        Object problems =
+                browser.run(
+                        """
+                        const {survey} = await import('/survey.js');
+                        const instance = (nodes, trouble) => ({id: 'web', agent: 'a', group: 'c', role: '', nodes, managed: false, trouble});
+                        const resources = [instance(['a'], ''), instance(['b'], ''), instance([], 'it failed on c')];
+                        const cluster = {quorum: true, nodes: [], resources};
+                        return survey({machines: [], cluster}).problems.map(one => `${one.weight} ${one.key}`).join();
+                        """);
+
+        assertThat(problems).isEqualTo("2 resource.failed,1 resource.unmanaged");
+    }
+
+    @Test
     void cachePage_showsTheHitRatio_overallAndRecently() throws IOException {
         logIn(Role.VIEWER);
         browser.go(address() + "#/cache");

@@ -13,10 +13,12 @@ import io.aplomb.cluster.node.NodeView.MemberView;
 import io.aplomb.cluster.schedule.StatusReport;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Converts the cluster state to the cluster section of the platform snapshot. */
 public final class ClusterStatusMapper {
@@ -145,47 +147,71 @@ public final class ClusterStatusMapper {
         return links;
     }
 
-    private static List<ResourceStatus> resources(StatusReport report) {
-        Map<String, String> failures =
-                report.failures().stream()
-                        .collect(
-                                Collectors.toMap(
-                                        StatusReport.Failure::resource,
-                                        failure ->
-                                                new Operation(failure.entry())
-                                                        .failure(
-                                                                failure.resource(), failure.node()),
-                                        (_, newer) -> newer));
-        List<ResourceStatus> parts = new ArrayList<>();
-        report.resourceElements().forEach(element -> collect(element, "", failures, parts));
-        return parts;
+    /**
+     * A primitive, or one instance of a cloned one.
+     *
+     * @param container the outermost group or clone, which is the unit that can be moved
+     */
+    private record Instance(Element element, String container) {
+        List<String> nodes() {
+            return element.children("node").stream()
+                    .map(node -> node.attribute("name", ""))
+                    .toList();
+        }
     }
 
-    /**
-     * Collects the primitives below an element. Each names its outermost container, which is the
-     * unit that can be moved.
-     */
-    private static void collect(
-            Element element,
-            String container,
-            Map<String, String> failures,
-            List<ResourceStatus> parts) {
-        if (!element.is("resource")) {
-            String top = container.isEmpty() ? element.id() : container;
-            element.children().forEach(child -> collect(child, top, failures, parts));
-            return;
+    static List<ResourceStatus> resources(StatusReport report) {
+        List<Instance> instances =
+                report.resourceElements().stream()
+                        .flatMap(element -> instances(element, ""))
+                        .toList();
+        // The stopped instances of a clone are equal.
+        IdentityHashMap<Instance, String> failures = new IdentityHashMap<>();
+        for (StatusReport.Failure failure : report.failures()) {
+            owner(failure, instances)
+                    .ifPresent(
+                            owner ->
+                                    failures.put(
+                                            owner,
+                                            new Operation(failure.entry())
+                                                    .failure(failure.resource(), failure.node())));
         }
-        parts.add(
-                new ResourceStatus(
-                        element.id(),
-                        element.attribute("resource_agent", ""),
-                        container,
-                        element.attribute("role", ""),
-                        element.children("node").stream()
-                                .map(node -> node.attribute("name", ""))
-                                .toList(),
-                        is(element, "managed"),
-                        problem(element, failures.getOrDefault(element.id(), ""))));
+        return instances.stream()
+                .map(each -> status(each, failures.getOrDefault(each, "")))
+                .toList();
+    }
+
+    private static Stream<Instance> instances(Element element, String container) {
+        if (element.is("resource")) {
+            return Stream.of(new Instance(element, container));
+        }
+        String top = container.isEmpty() ? element.id() : container;
+        return element.children().stream().flatMap(child -> instances(child, top));
+    }
+
+    /** Returns the instance on the node of the failure, else a stopped one, else the first. */
+    private static Optional<Instance> owner(StatusReport.Failure failure, List<Instance> all) {
+        List<Instance> named =
+                all.stream()
+                        .filter(each -> each.element().id().equals(failure.resource()))
+                        .toList();
+        return named.stream()
+                .filter(each -> each.nodes().contains(failure.node()))
+                .findFirst()
+                .or(() -> named.stream().filter(each -> each.nodes().isEmpty()).findFirst())
+                .or(() -> named.stream().findFirst());
+    }
+
+    private static ResourceStatus status(Instance instance, String failure) {
+        Element element = instance.element();
+        return new ResourceStatus(
+                element.id(),
+                element.attribute("resource_agent", ""),
+                instance.container(),
+                element.attribute("role", ""),
+                instance.nodes(),
+                is(element, "managed"),
+                problem(element, failure));
     }
 
     private static String problem(Element resource, String failure) {
