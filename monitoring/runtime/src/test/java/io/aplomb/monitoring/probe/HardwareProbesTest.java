@@ -2,8 +2,13 @@ package io.aplomb.monitoring.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.api.platform.ActionOutcome;
+import io.aplomb.monitoring.cli.EmbeddedMonitor;
 import io.aplomb.monitoring.hardware.DeviceHealth;
 import io.aplomb.monitoring.probe.Probe.Result;
+import io.aplomb.testkit.DocumentedText;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -48,6 +53,16 @@ final class HardwareProbesTest {
         assertThat(sensors("it87/fan2"))
                 .isEqualTo(new Result(0, "\nit87/fan2: within its limits\n"));
         assertThat(sensors("it87/fan9").output()).startsWith("it87/fan9: not found\n");
+    }
+
+    @Test
+    void guide_hasAValidConfiguration() throws IOException {
+        byte[] text =
+                DocumentedText.block("docs/guides/hardware.md", "# mon.cf")
+                        .getBytes(StandardCharsets.UTF_8);
+
+        assertThat(EmbeddedMonitor.check(chips.resolve("mon.cf"), text))
+                .matches(ActionOutcome::done);
     }
 
     @Test
