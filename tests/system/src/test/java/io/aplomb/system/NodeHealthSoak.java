@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -112,7 +113,8 @@ class NodeHealthSoak {
     private List<DatabaseLoad> loads() throws IOException {
         String json = lab.runOrFail(first, "status", "--json");
         String platform = JsonParser.parseString(json).getAsJsonObject().get("platform").toString();
-        return Stream.ofNullable(PlatformJson.read(platform, PlatformSnapshot.class).cluster())
+        return Optional.ofNullable(PlatformJson.read(platform, PlatformSnapshot.class).cluster())
+                .stream()
                 .flatMap(cluster -> cluster.databases().stream())
                 .flatMap(database -> database.members().stream())
                 .flatMap(member -> Stream.ofNullable(member.load()))
