@@ -29,6 +29,8 @@
         <module>cache/core</module>
         <module>cache/runtime</module>
         <module>virtual-ip/core</module>
+        <module>platform/core</module>
+        <module>platform/runtime</module>
         <module>lab/core</module>
         <module>virtual-ip/runtime</module>
         <module>cluster/core</module>
@@ -165,6 +167,16 @@
             <dependency>
                 <groupId>io.aplomb</groupId>
                 <artifactId>aplomb-virtual-ip-core</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.aplomb</groupId>
+                <artifactId>aplomb-platform-core</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.aplomb</groupId>
+                <artifactId>aplomb-platform-runtime</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

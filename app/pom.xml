@@ -55,6 +55,10 @@
         </dependency>
         <dependency>
             <groupId>io.aplomb</groupId>
+            <artifactId>aplomb-platform-runtime</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.aplomb</groupId>
             <artifactId>aplomb-lab-runtime</artifactId>
         </dependency>
         <dependency>

@@ -14,6 +14,10 @@
 
     <dependencies>
         <dependency>
+            <groupId>org.snakeyaml</groupId>
+            <artifactId>snakeyaml-engine</artifactId>
+        </dependency>
+        <dependency>
             <groupId>io.aplomb</groupId>
             <artifactId>aplomb-testkit</artifactId>
             <scope>test</scope>

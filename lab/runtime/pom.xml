@@ -46,6 +46,14 @@
             <artifactId>aplomb-daemon</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.aplomb</groupId>
+            <artifactId>aplomb-platform-core</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.aplomb</groupId>
+            <artifactId>aplomb-platform-runtime</artifactId>
+        </dependency>
+        <dependency>
             <groupId>org.slf4j</groupId>
             <artifactId>slf4j-api</artifactId>
         </dependency>

@@ -29,12 +29,14 @@ import io.aplomb.host.text.CliOptions;
 import io.aplomb.host.text.MessageLanguage;
 import io.aplomb.lab.cli.LabCommand;
 import io.aplomb.lab.cli.LabEvents;
+import io.aplomb.lab.cli.LabPlatforms;
 import io.aplomb.lab.demo.DemoCommand;
 import io.aplomb.monitoring.cli.MonUsage;
 import io.aplomb.monitoring.cli.MoncmdRun;
 import io.aplomb.monitoring.report.AvailabilityCommand;
 import io.aplomb.monitoring.timeline.ProbeCommand;
 import io.aplomb.monitoring.timeline.TimelineCommand;
+import io.aplomb.platform.cli.PlatformSpec;
 import io.aplomb.vip.cli.VrrpUsage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -168,6 +170,10 @@ final class CommandLineProgram {
         Map<String, ToIntFunction<ParseResult>> actions = new HashMap<>();
         foreign.keySet().forEach(name -> actions.put(name, _ -> foreign(name, foreignArguments)));
         actions.putAll(ownActions(root));
+        for (String name : PlatformSpec.NAMES) {
+            actions.put(name, command -> new LabPlatforms(System.getenv(), out, err).run(command));
+            root.addSubcommand(name, withExitCodeOne(withHelp(PlatformSpec.of(name))));
+        }
         foreign.keySet()
                 .forEach(name -> root.addSubcommand(name, withExitCodeOne(foreignSpec(name))));
         root.addSubcommand(DaemonRun.NAME, withExitCodeOne(withHelp(DaemonRun.spec())));

@@ -18,6 +18,7 @@ final class CommandOverview {
     private static final List<Group> GROUPS =
             List.of(
                     new Group("Try it on this computer", "demo lab"),
+                    new Group("Build a whole platform", "init plan apply drill"),
                     new Group(
                             "Run and configure", "daemon config secret system console completion"),
                     new Group("See what is happening", "status top logs timeline availability"),

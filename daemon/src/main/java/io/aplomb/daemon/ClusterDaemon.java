@@ -40,6 +40,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.ServiceLoader;
 
 /**
  * The cluster daemon of one state directory, which owns the node, the admin socket and the
@@ -77,10 +78,10 @@ final class ClusterDaemon implements AutoCloseable {
             InstantSource clock)
             throws IOException {
         StateDirectory state = settings.state();
-        MachineServices services = extensions.services();
         Sites sites = extensions.sites();
         this.clock = clock;
         this.lifecycle = new NodeLifecycle(state, nodes);
+        MachineServices services = withPlugins(extensions.services(), state, lifecycle);
         this.saved = new SavedConfiguration(state.path());
 
         EnrolTokens tokens =
@@ -144,6 +145,15 @@ final class ClusterDaemon implements AutoCloseable {
             enrolment.close();
             throw refused;
         }
+    }
+
+    private static MachineServices withPlugins(
+            MachineServices own, StateDirectory state, NodeLifecycle lifecycle) {
+        MachineServices all = own;
+        for (DaemonService each : ServiceLoader.load(DaemonService.class)) {
+            all = all.with(each.name(), each.open(state.path(), lifecycle::node));
+        }
+        return all;
     }
 
     private static EnrolServer enrolment(

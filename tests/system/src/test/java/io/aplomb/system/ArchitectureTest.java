@@ -72,8 +72,10 @@ class ArchitectureTest {
                                     "storage/runtime",
                                     "monitoring/runtime")),
                     entry("daemon", List.of("doctor", "sites/runtime", "console")),
+                    entry("platform/core", List.of("cluster/core", "databases/core")),
+                    entry("platform/runtime", List.of("platform/core", "daemon")),
                     entry("lab/core", List.of(HOST)),
-                    entry("lab/runtime", List.of("lab/core", "daemon")),
+                    entry("lab/runtime", List.of("lab/core", "platform/runtime")),
                     entry("app", List.of("lab/runtime", "cache/runtime")));
 
     private static final Set<String> PURE =
@@ -88,7 +90,8 @@ class ArchitectureTest {
                     "databases/core",
                     "storage/core",
                     "sites/core",
-                    "monitoring/core");
+                    "monitoring/core",
+                    "platform/core");
 
     /** Libraries that only compute. The build checks the use of the JDK with forbidden-apis. */
     private static final List<String> PURE_LIBRARIES =
@@ -105,7 +108,8 @@ class ArchitectureTest {
                     "io.aplomb.",
                     "io.netty.buffer.",
                     "org.bouncycastle.asn1.",
-                    "org.jspecify.");
+                    "org.jspecify.",
+                    "org.snakeyaml.engine.");
 
     private static final int APP_LINE_LIMIT = 1000;
 

@@ -4,19 +4,19 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** Quotes arguments so that a shell reads them unchanged. */
-final class ShellQuoting {
+public final class ShellQuoting {
 
     private static final Pattern PLAIN = Pattern.compile("[\\w@%+=:,./-]+");
 
     private ShellQuoting() {}
 
     /** Returns the argument, in single quotes if necessary. */
-    static String quoted(String arg) {
+    public static String quoted(String arg) {
         return PLAIN.matcher(arg).matches() ? arg : "'" + arg.replace("'", "'\"'\"'") + "'";
     }
 
     /** Returns the quoted arguments as one command line. */
-    static String line(List<String> args) {
+    public static String line(List<String> args) {
         return String.join(" ", args.stream().map(ShellQuoting::quoted).toList());
     }
 }

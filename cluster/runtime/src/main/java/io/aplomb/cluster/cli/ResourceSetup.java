@@ -69,6 +69,13 @@ public record ResourceSetup(ToolCall call, Tool pcs) {
         create.addAll(List.of(definition));
         create.addAll(List.of("clone-max=" + nodes.size(), "--disabled"));
         run(create.toArray(String[]::new));
+        restrict(name, nodes);
+        run("resource", "enable", name + "-clone");
+    }
+
+    /** Adds a constraint that keeps a clone off all other nodes. */
+    public void restrict(String name, List<String> nodes)
+            throws CommandFailure, InterruptedException {
         String others =
                 nodes.stream()
                         .map(node -> "#uname ne " + node)
@@ -77,7 +84,6 @@ public record ResourceSetup(ToolCall call, Tool pcs) {
                 "constraint location %s-clone rule resource-discovery=never score=-INFINITY %s"
                         .formatted(name, others)
                         .split(" "));
-        run("resource", "enable", name + "-clone");
     }
 
     /** Like {@link #run}, but prints the command's messages only if it fails. */

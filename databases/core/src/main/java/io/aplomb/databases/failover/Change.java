@@ -88,6 +88,9 @@ public sealed interface Change {
      */
     record Failover(long epoch, String target, boolean force) implements Change {}
 
+    /** Adds a replica, which is cloned when the cluster starts the resource on its node. */
+    record AddMember(String node) implements Change {}
+
     /** Requests work of a replica. */
     record Request(String node, Member.Request request) implements Change {}
 

@@ -97,6 +97,19 @@ final class Requests {
                 it.node(), each -> (retries ? each : each.with(it.request())).with(status));
     }
 
+    static ReplicaSet add(ReplicaSet set, String node, Facts facts) throws RefusedException {
+        requireManaged(set, facts);
+        if (set.isGalera()) {
+            throw new RefusedException("a server cannot be added to a Galera cluster");
+        }
+        if (!(set.phase() instanceof Phase.Serving)) {
+            throw new RefusedException(
+                    "the set has no primary that serves; see why: aplomb db explain %s"
+                            .formatted(set.name()));
+        }
+        return set.find(node).isPresent() ? set : set.withNewMember(node);
+    }
+
     private static void requireManaged(ReplicaSet set, Facts facts) throws RefusedException {
         if (facts.paused()) {
             throw new RefusedException(

@@ -67,6 +67,7 @@ public final class Transitions {
             case Change.SwitchoverCancelled it -> cancelled(set, it, nowMs);
             case Change.Switchover it -> Requests.switchover(set, it, facts);
             case Change.Failover it -> Requests.failover(set, it, facts);
+            case Change.AddMember it -> Requests.add(set, it.node(), facts);
             case Change.Request it -> Requests.work(set, it, facts);
             case Change.Completed it -> set.withMember(it.node(), each -> completed(each, it));
             case Change.SetOption it -> set.with(set.settings().with(it.option(), it.value()));

@@ -166,6 +166,14 @@ public record ReplicaSet(
                 settings, identity, epoch, primary, phase, voters, component, all, history);
     }
 
+    /** Returns a copy with one more replica, which is yet to be cloned. */
+    public ReplicaSet withNewMember(String node) {
+        List<Member> all = new ArrayList<>(members);
+        all.add(new Member(node, Member.Tags.DEFAULT, Member.Status.UNKNOWN, Member.Request.CLONE));
+        return new ReplicaSet(
+                settings, identity, epoch, primary, phase, voters, component, all, history);
+    }
+
     /** Returns a copy in which the member on a node is replaced. */
     public ReplicaSet withMember(String node, UnaryOperator<Member> change) {
         return withMembers(each -> each.node().equals(node) ? change.apply(each) : each);

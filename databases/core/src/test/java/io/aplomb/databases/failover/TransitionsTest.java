@@ -58,6 +58,23 @@ class TransitionsTest {
     }
 
     @Test
+    void addedMember_isClonedAndNoVoter_soAnElectionDoesNotWaitForIt() throws Exception {
+        apply(new Change.AddMember("d"));
+        apply(new Change.AddMember("d"));
+
+        assertThat(set.members()).hasSize(4);
+        assertThat(set.member("d").request()).isEqualTo(Member.Request.CLONE);
+        assertThat(set.roles()).doesNotContainKey("d");
+
+        lose("a");
+        assertThatThrownBy(() -> apply(new Change.AddMember("e")))
+                .hasMessageContaining("no primary");
+        freeze("b", 8);
+        freeze("c", 7);
+        assertThat(set.primary()).isEqualTo("b");
+    }
+
+    @Test
     void election_choosesTheLongestLog_notTheHighestPriority() throws Exception {
         apply(new Change.SetTags("b", new Member.Tags(true, true, true, 100)));
         lose("a");

@@ -22,6 +22,8 @@ public final class DatabaseUsage {
                                             move the primary, after its transactions have ended
               failover NAME [NODE] [--force] [--confirm NODE]
                                             end an election that is waiting, even with a loss
+              add NAME NODE [--overwrite NODE:DIRECTORY]
+                                            add a replica
               rejoin NAME NODE              attach a replica now
               clone NAME NODE [--overwrite NODE:DIRECTORY]
                                             replace a replica's data by a new copy

@@ -68,6 +68,9 @@ final class Worker {
     /** The servers of the other site that the running server is known to admit. */
     private Map<String, String> admitted = Map.of();
 
+    /** The number of members that it is known to admit; 0 before the first step, -1 if unknown. */
+    private int admittedMembers;
+
     /** Whether an earlier commit of this node may still take effect. */
     private boolean uncertain = true;
 
@@ -138,7 +141,7 @@ final class Worker {
                 copyData(set);
                 return true;
             }
-            admitRemoteServers(set, observed);
+            admitServers(set, observed);
             boolean stalled = stalledAtStep == steps.get();
             return perform(planner.next(set, observed, stalled, nowMs()), set);
         } catch (IOException | RefusedException failed) {
@@ -148,17 +151,28 @@ final class Worker {
         }
     }
 
-    private void admitRemoteServers(ReplicaSet set, Observation observed)
-            throws InterruptedException {
+    private void admitServers(ReplicaSet set, Observation observed) throws InterruptedException {
         Map<String, String> wanted = set.settings().remoteServers();
         boolean running =
                 observed instanceof Observation.Primary || observed instanceof Observation.Replica;
-        if (running && !wanted.equals(admitted) && !set.identity().isEmpty()) {
+        int members = set.members().size();
+        if (admittedMembers == 0) {
+            // A member that awaits its clone may have been added while no daemon was running.
+            boolean grown =
+                    set.phase() instanceof Phase.Serving
+                            && set.members().stream()
+                                    .anyMatch(each -> each.request() == Member.Request.CLONE);
+            admittedMembers = grown ? -1 : members;
+        }
+        boolean changed = !wanted.equals(admitted) || members != admittedMembers;
+        if (running && changed && !set.identity().isEmpty()) {
             try {
-                server.admitRemoteServers();
+                server.admitServers();
                 admitted = wanted;
+                admittedMembers = members;
             } catch (IOException failed) {
-                LOG.debug("{}: cannot admit the other site: {}", set.name(), failed.getMessage());
+                LOG.debug(
+                        "{}: cannot admit the other servers: {}", set.name(), failed.getMessage());
             }
         }
     }

@@ -224,7 +224,7 @@ public final class PostgresqlServer implements DatabaseServer {
     }
 
     @Override
-    public void admitRemoteServers() throws IOException, InterruptedException {
+    public void admitServers() throws IOException, InterruptedException {
         instance.install(false);
     }
 

@@ -108,8 +108,11 @@ public interface DatabaseServer extends AutoCloseable {
      */
     void follow(Step.Follow upstream) throws IOException, InterruptedException;
 
-    /** Lets the {@linkplain Settings#remoteServers servers of the other site} connect. */
-    default void admitRemoteServers() throws IOException, InterruptedException {}
+    /**
+     * Lets new members and the {@linkplain Settings#remoteServers servers of the other site}
+     * connect.
+     */
+    default void admitServers() throws IOException, InterruptedException {}
 
     /**
      * Copies the data of the stopped server, for a second server that affects nothing else.

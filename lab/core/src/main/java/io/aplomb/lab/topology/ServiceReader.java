@@ -1,11 +1,12 @@
 package io.aplomb.lab.topology;
 
 import io.aplomb.base.net.IpAddress;
+import io.aplomb.base.yaml.YamlReader;
+import io.aplomb.base.yaml.YamlReader.Entry;
 import io.aplomb.lab.topology.MachinePlan.Endpoint;
 import io.aplomb.lab.topology.MachinePlan.PublishedPort;
 import io.aplomb.lab.topology.MachinePlan.Runs;
 import io.aplomb.lab.topology.MachinePlan.ServicePlan;
-import io.aplomb.lab.topology.YamlReader.Entry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

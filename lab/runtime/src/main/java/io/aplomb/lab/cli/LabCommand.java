@@ -87,7 +87,7 @@ public final class LabCommand {
         String request = command.commandSpec().name();
         return switch (request) {
             case "up" ->
-                    new LabStart(labs, out, err)
+                    new LabStart(labs, new LabPlatforms(environment, out, err), out, err)
                             .start(
                                     arguments.getFirst(),
                                     command.matchedOptionValue(LabSpec.NAME, ""),
@@ -191,7 +191,7 @@ public final class LabCommand {
     }
 
     /** Returns the named lab, or the only running one if none is named. */
-    private static String selectLab(LabDirectories labs, String named) throws IOException {
+    static String selectLab(LabDirectories labs, String named) throws IOException {
         List<String> up = labs.up();
         if (up.isEmpty()) {
             throw new IOException("no lab is up; `aplomb lab up tp5` starts one");

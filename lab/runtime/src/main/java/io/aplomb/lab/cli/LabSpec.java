@@ -74,7 +74,12 @@ final class LabSpec {
     }
 
     private static CommandSpec up() {
-        CommandSpec up = command("up", "Start a lab and wait until it is ready.", "1", "TOPOLOGY");
+        CommandSpec up =
+                command(
+                        "up",
+                        "Start a lab, from a topology or a platform file, and wait until it is ready.",
+                        "1",
+                        "TOPOLOGY|FILE");
         up.addOption(
                 CliOptions.text(NAME, "NAME", "The lab's name (default: that of its topology)."));
         return up.addOption(

@@ -3,8 +3,8 @@ package io.aplomb.lab.cli;
 import io.aplomb.host.events.EventDirectory;
 import io.aplomb.host.process.SelfCommand;
 import io.aplomb.lab.IsolationMode;
-import io.aplomb.lab.topology.Topologies;
 import io.aplomb.lab.topology.Topology;
+import io.aplomb.linux.Processes;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -21,14 +21,16 @@ final class LabStart {
     private static final int PAUSE_MS = 20;
 
     /** Environment variables that describe the host and must not reach the machines. */
-    private static final Set<String> HOST_VARIABLES =
+    static final Set<String> HOST_VARIABLES =
             Set.of(EventDirectory.VARIABLE, "APLOMB_NODE", "APLOMB_STATE");
 
     private final LabDirectories labs;
+    private final LabPlatforms platforms;
     private final PrintStream out;
     private final PrintStream err;
 
-    LabStart(LabDirectories labs, PrintStream out, PrintStream err) {
+    LabStart(LabDirectories labs, LabPlatforms platforms, PrintStream out, PrintStream err) {
+        this.platforms = platforms;
         this.labs = labs;
         this.out = out;
         this.err = err;
@@ -42,7 +44,12 @@ final class LabStart {
      * @return the exit code
      */
     int start(String topologyName, String name, boolean loopback) throws IOException {
-        Topology topology = Topologies.load(topologyName);
+        Topology topology = PlatformTopology.load(topologyName);
+        boolean platform = PlatformTopology.isPlatformFile(topologyName);
+        if (platform && (loopback || Processes.getuid() != 0)) {
+            throw new IOException(
+                    "the lab of a platform file needs root and networks, because its servers run under their own accounts");
+        }
         String lab = name.isEmpty() ? topology.name() : name;
         if (!Topology.isName(lab)) {
             throw new IOException(
@@ -63,7 +70,7 @@ final class LabStart {
         try (BufferedReader lines = supervisor.inputReader()) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (line.equals(LabSupervisor.READY)) {
-                    return 0;
+                    return platform ? platforms.build(directory, topologyName) : 0;
                 }
                 if (line.startsWith(LabSupervisor.ERROR_PREFIX)) {
                     err.println(line.substring(LabSupervisor.ERROR_PREFIX.length()));

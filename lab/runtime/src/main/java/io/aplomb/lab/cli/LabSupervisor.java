@@ -6,7 +6,6 @@ import io.aplomb.lab.IsolationMode;
 import io.aplomb.lab.Lab;
 import io.aplomb.lab.Lab.Settings;
 import io.aplomb.lab.cli.LabControlProtocol.LabReply;
-import io.aplomb.lab.topology.Topologies;
 import io.aplomb.lab.topology.Topology;
 import io.aplomb.linux.Descriptors;
 import java.io.IOException;
@@ -55,7 +54,7 @@ final class LabSupervisor {
                         LabControlProtocol.serve(
                                 LabDirectories.socket(directory),
                                 request -> handler.get().apply(request));
-                Lab lab = lab(Topologies.load(topology), settings);
+                Lab lab = lab(PlatformTopology.load(topology), settings);
                 PublishedPorts ports = PublishedPorts.open(lab);
                 LabConsole console = LabConsole.open(lab, directory);
                 EventJournal journal = journal()) {

@@ -14,7 +14,7 @@ import java.util.Optional;
  * run of successes. A service that fails every other request therefore has one outage, not
  * hundreds.
  */
-final class ProbeSeries {
+public final class ProbeSeries {
 
     /** The service is stable after this long without a failure. */
     private static final long STABLE_NS = 100_000_000;
@@ -27,7 +27,7 @@ final class ProbeSeries {
     private long goodSinceNs;
 
     /** One request. */
-    static final class Attempt {
+    public static final class Attempt {
         private final long startNs;
         private long endedNs;
         private boolean ended;
@@ -39,7 +39,7 @@ final class ProbeSeries {
     }
 
     /** A change in the service's availability. */
-    sealed interface Transition {
+    public sealed interface Transition {
         /** An outage started. */
         record Stopped(long atNs, String reason) implements Transition {}
 
@@ -51,14 +51,15 @@ final class ProbeSeries {
         record Recovered(long atNs, long outageNs, long failed) implements Transition {}
     }
 
-    synchronized Attempt begin(long nowNs) {
+    /** Records the start of an attempt. */
+    public synchronized Attempt begin(long nowNs) {
         Attempt attempt = new Attempt(nowNs);
         open.addLast(attempt);
         return attempt;
     }
 
     /** Returns the number of attempts that have not been evaluated yet. */
-    synchronized int waiting() {
+    public synchronized int waiting() {
         return open.size();
     }
 
@@ -68,7 +69,8 @@ final class ProbeSeries {
      * @param failure the reason, if it failed
      * @return the resulting changes, in order
      */
-    synchronized List<Transition> end(Attempt attempt, long nowNs, Optional<String> failure) {
+    public synchronized List<Transition> end(
+            Attempt attempt, long nowNs, Optional<String> failure) {
         attempt.endedNs = nowNs;
         attempt.ended = true;
         attempt.failure = failure;

@@ -1,4 +1,4 @@
-package io.aplomb.lab.topology;
+package io.aplomb.base.yaml;
 
 import io.aplomb.base.Diagnostics;
 import io.aplomb.base.SourcePosition;
@@ -22,18 +22,19 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
 /**
  * Typed access to a YAML document. Errors are recorded with their position, and parsing continues.
+ * Not thread-safe.
  */
-final class YamlReader {
+public final class YamlReader {
     private final String file;
     private final Diagnostics findings;
 
-    YamlReader(String file, Diagnostics findings) {
+    public YamlReader(String file, Diagnostics findings) {
         this.file = file;
         this.findings = findings;
     }
 
     /** Returns the root node; empty if the text is empty or not valid YAML. */
-    Optional<Node> parse(String text) {
+    public Optional<Node> parse(String text) {
         findings.source(file, text.lines().toList());
         LoadSettings settings = LoadSettings.builder().setLabel(file).build();
         try {
@@ -57,16 +58,16 @@ final class YamlReader {
                 .orElse(SourcePosition.ofFile(file));
     }
 
-    void error(Node at, String message) {
+    public void error(Node at, String message) {
         findings.error(position(at.getStartMark()), width(at), message);
     }
 
-    void error(Node at, String message, String suggestion) {
+    public void error(Node at, String message, String suggestion) {
         findings.error(position(at.getStartMark()), width(at), message, suggestion);
     }
 
     /** Reports an unknown name, with a suggestion from the known ones. */
-    void unknown(Node at, String message, String name, Collection<String> known) {
+    public void unknown(Node at, String message, String name, Collection<String> known) {
         error(at, message, Suggestions.advice(name, known));
     }
 
@@ -77,14 +78,14 @@ final class YamlReader {
     }
 
     /** A key and value of a mapping. */
-    record Entry(ScalarNode key, Node value) {
-        String name() {
+    public record Entry(ScalarNode key, Node value) {
+        public String name() {
             return key.getValue();
         }
     }
 
     /** Returns the entries of a mapping in order, reporting duplicate keys. */
-    Map<String, Entry> entries(Node node, String what) {
+    public Map<String, Entry> entries(Node node, String what) {
         Map<String, Entry> result = new LinkedHashMap<>();
         if (!(node instanceof MappingNode map)) {
             error(node, what + " must be a map of names and values", "write: name: value");
@@ -102,7 +103,7 @@ final class YamlReader {
     }
 
     /** Returns the entries of a mapping, reporting keys that are not among the known ones. */
-    Map<String, Entry> fields(Node node, String what, List<String> known) {
+    public Map<String, Entry> fields(Node node, String what, List<String> known) {
         Map<String, Entry> result = entries(node, what);
         for (Entry entry : result.values()) {
             if (!known.contains(entry.name())) {
@@ -117,7 +118,7 @@ final class YamlReader {
     }
 
     /** Returns a scalar as written, or an empty string if the node is not a scalar. */
-    String text(Node node, String what) {
+    public String text(Node node, String what) {
         if (node instanceof ScalarNode scalar) {
             return scalar.getValue();
         }
@@ -126,11 +127,11 @@ final class YamlReader {
     }
 
     /** Returns the items of a sequence. Any other node counts as a sequence of one. */
-    List<Node> list(Node node) {
+    public List<Node> list(Node node) {
         return node instanceof SequenceNode list ? list.getValue() : List.of(node);
     }
 
-    List<String> texts(Node node, String what) {
+    public List<String> texts(Node node, String what) {
         List<String> result = new ArrayList<>();
         list(node).forEach(each -> result.add(text(each, what)));
         return result;

@@ -1,0 +1,107 @@
+package io.aplomb.databases.cli;
+
+import io.aplomb.cluster.cli.Arguments;
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.model.Element;
+import io.aplomb.databases.cli.Invocation.Operands;
+import io.aplomb.databases.failover.Change;
+import io.aplomb.databases.failover.RefusedException;
+import io.aplomb.databases.model.Member;
+import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.node.SetStore;
+import io.aplomb.databases.server.Inspection;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** The subcommand that adds a replica to a set. If it is repeated, it continues its work. */
+final class AddCommand {
+    private AddCommand() {}
+
+    static int run(Invocation it)
+            throws CommandFailure, RefusedException, IOException, InterruptedException {
+        Arguments arguments =
+                it.parse(
+                        new Operands("NAME NODE", 2, 2),
+                        Set.of(),
+                        Set.of(MemberCommands.OVERWRITE));
+        SetStore store = it.store(arguments.operands().getFirst());
+        String node = arguments.operands().get(1);
+        it.resources().requireOnline(List.of(node));
+        if (store.set().find(node).isEmpty()) {
+            inspect(it, arguments, store.set(), node);
+            boolean _ = store.commit(new Change.AddMember(node));
+        }
+        extendResource(it, store.set(), node);
+        it.progress("attaching " + node);
+        it.await(
+                store,
+                MemberCommands.CLONE_LIMIT,
+                set -> MemberCommands.isSettled(set, set.member(node)));
+        return it.finish(store);
+    }
+
+    private static void inspect(Invocation it, Arguments arguments, ReplicaSet set, String node)
+            throws CommandFailure, IOException {
+        Inspection found = it.peers().inspect(node, set.withNewMember(node));
+        List<String> errors =
+                new ArrayList<>(SetupCommand.sharedServers(it, set.settings(), List.of(node)));
+        found.errors().forEach(text -> errors.add(node + ": " + text));
+        if (errors.isEmpty() && !set.isPassive()) {
+            String version = it.peers().inspect(set.primary(), set).version();
+            if (!version.equals(found.version())) {
+                errors.add(
+                        "%s has version %s, and the primary has %s"
+                                .formatted(node, found.version(), version));
+            }
+        }
+        if (!errors.isEmpty()) {
+            throw CommandFailure.because(errors.toArray(String[]::new));
+        }
+        if (found.userData()) {
+            MemberCommands.confirmOverwrite(it, arguments, node, found);
+        }
+    }
+
+    /** The new constraint comes before the old one goes, so that no other node is ever allowed. */
+    private static void extendResource(Invocation it, ReplicaSet set, String node)
+            throws CommandFailure, InterruptedException {
+        String clone = set.name() + "-clone";
+        List<Element> limits =
+                it
+                        .call()
+                        .cluster()
+                        .committedState()
+                        .configuration()
+                        .childOrEmpty("constraints")
+                        .children("rsc_location")
+                        .stream()
+                        .filter(
+                                each ->
+                                        clone.equals(each.attribute("rsc"))
+                                                && "never"
+                                                        .equals(
+                                                                each.attribute(
+                                                                        "resource-discovery")))
+                        .filter(each -> allows(each, set.primary()))
+                        .toList();
+        if (limits.stream().noneMatch(each -> allows(each, node))) {
+            it.resources().restrict(set.name(), set.members().stream().map(Member::node).toList());
+        }
+        for (Element each : limits) {
+            if (!allows(each, node)) {
+                it.pcs("constraint", "delete", each.id());
+            }
+        }
+        it.pcs("resource", "meta", clone, "clone-max=" + set.members().size());
+    }
+
+    private static boolean allows(Element constraint, String node) {
+        return constraint.childOrEmpty("rule").children("expression").stream()
+                .anyMatch(
+                        each ->
+                                "ne".equals(each.attribute("operation"))
+                                        && node.equals(each.attribute("value")));
+    }
+}

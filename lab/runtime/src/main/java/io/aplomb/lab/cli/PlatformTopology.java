@@ -1,0 +1,217 @@
+package io.aplomb.lab.cli;
+
+import io.aplomb.base.net.IpAddress;
+import io.aplomb.base.net.IpNetwork;
+import io.aplomb.lab.topology.FileSource;
+import io.aplomb.lab.topology.MachinePlan;
+import io.aplomb.lab.topology.MachinePlan.Endpoint;
+import io.aplomb.lab.topology.MachinePlan.PlacedFile;
+import io.aplomb.lab.topology.MachinePlan.PublishedPort;
+import io.aplomb.lab.topology.MachinePlan.ServicePlan;
+import io.aplomb.lab.topology.Topologies;
+import io.aplomb.lab.topology.Topology;
+import io.aplomb.platform.apply.Source;
+import io.aplomb.platform.model.Alerts;
+import io.aplomb.platform.model.Entry;
+import io.aplomb.platform.model.Platform;
+import io.aplomb.platform.model.PlatformFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * The lab for a platform file: its machines, each with only a running daemon, and a client. All are
+ * on one network, even if there are two sites.
+ */
+final class PlatformTopology {
+    /** The machine from which the entry address is published, and on which a drill runs. */
+    static final String CLIENT = "client";
+
+    private static final String NETWORK = "lan";
+    private static final Pattern APPLICATIONS = Pattern.compile("(?m)^applications\\s*:");
+    private static final int DAEMON_PORT = 2224;
+
+    private PlatformTopology() {}
+
+    /** Returns whether an argument of {@code lab up} is a platform file, and not a topology. */
+    static boolean isPlatformFile(String name) throws IOException {
+        return !Topologies.SHIPPED.contains(name)
+                && Files.isRegularFile(Path.of(name))
+                && APPLICATIONS.matcher(Files.readString(Path.of(name))).find();
+    }
+
+    /** Loads the topology that an argument of {@code lab up} stands for. */
+    static Topology load(String name) throws IOException {
+        return isPlatformFile(name) ? of(Source.read(name).contents()) : Topologies.load(name);
+    }
+
+    static Topology of(PlatformFile file) throws IOException {
+        Platform main = file.main();
+        int prefixBits =
+                file.sites().stream().mapToInt(PlatformTopology::prefixBits).min().orElseThrow();
+        List<MachinePlan> machines = new ArrayList<>();
+        for (Platform site : file.sites()) {
+            for (String name : site.machines().keySet()) {
+                if (!Topology.isName(name) || name.equals(CLIENT)) {
+                    throw new IOException(
+                            "a lab cannot have the machine '%s': use up to 31 of a-z, 0-9 and -, other than '%s'"
+                                    .formatted(name, CLIENT));
+                }
+                machines.add(machine(site, name));
+            }
+        }
+        machines.add(client(file));
+        return new Topology(
+                main.name(),
+                "the platform " + main.name(),
+                "",
+                Map.of(
+                        NETWORK,
+                        new IpNetwork(main.entry().address().masked(prefixBits), prefixBits)),
+                machines,
+                Map.of(),
+                leftOut(main));
+    }
+
+    /** Returns the longest prefix, up to the usual one, that all addresses of a site share. */
+    private static int prefixBits(Platform site) {
+        IpAddress entry = site.entry().address();
+        return IntStream.iterate(entry.v6() ? 64 : 24, bits -> bits > 0, bits -> bits - 1)
+                .filter(
+                        bits ->
+                                site.machines().values().stream()
+                                        .allMatch(
+                                                new IpNetwork(entry.masked(bits), bits)::contains))
+                .findFirst()
+                .orElse(1);
+    }
+
+    private static MachinePlan machine(Platform site, String name) {
+        List<PlacedFile> files = new ArrayList<>(List.of(marker()));
+        files.add(
+                new PlacedFile(
+                        "/etc/aplomb/token", new FileSource.Text("a secret of this lab alone\n")));
+        if (site.entry().tls().orElse(null) instanceof Entry.Certificate(String path)) {
+            files.add(new PlacedFile(path, new FileSource.Resource("module16/site.pem")));
+        }
+        ServicePlan daemon =
+                new ServicePlan(
+                        "aplomb",
+                        "exec aplomb daemon",
+                        false,
+                        Optional.of(new Endpoint(Optional.empty(), DAEMON_PORT)));
+        return new MachinePlan(
+                name,
+                roles(site, name),
+                Map.of(NETWORK, site.address(name)),
+                files,
+                List.of(),
+                List.of(boot(site), daemon),
+                List.of(),
+                true);
+    }
+
+    private static PlacedFile marker() {
+        return new PlacedFile(
+                Source.LAB_MARKER,
+                new FileSource.Text(
+                        "The platform commands treat this machine as part of a lab.\n"));
+    }
+
+    /**
+     * The route reaches the other site. A database server that is killed leaves files in /dev/shm.
+     */
+    private static ServicePlan boot(Platform site) {
+        String family = site.entry().address().v6() ? "-6" : "-4";
+        return new ServicePlan(
+                "boot",
+                "ip %s route replace default dev eth0 && mount -t tmpfs tmpfs /dev/shm"
+                        .formatted(family),
+                true,
+                Optional.empty());
+    }
+
+    private static String roles(Platform site, String name) {
+        List<String> roles = new ArrayList<>();
+        site.witness().filter(name::equals).ifPresent(_ -> roles.add("witness"));
+        if (site.entry().balancers().contains(name)) {
+            roles.add("load balancer");
+        }
+        site.applications().stream()
+                .filter(each -> each.on().contains(name))
+                .forEach(each -> roles.add(each.name()));
+        site.database()
+                .filter(each -> each.on().contains(name))
+                .ifPresent(_ -> roles.add("database"));
+        site.files().filter(each -> each.on().contains(name)).ifPresent(_ -> roles.add("files"));
+        return (site.isRecoverySite() ? site.name() + ": " : "") + String.join(", ", roles);
+    }
+
+    private static MachinePlan client(PlatformFile file) throws IOException {
+        Platform main = file.main();
+        Entry entry = main.entry();
+        boolean tls = entry.tls().isPresent();
+        int port =
+                entry.balanced()
+                        ? tls ? Entry.HTTPS_PORT : Entry.HTTP_PORT
+                        : main.applications().getFirst().port();
+        return new MachinePlan(
+                CLIENT,
+                "a client",
+                Map.of(NETWORK, freeAddress(file)),
+                List.of(marker()),
+                List.of(),
+                List.of(boot(main)),
+                List.of(
+                        new PublishedPort(
+                                tls ? 8443 : 8080,
+                                new Endpoint(Optional.of(entry.address()), port),
+                                tls)),
+                true);
+    }
+
+    /** Returns an address that differs from the entry's only in its last byte. */
+    private static IpAddress freeAddress(PlatformFile file) throws IOException {
+        byte[] bytes = file.main().entry().address().toBytes();
+        for (int last = 1; last < 255; last++) {
+            bytes[bytes.length - 1] = (byte) last;
+            IpAddress candidate = IpAddress.ofBytes(bytes);
+            if (file.sites().stream()
+                    .noneMatch(
+                            site ->
+                                    site.machines().containsValue(candidate)
+                                            || site.entry().address().equals(candidate))) {
+                return candidate;
+            }
+        }
+        throw new IOException("there is no free address for the lab's client");
+    }
+
+    private static List<Topology.LeftOut> leftOut(Platform main) {
+        List<Topology.LeftOut> parts = new ArrayList<>();
+        String reason = "nothing outside the lab can be reached";
+        main.backups().ifPresent(_ -> parts.add(new Topology.LeftOut("backups", reason)));
+        if (!main.alerts().equals(Alerts.NONE)) {
+            parts.add(new Topology.LeftOut("alerts", reason));
+        }
+        main.link()
+                .filter(link -> !link.options().isEmpty())
+                .ifPresent(
+                        _ -> parts.add(new Topology.LeftOut("the options of the sites", reason)));
+        main.entry()
+                .tls()
+                .ifPresent(
+                        _ ->
+                                parts.add(
+                                        new Topology.LeftOut(
+                                                "the real certificate",
+                                                "the balancers have one that nobody trusts")));
+        return parts;
+    }
+}

@@ -1,0 +1,24 @@
+package io.aplomb.platform.compile;
+
+/**
+ * A local file or directory that is copied to the machines. Its place there depends only on its
+ * contents, so a new version never replaces the files of a running instance.
+ *
+ * @param source its path as the platform file has it
+ * @param digest a hash of its name and contents, in hexadecimal
+ * @param name its file name
+ */
+public record Artifact(String source, String digest, String name, boolean isDirectory) {
+    /** The directory in which each machine keeps one subdirectory per digest. */
+    public static final String RELEASES = "/srv/aplomb/releases";
+
+    /** Returns its path on the machines. */
+    public String path() {
+        return RELEASES + "/" + digest + "/" + name;
+    }
+
+    /** Returns that path, or for a file its directory. */
+    String directory() {
+        return isDirectory ? path() : RELEASES + "/" + digest;
+    }
+}

@@ -1,0 +1,221 @@
+package io.aplomb.platform.compile;
+
+import io.aplomb.base.net.IpAddress;
+import io.aplomb.platform.model.Application;
+import io.aplomb.platform.model.Database;
+import io.aplomb.platform.model.Entry;
+import io.aplomb.platform.model.Platform;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The generator of the haproxy.cfg of a platform's load balancers. */
+record BalancerText(Platform platform) {
+    /** The directory in which the balancers keep their ACME files. */
+    static final String ACME_DIRECTORY = "/var/lib/aplomb-acme";
+
+    private static final String DEFAULTS =
+            """
+
+            defaults
+                mode http
+                option redispatch 1
+                retries 3
+                timeout connect 1s
+                timeout check 2s
+                timeout http-request 10s
+                timeout client 1m
+                timeout server 1m
+                timeout tunnel 1h
+            """;
+
+    private static final String CACHE =
+            """
+
+            cache pages
+                total-max-size 64
+                process-vary on
+                stale-if-error 3600
+            """;
+
+    /**
+     * The first refused connection takes a server down. With tcp-ut, a request on an idle
+     * connection to a machine that has lost its power does not wait for the server timeout.
+     */
+    private static final String CHECKS =
+            "default-server check inter 1s fastinter 200ms downinter 500ms fall 2 rise 1"
+                    + " observe layer4 error-limit 1 on-error mark-down tcp-ut 5s";
+
+    static String endpoint(IpAddress address, int port) {
+        return (address.v6() ? "[" + address + "]" : address.toString()) + ":" + port;
+    }
+
+    /** Returns the sections through which the applications of a machine reach the primary. */
+    static String databaseRoute(Database database) {
+        return """
+
+               defaults
+                   mode tcp
+                   timeout connect 5s
+                   timeout client 1d
+                   timeout server 1d
+
+               listen database
+                   bind 127.0.0.1:%d
+                   server primary %s.promoted.aplomb:%d
+               """
+                .formatted(Database.LOCAL_PORT, Database.SET, database.port());
+    }
+
+    /** Returns the sections that serve the clients. */
+    String entry() {
+        Entry entry = platform.entry();
+        StringBuilder text = new StringBuilder(DEFAULTS);
+        text.append(entry.cache() ? CACHE : "");
+        if (entry.tls().orElse(null) instanceof Entry.Acme acme) {
+            text.append(section("acme letsencrypt", acme(acme)));
+            text.append(
+                    section(
+                            "crt-store",
+                            List.of(
+                                    "load crt %s/site.pem acme letsencrypt domains %s"
+                                            .formatted(
+                                                    ACME_DIRECTORY,
+                                                    String.join(",", acme.domains())))));
+        }
+        List<String> frontend = listeners();
+        frontend.addAll(entry.vcl().isPresent() ? List.of("default_backend cache") : routes());
+        text.append(section("frontend entry", frontend));
+        text.append(entry.vcl().isPresent() ? aroundVcl() : "");
+        platform.applications()
+                .forEach(each -> text.append(section("backend " + each.name(), backend(each))));
+        return text.toString();
+    }
+
+    private static List<String> acme(Entry.Acme acme) {
+        return List.of(
+                "directory https://acme-v02.api.letsencrypt.org/directory",
+                "account-key %s/account.key".formatted(ACME_DIRECTORY),
+                "contact " + acme.contact());
+    }
+
+    private List<String> listeners() {
+        String any = platform.entry().address().v6() ? "[::]:" : ":";
+        List<String> lines = new ArrayList<>(List.of("bind " + any + Entry.HTTP_PORT));
+        Optional<Entry.Tls> tls = platform.entry().tls();
+        if (tls.isPresent()) {
+            String file =
+                    switch (tls.get()) {
+                        case Entry.Certificate(String path) -> path;
+                        case Entry.Acme _ -> ACME_DIRECTORY + "/site.pem";
+                    };
+            lines.add(
+                    "bind %s%d ssl crt %s alpn h2,http/1.1".formatted(any, Entry.HTTPS_PORT, file));
+            lines.add("http-request redirect scheme https code 308 unless { ssl_fc }");
+        }
+        lines.add("option forwardfor");
+        lines.add(
+                "http-request set-header X-Forwarded-Proto "
+                        + (tls.isPresent() ? "https" : "http"));
+        return lines;
+    }
+
+    /** Requests go through the VCL program and back, or directly while it is down. */
+    private String aroundVcl() {
+        List<String> origin = new ArrayList<>(List.of("bind 127.0.0.1:" + Entry.ORIGIN_PORT));
+        origin.addAll(routes());
+        return section(
+                        "backend cache",
+                        List.of(
+                                "server vcl 127.0.0.1:%d check inter 1s".formatted(Entry.VCL_PORT),
+                                "server direct 127.0.0.1:%d backup".formatted(Entry.ORIGIN_PORT)))
+                + section("frontend origin", origin);
+    }
+
+    /** An application with a host comes before one without, and a longer path before a shorter. */
+    private List<String> routes() {
+        List<Application> ordered =
+                platform.applications().stream()
+                        .sorted(
+                                Comparator.comparing(
+                                                (Application each) ->
+                                                        each.routing().host().isEmpty())
+                                        .thenComparingInt(each -> -each.routing().path().length()))
+                        .toList();
+        List<String> lines = new ArrayList<>();
+        ordered.forEach(each -> lines.addAll(acls(each)));
+        List<String> conditions = ordered.stream().map(BalancerText::condition).toList();
+        if (!conditions.contains("")) {
+            lines.add("http-request return status 404 unless " + String.join(" || ", conditions));
+        }
+        for (Application each : ordered) {
+            lines.add(
+                    condition(each).isEmpty()
+                            ? "default_backend " + each.name()
+                            : "use_backend %s if %s".formatted(each.name(), condition(each)));
+        }
+        return lines;
+    }
+
+    private static List<String> acls(Application application) {
+        Application.Routing routing = application.routing();
+        List<String> lines = new ArrayList<>();
+        routing.host()
+                .ifPresent(
+                        host ->
+                                lines.add(
+                                        "acl %s-host req.hdr(host),field(1,:) -i %s"
+                                                .formatted(application.name(), host)));
+        if (!routing.path().isEmpty()) {
+            lines.add("acl %s-path path %s".formatted(application.name(), routing.path()));
+            lines.add(
+                    "acl %s-path path_beg %s/ %2$s;".formatted(application.name(), routing.path()));
+        }
+        return lines;
+    }
+
+    private static String condition(Application application) {
+        Application.Routing routing = application.routing();
+        String host = routing.host().isEmpty() ? "" : application.name() + "-host";
+        String path = routing.path().isEmpty() ? "" : application.name() + "-path";
+        return (host + " " + path).strip();
+    }
+
+    private List<String> backend(Application application) {
+        Application.Routing routing = application.routing();
+        List<String> lines = new ArrayList<>(List.of("balance roundrobin", "option hold 10s"));
+        routing.sessionCookie()
+                .ifPresent(name -> lines.add("cookie %s prefix nocache".formatted(name)));
+        if (platform.entry().cache()) {
+            lines.add("http-request cache-use pages unless { req.hdr(cookie) -m found }");
+            lines.add("http-response cache-store pages unless { res.hdr(set-cookie) -m found }");
+        }
+        lines.add("option httpchk");
+        lines.add(
+                "http-check send meth GET uri %s ver HTTP/1.1 hdr Host %s"
+                        .formatted(routing.health(), routing.host().orElse("localhost")));
+        lines.add(CHECKS);
+        for (String machine : application.on()) {
+            application.ports().forEach(port -> lines.add(server(application, machine, port)));
+        }
+        return lines;
+    }
+
+    private String server(Application application, String machine, int port) {
+        String name = machine + "-" + port;
+        return "server %s %s%s%s"
+                .formatted(
+                        name,
+                        endpoint(platform.address(machine), port),
+                        application.routing().sessionCookie().isPresent() ? " cookie " + name : "",
+                        application.spare().contains(machine) ? " backup" : "");
+    }
+
+    private static String section(String header, List<String> lines) {
+        return lines.stream()
+                .map(line -> "    " + line + "\n")
+                .collect(Collectors.joining("", "\n" + header + "\n", ""));
+    }
+}

@@ -1,0 +1,177 @@
+package io.aplomb.platform.compile;
+
+import io.aplomb.platform.model.Application;
+import io.aplomb.platform.model.Backups;
+import io.aplomb.platform.model.Entry;
+import io.aplomb.platform.model.Platform;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The compiled form of one site's platform.
+ *
+ * @param files the configuration files: by machine, and then by name
+ * @param artifacts the copies that each machine needs
+ * @param commands the pcs commands that are equivalent to the definitions
+ * @param secrets the secrets that the applications refer to
+ */
+public record Desired(
+        Platform platform,
+        Definition address,
+        List<Instance> instances,
+        List<Definition> alerts,
+        Map<String, Map<String, String>> files,
+        Map<String, Set<Artifact>> artifacts,
+        List<Requirement> requirements,
+        List<List<String>> commands,
+        Set<String> secrets) {
+    /** The name of the load balancer's file. */
+    public static final String HAPROXY = "haproxy.cfg";
+
+    /** The name of the cache's file. */
+    public static final String VCL = "default.vcl";
+
+    /** The line by which the platform recognizes the files that it has written. */
+    public static final String MARKER =
+            "# Written by aplomb apply. Change the platform file, not this one.\n";
+
+    /** The id of the constraint that says where the volume is mounted. */
+    public static final String MOUNTS = Resources.MOUNTS;
+
+    private static final Pattern SECRET = Pattern.compile("\\{secret:([\\w.-]+)}");
+
+    /** Compiles a platform. The result depends on nothing but the arguments. */
+    public static Desired of(Platform platform, LocalFiles local) {
+        Resources resources = new Resources(platform, local);
+        List<Script> instances = resources.instances();
+        List<Script> scripts = new ArrayList<>(List.of(resources.address()));
+        scripts.addAll(instances);
+        scripts.addAll(resources.alerts());
+        return new Desired(
+                platform,
+                resources.address().compile(),
+                instances.stream().map(Script::compile).map(Instance::of).toList(),
+                resources.alerts().stream().map(Script::compile).toList(),
+                files(platform, local),
+                artifacts(platform, local),
+                Requirement.of(platform),
+                scripts.stream().flatMap(each -> each.commands().stream()).toList(),
+                secrets(platform, instances));
+    }
+
+    private static Map<String, Map<String, String>> files(Platform platform, LocalFiles local) {
+        Entry entry = platform.entry();
+        Map<String, Map<String, String>> files = new LinkedHashMap<>();
+        for (String machine : platform.nodes()) {
+            Map<String, String> own = new LinkedHashMap<>();
+            String route =
+                    platform.applicationMachines().contains(machine) ? databaseRoute(platform) : "";
+            if (entry.balancers().contains(machine)) {
+                String text =
+                        entry.haproxy()
+                                .map(path -> marked(local.text(path)))
+                                .orElseGet(() -> MARKER + new BalancerText(platform).entry());
+                own.put(HAPROXY, text + route);
+                entry.vcl().ifPresent(path -> own.put(VCL, marked(local.text(path))));
+            } else if (!route.isEmpty()) {
+                own.put(HAPROXY, MARKER + route);
+            }
+            files.put(machine, own);
+        }
+        return files;
+    }
+
+    /** The marker comes last, so that errors have the line numbers of the user's file. */
+    private static String marked(String text) {
+        return text.stripTrailing() + "\n\n" + MARKER;
+    }
+
+    private static String databaseRoute(Platform platform) {
+        return platform.database().map(BalancerText::databaseRoute).orElse("");
+    }
+
+    private static Map<String, Set<Artifact>> artifacts(Platform platform, LocalFiles local) {
+        Map<String, Set<Artifact>> artifacts = new LinkedHashMap<>();
+        for (Application application : platform.applications()) {
+            for (String machine : application.on()) {
+                Set<Artifact> own = artifacts.computeIfAbsent(machine, _ -> new LinkedHashSet<>());
+                application.program().localPaths().forEach(path -> own.add(local.artifact(path)));
+            }
+        }
+        return artifacts;
+    }
+
+    private static Set<String> secrets(Platform platform, List<Script> instances) {
+        Set<String> secrets = new TreeSet<>();
+        platform.database().ifPresent(database -> secrets.add(database.secret()));
+        instances.forEach(each -> secrets.addAll(references(each.commands().toString())));
+        return secrets;
+    }
+
+    private static List<String> references(String text) {
+        return SECRET.matcher(text).results().map(found -> found.group(1)).toList();
+    }
+
+    /** Returns the secrets that each site needs for itself: those of backups, alerts and DNS. */
+    public Set<String> siteSecrets() {
+        Set<String> names = new TreeSet<>(references(platform.alerts().webhooks().toString()));
+        platform.backups().flatMap(Backups::credentials).ifPresent(names::add);
+        platform.link().map(link -> link.options().get("dns-secret")).ifPresent(names::add);
+        return names;
+    }
+
+    /**
+     * Returns the sections that an application machine's haproxy.cfg ends with, or an empty text.
+     */
+    public String databaseRoute() {
+        return databaseRoute(platform);
+    }
+
+    /** Returns the directory that the balancers must be able to write to, if there is one. */
+    public Optional<String> acmeDirectory() {
+        return platform.entry()
+                .tls()
+                .filter(Entry.Acme.class::isInstance)
+                .map(_ -> BalancerText.ACME_DIRECTORY);
+    }
+
+    /** Returns the constraint that mounts the volume on some machines. */
+    public static Definition mounts(List<String> machines) {
+        return Resources.mounts(machines).compile();
+    }
+
+    /** Returns a machine's text of a file, which is empty if it needs none. */
+    public String file(String machine, String name) {
+        return files.getOrDefault(machine, Map.of()).getOrDefault(name, "");
+    }
+
+    /** Returns the signs of the requirements and the artifacts that a machine is examined for. */
+    public List<String> signs(String machine) {
+        return Stream.concat(
+                        requirements.stream()
+                                .filter(each -> each.machine().equals(machine))
+                                .flatMap(each -> each.anyOf().stream()),
+                        artifacts.getOrDefault(machine, Set.of()).stream().map(Artifact::path))
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the URL at which clients reach a path. */
+    public URI url(String path) {
+        Entry entry = platform.entry();
+        String host =
+                entry.address().v6() ? "[" + entry.address() + "]" : entry.address().toString();
+        int port = platform.applications().getFirst().port();
+        String authority = entry.balanced() || port == Entry.HTTP_PORT ? host : host + ":" + port;
+        return URI.create((entry.tls().isPresent() ? "https://" : "http://") + authority + path);
+    }
+}

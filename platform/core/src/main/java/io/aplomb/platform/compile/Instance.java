@@ -1,0 +1,58 @@
+package io.aplomb.platform.compile;
+
+import io.aplomb.cluster.model.Element;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * One process of an application. Its resource carries these values as meta attributes, so the
+ * cluster's configuration is enough to drain, check or restore an earlier version.
+ *
+ * @param machine empty if it moves with the entry address
+ * @param health the URL of its health check
+ */
+public record Instance(
+        Definition definition, String application, String machine, URI health, int startTimeoutS) {
+    static final String APPLICATION = "platform-application";
+    static final String MACHINE = "platform-machine";
+    static final String HEALTH = "platform-health";
+    static final String START_TIMEOUT = "platform-start-timeout";
+
+    /** Returns the instances that a CIB has, in its order. */
+    public static List<Instance> all(Element cib) {
+        return Definition.members(cib)
+                .filter(
+                        each ->
+                                each.is("primitive")
+                                        && Definition.metaAttributes(each).containsKey(HEALTH))
+                .flatMap(each -> Definition.find(cib, each.id()).stream())
+                .map(Instance::of)
+                .toList();
+    }
+
+    static Instance of(Definition definition) {
+        Map<String, String> meta = Definition.metaAttributes(definition.main());
+        return new Instance(
+                definition,
+                meta.getOrDefault(APPLICATION, ""),
+                meta.getOrDefault(MACHINE, ""),
+                URI.create(meta.getOrDefault(HEALTH, "")),
+                Integer.parseInt(meta.getOrDefault(START_TIMEOUT, "0")));
+    }
+
+    /** Returns the name of its resource. */
+    public String id() {
+        return definition.id();
+    }
+
+    /** Returns the port on which it listens. */
+    public int port() {
+        return health.getPort();
+    }
+
+    /** Returns whether a balancer's server with this address is the instance. */
+    public boolean hasAddress(String server) {
+        return server.equals(health.getAuthority());
+    }
+}

@@ -1,0 +1,147 @@
+package io.aplomb.platform.compile;
+
+import io.aplomb.databases.model.Engine;
+import io.aplomb.platform.model.Backups;
+import io.aplomb.platform.model.Database;
+import io.aplomb.platform.model.Entry;
+import io.aplomb.platform.model.Platform;
+import io.aplomb.platform.model.Program;
+import io.aplomb.platform.model.SharedFiles;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Something that a machine must have before the platform can run on it.
+ *
+ * @param anyOf its possible signs: the name of a program, {@code user:ACCOUNT}, or an absolute path
+ *     in which {@code *} stands for a part of one directory's name
+ * @param what its description, with Debian's name for a package
+ */
+public record Requirement(String machine, List<String> anyOf, String what) {
+    /** The prefix of a sign that is an account. */
+    public static final String USER = "user:";
+
+    /** Returns the requirements of a platform, without duplicates. */
+    static List<Requirement> of(Platform platform) {
+        Collector all = new Collector(new LinkedHashSet<>());
+        platform.applications().forEach(each -> all.program(each.on(), each.program()));
+        platform.database().ifPresent(each -> all.database(platform, each));
+        platform.files().ifPresent(each -> all.files(platform, each));
+        platform.backups().ifPresent(each -> all.backups(platform, each));
+        if (platform.entry().tls().orElse(null) instanceof Entry.Certificate(String path)) {
+            all.add(platform.entry().balancers(), "the certificate " + path, path);
+        }
+        if (platform.link().filter(each -> each.options().containsKey("dns-name")).isPresent()) {
+            all.install(platform.nodes(), "bind9-dnsutils", "nsupdate");
+        }
+        return List.copyOf(all.found());
+    }
+
+    private record Collector(Set<Requirement> found) {
+        void add(List<String> machines, String what, String... anyOf) {
+            machines.forEach(machine -> found.add(new Requirement(machine, List.of(anyOf), what)));
+        }
+
+        void install(List<String> machines, String name, String... anyOf) {
+            add(machines, "the package " + name, anyOf);
+        }
+
+        void program(List<String> on, Program program) {
+            switch (program) {
+                case Program.Tomcat it -> {
+                    account(on, it.launch().user());
+                    if (!it.hasLocalHome()) {
+                        add(on, "Apache Tomcat in " + it.home(), it.home() + "/conf/web.xml");
+                    }
+                    it.javaHome().ifPresent(home -> add(on, "Java in " + home, home + "/bin/java"));
+                }
+                case Program.Command it -> {
+                    account(on, it.launch().user());
+                    String first = it.line().strip().split("\\s+", 2)[0];
+                    // Anything else is a file of the release, or shell syntax.
+                    if (first.matches("(/[\\w.+-]+)+|\\w[\\w.+-]*")
+                            && !first.matches("exec|cd|export|while|for|if|umask|ulimit|set")) {
+                        add(on, "the program " + first, first);
+                    }
+                }
+                case Program.Service(String unit) -> {
+                    String file =
+                            "/systemd/system/"
+                                    + unit.replaceFirst("\\.service$", "").replaceFirst("@.*", "@")
+                                    + ".service";
+                    add(
+                            on,
+                            "the service " + unit,
+                            "/etc" + file,
+                            "/usr/lib" + file,
+                            "/lib" + file,
+                            "/etc/init.d/" + unit);
+                }
+                case Program.Agent it ->
+                        add(
+                                on,
+                                "the agent %s, usually from the package resource-agents"
+                                        .formatted(it.name()),
+                                it.name().replaceFirst("ocf:(.*):", "/usr/lib/ocf/resource.d/$1/"));
+            }
+        }
+
+        private void account(List<String> on, String user) {
+            add(on, "the account " + user, USER + user);
+        }
+
+        void database(Platform platform, Database database) {
+            List<String> on = database.on();
+            switch (database.engine()) {
+                case POSTGRESQL ->
+                        install(
+                                on,
+                                "postgresql",
+                                "/usr/lib/postgresql/*/bin/postgres",
+                                "/usr/pgsql-*/bin/postgres",
+                                "/usr/local/pgsql/bin/postgres",
+                                "postgres");
+                case MYSQL -> install(on, "mysql-server", "mysqld", "/usr/libexec/mysqld");
+                case MARIADB, GALERA ->
+                        install(on, "mariadb-server", "mariadbd", "/usr/libexec/mariadbd");
+            }
+            if (database.engine() == Engine.GALERA) {
+                install(
+                        on,
+                        "galera-4",
+                        "/usr/lib/*/libgalera_smm.so",
+                        "/usr/lib64/*/libgalera_smm.so");
+                install(on, "mariadb-backup", "mariadb-backup");
+                install(on, "socat", "socat");
+                if (on.size() % 2 == 0) {
+                    install(platform.witness().stream().toList(), "galera-arbitrator-4", "garbd");
+                }
+            }
+        }
+
+        void files(Platform platform, SharedFiles files) {
+            if (files.isVolume()) {
+                install(files.on(), "glusterfs-server", "glusterd");
+                install(platform.applicationMachines(), "glusterfs-client", "glusterfs");
+            }
+            if (files.on().size() == 2) {
+                install(platform.witness().stream().toList(), "glusterfs-server", "glusterd");
+            }
+            if (platform.link().isPresent()) {
+                install(platform.applicationMachines(), "rsync", "rsync");
+            }
+            account(platform.applicationMachines(), files.owner());
+        }
+
+        void backups(Platform platform, Backups backups) {
+            install(platform.nodes(), "restic", "restic");
+            if (backups.location().startsWith("sftp:")) {
+                install(platform.nodes(), "openssh-client", "ssh");
+            }
+            platform.database()
+                    .filter(each -> each.engine() == Engine.MARIADB)
+                    .ifPresent(each -> install(each.on(), "mariadb-backup", "mariadb-backup"));
+        }
+    }
+}

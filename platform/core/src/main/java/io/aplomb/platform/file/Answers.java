@@ -1,0 +1,49 @@
+package io.aplomb.platform.file;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The answers to the questions of {@code aplomb init}.
+ *
+ * @param machines the addresses by machine; of exactly three, the last is the witness
+ * @param application the lines of YAML that say how the application runs
+ * @param engine the database's engine, or empty for no database
+ */
+public record Answers(
+        String name,
+        Map<String, String> machines,
+        String entryAddress,
+        List<String> application,
+        Optional<String> engine) {
+    /** Returns the platform file. It may have errors, which {@link PlatformReader} finds. */
+    public String file() {
+        List<String> names = List.copyOf(machines.keySet());
+        boolean witness = names.size() == 3;
+        List<String> nodes = witness ? names.subList(0, 2) : names;
+        List<String> lines = new ArrayList<>(List.of("name: " + name, "machines:"));
+        machines.forEach((machine, address) -> lines.add("  %s: %s".formatted(machine, address)));
+        if (witness) {
+            lines.add("witness: " + names.getLast());
+        }
+        lines.addAll(
+                List.of(
+                        "entry: {address: %s}".formatted(quoted(entryAddress)),
+                        "applications:",
+                        "  web:",
+                        "    on: " + nodes));
+        application.forEach(line -> lines.add("    " + line));
+        engine.ifPresent(
+                label -> lines.add("database: {engine: %s, on: %s}".formatted(label, nodes)));
+        return String.join("\n", lines) + "\n";
+    }
+
+    /** Returns a text as a YAML scalar. */
+    public static String quoted(String text) {
+        return text.matches("[A-Za-z0-9_./]([A-Za-z0-9_./ =$-]*[A-Za-z0-9_./])?")
+                ? text
+                : "'" + text.replace("'", "''") + "'";
+    }
+}

@@ -1,0 +1,120 @@
+package io.aplomb.platform.file;
+
+import io.aplomb.base.yaml.YamlReader;
+import io.aplomb.platform.model.Application;
+import io.aplomb.platform.model.Program;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The reader of one application. Not thread-safe. */
+record ApplicationReader(YamlReader yaml, String name, Value value) {
+    private static final List<String> KINDS = List.of("tomcat", "command", "service", "agent");
+
+    /** The names of other sections of the generated haproxy.cfg. */
+    private static final Set<String> RESERVED = Set.of("entry", "database", "cache", "origin");
+
+    private static final int MAX_PORT = 65_535;
+
+    Application read(SiteMachines machines) {
+        if (RESERVED.contains(name)) {
+            yaml.error(
+                    value.at(), "the name '%s' is reserved".formatted(name), "choose another name");
+        }
+        checkKeys();
+        List<String> on = machines.nodes(value, "on");
+        for (Value spare : value.items("spare")) {
+            if (!on.contains(spare.text())) {
+                yaml.error(
+                        spare.at(),
+                        "%s does not run %s".formatted(spare.text(), name),
+                        "add it to 'on'");
+            }
+        }
+        int port = value.count("port", 8080);
+        int instances = value.get("tomcat").map(tomcat -> tomcat.count("instances", 1)).orElse(1);
+        if (port + instances - 1 > MAX_PORT) {
+            yaml.error(
+                    value.at("port"), "the last instance would have no port", "use a lower port");
+        }
+        String path = value.text("path").orElse("").replaceFirst("/$", "");
+        return new Application(
+                name,
+                on,
+                value.texts("spare"),
+                program(path),
+                port,
+                instances,
+                routing(path),
+                value.count("start-timeout", 120));
+    }
+
+    private void checkKeys() {
+        List<String> kinds = KINDS.stream().filter(value::has).toList();
+        if (kinds.size() != 1) {
+            yaml.error(
+                    kinds.isEmpty() ? value.at() : value.at(kinds.getLast()),
+                    "'%s' needs exactly one of %s".formatted(name, String.join(", ", KINDS)),
+                    kinds.isEmpty() ? "add one, such as: command: ./server" : "remove one of them");
+            return;
+        }
+        allowOnlyWith("parameters", "agent");
+        allowOnlyWith("files", "command", "agent");
+        allowOnlyWith("environment", "tomcat", "command");
+        allowOnlyWith("user", "tomcat", "command");
+    }
+
+    private void allowOnlyWith(String key, String... kinds) {
+        if (value.has(key) && Arrays.stream(kinds).noneMatch(value::has)) {
+            yaml.error(
+                    value.at(key),
+                    "'%s' applies only to %s".formatted(key, String.join(" and ", kinds)),
+                    "remove it");
+        }
+    }
+
+    private Application.Routing routing(String path) {
+        return new Application.Routing(
+                value.text("host"),
+                path,
+                value.text("health").orElse(path + "/"),
+                value.text("session-cookie").or(() -> value.get("tomcat").map(_ -> "JSESSIONID")));
+    }
+
+    private Program program(String path) {
+        Program.Launch launch =
+                new Program.Launch(value.text("user").orElse("nobody"), value.pairs("environment"));
+        Optional<Value> tomcat = value.get("tomcat");
+        if (tomcat.isPresent()) {
+            return new Program.Tomcat(
+                    tomcat.get().text("war").orElse(""),
+                    tomcat.get().text("home").orElse("/opt/tomcat"),
+                    tomcat.get().text("java-home"),
+                    tomcat.get().text("java-options"),
+                    tomcat.get().text("alive").orElse(path + "/"),
+                    launch);
+        }
+        if (value.has("agent")) {
+            return new Program.Agent(
+                    value.text("agent").orElse(""), value.pairs("parameters"), value.text("files"));
+        }
+        return value.has("service")
+                ? new Program.Service(value.text("service").orElse(""))
+                : new Program.Command(
+                        value.text("command").orElse(""), value.text("files"), launch);
+    }
+
+    /** Returns the values that name local files. */
+    List<Value> localPaths() {
+        Optional<Value> tomcat = value.get("tomcat");
+        return Stream.of(
+                        value.get("files"),
+                        tomcat.flatMap(each -> each.get("war")),
+                        tomcat.flatMap(each -> each.get("home"))
+                                .filter(home -> !home.text().startsWith("/")))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+}

@@ -1,0 +1,90 @@
+package io.aplomb.platform.file;
+
+import io.aplomb.base.yaml.YamlReader;
+import io.aplomb.databases.model.Engine;
+import io.aplomb.databases.model.Option;
+import io.aplomb.platform.model.Backups;
+import io.aplomb.platform.model.Database;
+import io.aplomb.platform.model.SharedFiles;
+import java.util.List;
+import java.util.Optional;
+
+/** The reader of a site's database, shared files and backups. Not thread-safe. */
+record DataReader(YamlReader yaml, SiteMachines machines) {
+    /** Reads the main site's database, whose default name derives from the platform's. */
+    Database database(Value value, String platform) {
+        Engine engine = value.text("engine").flatMap(Engine::of).orElse(Engine.POSTGRESQL);
+        List<String> on = machines.nodes(value, "on");
+        if (on.size() == 1) {
+            yaml.error(value.at("on"), "a replicated database needs two servers", "add a machine");
+        }
+        for (Option option : Option.values()) {
+            Optional.ofNullable(value.children("options").get(option.label()))
+                    .ifPresent(given -> check(option, given, engine));
+        }
+        return new Database(
+                engine,
+                on,
+                value.text("name").orElse(platform.replace('-', '_')),
+                value.count("port", engine.defaultPort()),
+                value.text("data-directory"),
+                value.text("password-secret"),
+                value.pairs("options"));
+    }
+
+    private void check(Option option, Value given, Engine engine) {
+        option.problem(given.text()).ifPresent(problem -> yaml.error(given.at(), problem));
+        if (!option.appliesTo(engine)) {
+            yaml.error(
+                    given.at(),
+                    "'%s' does not apply to %s".formatted(option.label(), engine.label()),
+                    "remove it");
+        }
+    }
+
+    SharedFiles files(Value value) {
+        return new SharedFiles(
+                fileServers(value, "on"),
+                value.text("mount").orElse(""),
+                value.text("disk").orElse(""),
+                value.flag("root-disk", false),
+                value.text("owner").orElse("nobody"));
+    }
+
+    List<String> fileServers(Value parent, String key) {
+        List<String> on = machines.nodes(parent, key);
+        if (on.size() == 1 || on.size() > 3) {
+            yaml.error(
+                    parent.at(key),
+                    "shared files need two or three servers",
+                    "name two and a witness, or three");
+        } else if (on.size() == 2 && machines.witness().isEmpty()) {
+            yaml.error(
+                    parent.at(key),
+                    "two file servers need a third vote",
+                    "add 'witness', or a third server");
+        }
+        return on;
+    }
+
+    Backups backups(Value value, Optional<Database> database) {
+        String location = value.text("to").orElse("/");
+        if (!location.startsWith("/") && !value.has("credentials")) {
+            yaml.error(
+                    value.at("to"),
+                    "this destination needs credentials",
+                    "add 'credentials' with the name of a secret");
+        }
+        if (database.filter(each -> each.engine() == Engine.MYSQL).isPresent()) {
+            yaml.error(
+                    value.at(),
+                    "a MySQL database cannot be backed up",
+                    "use mariadb, or remove 'backups'");
+        }
+        return new Backups(
+                location,
+                value.text("credentials"),
+                value.text("every").orElse("1d"),
+                value.count("keep", 7));
+    }
+}

@@ -1,0 +1,83 @@
+package io.aplomb.platform.file;
+
+import io.aplomb.base.net.IpAddress;
+import io.aplomb.base.yaml.YamlReader;
+import io.aplomb.platform.model.Entry;
+import java.util.List;
+import java.util.Optional;
+
+/** The reader of the key {@code entry}. Not thread-safe. */
+record EntryReader(YamlReader yaml, Value value) {
+    /**
+     * Returns the entry of a site.
+     *
+     * @param holder the section that has the site's {@code address}
+     * @param on the machines that can hold it
+     */
+    Entry read(SiteMachines machines, Value holder, List<String> on) {
+        IpAddress address = IpAddress.LOOPBACK_V4;
+        int prefixBits = 0;
+        Optional<Value> written = holder.get("address");
+        if (written.isPresent()) {
+            List<String> parts = List.of(written.get().text().split("/", -1));
+            address = machines.address(written.get(), parts.getFirst(), "the entry");
+            prefixBits = parts.size() == 1 ? 0 : Integer.parseInt(parts.getLast());
+            if (prefixBits > address.widthBits()) {
+                yaml.error(
+                        written.get().at(),
+                        "the prefix is longer than the address",
+                        "write one such as /24");
+            }
+        }
+        return new Entry(
+                address,
+                prefixBits,
+                on,
+                value.flag("balancer", true),
+                value.flag("cache", false),
+                value.text("vcl"),
+                // The user's file names the servers of the main site.
+                holder.text("haproxy"),
+                value.get("tls").flatMap(this::tls));
+    }
+
+    /** Reports the keys that another key would leave without effect. */
+    void checkKeys(int applications) {
+        if (!value.flag("balancer", true)) {
+            exclude("'balancer: false'", "on", "tls", "cache", "vcl", "haproxy");
+            if (applications > 1) {
+                yaml.error(
+                        value.at("balancer"),
+                        "without a balancer there can be only one application",
+                        "remove 'balancer: false'");
+            }
+        } else if (value.has("haproxy")) {
+            exclude("your own 'haproxy'", "tls", "cache");
+        } else if (value.has("vcl")) {
+            exclude("your own 'vcl'", "cache");
+        }
+    }
+
+    private void exclude(String reason, String... keys) {
+        for (String key : keys) {
+            if (value.has(key)) {
+                yaml.error(
+                        value.at(key),
+                        "'%s' has no effect with %s".formatted(key, reason),
+                        "remove one of them");
+            }
+        }
+    }
+
+    private Optional<Entry.Tls> tls(Value tls) {
+        if (tls.has("certificate") == tls.has("acme") || tls.has("acme") != tls.has("domains")) {
+            yaml.error(
+                    tls.at(),
+                    "'tls' needs either 'certificate', or 'acme' and 'domains'",
+                    "write: tls: {acme: admin@example.org, domains: [www.example.org]}");
+        }
+        return tls.text("certificate")
+                .<Entry.Tls>map(Entry.Certificate::new)
+                .or(() -> tls.text("acme").map(mail -> new Entry.Acme(mail, tls.texts("domains"))));
+    }
+}

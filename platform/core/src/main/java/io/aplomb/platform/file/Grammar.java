@@ -1,0 +1,305 @@
+package io.aplomb.platform.file;
+
+import io.aplomb.databases.model.Engine;
+import io.aplomb.databases.model.Option;
+import io.aplomb.platform.file.Shape.Choice;
+import io.aplomb.platform.file.Shape.Count;
+import io.aplomb.platform.file.Shape.Flag;
+import io.aplomb.platform.file.Shape.Many;
+import io.aplomb.platform.file.Shape.Named;
+import io.aplomb.platform.file.Shape.Scalar;
+import io.aplomb.platform.file.Shape.Section;
+import io.aplomb.platform.file.Shape.Text;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The keys of a platform file. The patterns also keep values from adding words or lines to the
+ * generated configurations.
+ */
+final class Grammar {
+    private static final Text NAME =
+            new Text(
+                    "[a-z][a-z0-9-]{0,23}",
+                    "up to 24 lower-case letters, digits and '-', beginning with a letter");
+    private static final Text MACHINE =
+            new Text("[A-Za-z0-9][A-Za-z0-9.-]{0,62}", "a host name, as uname -n prints it");
+    private static final Text HOST =
+            new Text("[A-Za-z0-9][A-Za-z0-9.-]*", "a domain name, such as www.example.org");
+    private static final Text ADDRESS = new Text("[0-9A-Fa-f:.]+", "an IP address");
+    private static final Text PREFIXED_ADDRESS =
+            new Text(
+                    "[0-9A-Fa-f:.]+(/[1-9][0-9]{0,2})?",
+                    "an IP address, such as 192.0.2.100 or 192.0.2.100/24");
+    private static final Text PATH =
+            new Text("(/[A-Za-z0-9_.+@-]+)+", "an absolute path without spaces");
+    private static final Text LOCAL_PATH = new Text(".+", "a path");
+    private static final Text PREFIX =
+            new Text("/|(/[A-Za-z0-9_.~-]+)+/?", "a path, such as /master");
+    private static final Text PAGE = new Text("/[A-Za-z0-9_.~/-]*", "a path, such as /health");
+    private static final Text WORD =
+            new Text("[A-Za-z0-9_][A-Za-z0-9_.@-]{0,63}", "a name without spaces");
+    private static final Text VARIABLE =
+            new Text("[A-Za-z_][A-Za-z0-9_]*", "letters, digits and '_'");
+    private static final Text MAIL = new Text("[A-Za-z0-9_.+-]+@[A-Za-z0-9.-]+", "a mail address");
+    private static final Text LINE = new Text(".*\\S.*", "one line of text");
+    private static final Count PORT = new Count(1, 65_535);
+    private static final Many MACHINES = new Many(MACHINE);
+    private static final Named ADDRESSES = new Named(MACHINE, ADDRESS);
+
+    private static final Section TLS =
+            new Section(
+                    optional(
+                            "certificate",
+                            PATH,
+                            "A PEM file with the certificate and its key, on each balancer."),
+                    optional(
+                            "acme",
+                            MAIL,
+                            "The contact address for a certificate from Let's Encrypt."),
+                    optional("domains", new Many(HOST), "The names of that certificate."));
+
+    private static final Section ENTRY =
+            new Section(
+                    required(
+                            "address",
+                            PREFIXED_ADDRESS,
+                            "A free address, which moves between the machines."),
+                    optional(
+                            "on",
+                            MACHINES,
+                            "The load balancers. Default: the machines that run an application."),
+                    optional("tls", TLS, "Serves HTTPS, and redirects HTTP to it."),
+                    optional(
+                            "cache",
+                            new Flag(),
+                            "Caches the responses to clients without cookies. Default: false."),
+                    optional(
+                            "vcl",
+                            LOCAL_PATH,
+                            "Your own VCL program, in place of cache. Its backend is 127.0.0.1:6080."),
+                    optional(
+                            "haproxy",
+                            LOCAL_PATH,
+                            "Your own haproxy.cfg, in place of the generated one."),
+                    optional(
+                            "balancer",
+                            new Flag(),
+                            "With false, the only application runs on one machine at a time, with the address. Default: true."));
+
+    private static final Section TOMCAT =
+            new Section(
+                    required(
+                            "war", LOCAL_PATH, "The web archive, which is copied to the machines."),
+                    optional(
+                            "home",
+                            LOCAL_PATH,
+                            "Tomcat's directory on the machines. A relative path is copied to them. Default: /opt/tomcat."),
+                    optional(
+                            "instances",
+                            new Count(1, 16),
+                            "The instances on each machine, on consecutive ports. Default: 1."),
+                    optional(
+                            "alive",
+                            PAGE,
+                            "The page whose failure restarts Tomcat. Default: the application's first page."),
+                    optional(
+                            "java-home",
+                            PATH,
+                            "The Java installation. Default: the one that runs Aplomb."),
+                    optional("java-options", LINE, "Options of the Java virtual machine."));
+
+    private static final Section APPLICATION =
+            new Section(
+                    required("on", MACHINES, "The machines that run it."),
+                    optional("tomcat", TOMCAT, "Runs a web archive in Apache Tomcat."),
+                    optional(
+                            "command",
+                            LINE,
+                            "Runs a program that stays in the foreground and listens on $PORT."),
+                    optional("service", WORD, "Runs a systemd unit or an init script."),
+                    optional(
+                            "agent",
+                            new Text(
+                                    "ocf:[A-Za-z0-9_-]+:[A-Za-z0-9_.-]+",
+                                    "an agent, such as ocf:heartbeat:apache"),
+                            "Runs an OCF resource agent."),
+                    optional(
+                            "parameters",
+                            new Named(VARIABLE, new Scalar()),
+                            "The parameters of the agent."),
+                    optional(
+                            "files",
+                            LOCAL_PATH,
+                            "A file or directory of the command or the agent, which is copied to the machines."),
+                    optional(
+                            "environment",
+                            new Named(VARIABLE, new Scalar()),
+                            "Environment variables of Tomcat or the command."),
+                    optional(
+                            "user",
+                            WORD,
+                            "The account that runs Tomcat or the command. Default: nobody."),
+                    optional("port", PORT, "The port on which it listens. Default: 8080."),
+                    optional("host", HOST, "It receives only the requests for this name."),
+                    optional(
+                            "path",
+                            PREFIX,
+                            "It receives only the requests below this path. Default: /."),
+                    optional(
+                            "health",
+                            PAGE,
+                            "The page that the balancers check. Default: the application's first page."),
+                    optional(
+                            "session-cookie",
+                            WORD,
+                            "The cookie that keeps a client on one instance. Default: JSESSIONID for Tomcat."),
+                    optional(
+                            "spare",
+                            MACHINES,
+                            "Those of its machines that get requests only while all others are down."),
+                    optional(
+                            "start-timeout",
+                            new Count(1, 3600),
+                            "The seconds in which a new instance must become healthy. Default: 120."));
+
+    private static final Section DATABASE =
+            new Section(
+                    required(
+                            "engine",
+                            new Choice(Arrays.stream(Engine.values()).map(Engine::label).toList()),
+                            "The database server."),
+                    required(
+                            "on",
+                            MACHINES,
+                            "Two or more servers. The first keeps its data, and is the first primary."),
+                    optional(
+                            "name",
+                            new Text(
+                                    "[a-z_][a-z0-9_]{0,31}",
+                                    "up to 32 lower-case letters, digits and '_'"),
+                            "The database and its owner. Default: the platform's name."),
+                    optional("port", PORT, "The servers' port. Default: the engine's usual one."),
+                    optional(
+                            "data-directory",
+                            PATH,
+                            "The servers' data. Default: that of the installed package."),
+                    optional(
+                            "password-secret",
+                            WORD,
+                            "Your secret with the owner's password. Default: a generated one."),
+                    optional("options", databaseOptions(), "Options of aplomb db set."));
+
+    private static final Section FILES =
+            new Section(
+                    required("on", MACHINES, "Two or three GlusterFS servers. Two need a witness."),
+                    required(
+                            "mount",
+                            PATH,
+                            "The directory on the machines that run an application."),
+                    required(
+                            "disk",
+                            PATH,
+                            "The directory on which each server has mounted its disk."),
+                    optional(
+                            "root-disk",
+                            new Flag(),
+                            "Accepts a directory on the root file system. Default: false."),
+                    optional(
+                            "owner",
+                            WORD,
+                            "The first owner of the shared directory. Default: nobody."));
+
+    private static final Section BACKUPS =
+            new Section(
+                    required(
+                            "to",
+                            new Text(
+                                    "(/|sftp:|s3:)\\S+",
+                                    "/DIRECTORY, sftp:USER@HOST:/DIRECTORY or s3:URL"),
+                            "The destination."),
+                    optional("credentials", WORD, "Your secret with the SSH key or the S3 keys."),
+                    optional(
+                            "every",
+                            new Text("[1-9][0-9]{0,3}[mhd]", "an interval, such as 30m, 6h or 1d"),
+                            "The interval. Default: 1d."),
+                    optional(
+                            "keep", new Count(1, 1000), "The newest backups to keep. Default: 7."));
+
+    private static final Section ALERTS =
+            new Section(
+                    optional("mail", new Many(MAIL), "Mail addresses."),
+                    optional(
+                            "mail-server",
+                            new Text("[A-Za-z0-9.-]+(:[0-9]+)?", "HOST or HOST:PORT"),
+                            "The SMTP server. Default: localhost."),
+                    optional(
+                            "webhook",
+                            new Many(new Text("https?://\\S+", "a URL")),
+                            "URLs that receive each alert as JSON."));
+
+    private static final Section RECOVERY_SITE =
+            new Section(
+                    required("name", NAME, "The name of its cluster."),
+                    required("machines", ADDRESSES, "Its machines, by host name."),
+                    optional("witness", MACHINE, "The machine that only votes."),
+                    required("address", PREFIXED_ADDRESS, "Its entry address."),
+                    required(
+                            "applications",
+                            MACHINES,
+                            "The machines that run the balancers and all applications."),
+                    optional("database", MACHINES, "The servers that copy the database."),
+                    optional(
+                            "files",
+                            MACHINES,
+                            "The servers of its volume. Default: a directory on its only application machine."),
+                    optional(
+                            "options",
+                            new Named(NAME, new Scalar()),
+                            "Options of aplomb site set, for both sites."));
+
+    /** The whole file. */
+    static final Section FILE =
+            new Section(
+                    required("name", NAME, "The name of the platform and of its cluster."),
+                    required("machines", ADDRESSES, "The addresses of the machines, by host name."),
+                    optional("witness", MACHINE, "The machine that only votes."),
+                    optional(
+                            "timing",
+                            new Choice(List.of("default", "fast", "relaxed")),
+                            "The cluster's timing profile."),
+                    required("entry", ENTRY, "The address that clients use."),
+                    required(
+                            "applications",
+                            new Named(NAME, APPLICATION),
+                            "The applications, by name."),
+                    optional("database", DATABASE, "A replicated database."),
+                    optional("files", FILES, "A directory that the applications share."),
+                    optional(
+                            "backups",
+                            BACKUPS,
+                            "Backups of the database, the files and the cluster's state."),
+                    optional("alerts", ALERTS, "The recipients of alerts."),
+                    optional(
+                            "recovery-site",
+                            RECOVERY_SITE,
+                            "A second site, which keeps copies and can take over."));
+
+    private Grammar() {}
+
+    private static Section databaseOptions() {
+        return new Section(
+                Arrays.stream(Option.values())
+                        .filter(Option::isChangeable)
+                        .map(each -> optional(each.label(), new Scalar(), each.description()))
+                        .toList());
+    }
+
+    private static Shape.Key required(String name, Shape shape, String description) {
+        return new Shape.Key(name, true, shape, description);
+    }
+
+    private static Shape.Key optional(String name, Shape shape, String description) {
+        return new Shape.Key(name, false, shape, description);
+    }
+}

@@ -1,0 +1,251 @@
+package io.aplomb.platform.file;
+
+import io.aplomb.base.Diagnostic;
+import io.aplomb.base.Diagnostics;
+import io.aplomb.base.net.IpAddress;
+import io.aplomb.base.yaml.YamlReader;
+import io.aplomb.platform.model.Alerts;
+import io.aplomb.platform.model.Application;
+import io.aplomb.platform.model.Database;
+import io.aplomb.platform.model.Entry;
+import io.aplomb.platform.model.Platform;
+import io.aplomb.platform.model.PlatformFile;
+import io.aplomb.platform.model.SiteLink;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.snakeyaml.engine.v2.nodes.Node;
+
+/** The reader of platform files. It reports all errors of a file at once. */
+public final class PlatformReader {
+    private final YamlReader yaml;
+    private final Value root;
+    private final Predicate<String> exists;
+    private final Map<IpAddress, String> owners = new HashMap<>();
+
+    private PlatformReader(YamlReader yaml, Value root, Predicate<String> exists) {
+        this.yaml = yaml;
+        this.root = root;
+        this.exists = exists;
+    }
+
+    /**
+     * Reads a file.
+     *
+     * @param file its name in messages
+     * @param exists tests whether a local path that it names exists
+     * @param diagnostics receives the errors, in the order of their positions
+     * @return empty if there is an error
+     */
+    public static Optional<PlatformFile> read(
+            String file, String text, Predicate<String> exists, Diagnostics diagnostics) {
+        Diagnostics found = new Diagnostics();
+        YamlReader yaml = new YamlReader(file, found);
+        Optional<PlatformFile> result =
+                yaml.parse(text)
+                        .flatMap(node -> root(yaml, node))
+                        .map(root -> new PlatformReader(yaml, root, exists).sites());
+        diagnostics.addAll(
+                found.all().stream().sorted(Comparator.comparing(Diagnostic::position)).toList());
+        return result.filter(_ -> !found.hasErrors());
+    }
+
+    private static Optional<Value> root(YamlReader yaml, Node node) {
+        return new ShapeCheck(yaml).value("the platform", node, node, Grammar.FILE);
+    }
+
+    private PlatformFile sites() {
+        SiteMachines machines = new SiteMachines(yaml, root, owners);
+        Optional<SiteMachines> others =
+                root.get("recovery-site").map(site -> new SiteMachines(yaml, site, owners));
+        Platform main = main(machines, others.flatMap(each -> link(true, each)));
+        Optional<Platform> recovery =
+                others.map(
+                        each ->
+                                recovery(
+                                        main,
+                                        root.get("recovery-site").orElseThrow(),
+                                        each,
+                                        link(false, machines)));
+        return new PlatformFile(main, recovery);
+    }
+
+    private Platform main(SiteMachines machines, Optional<SiteLink> link) {
+        String name = root.text("name").orElse("");
+        List<Application> applications = applications(machines);
+        DataReader data = new DataReader(yaml, machines);
+        Optional<Database> database = root.get("database").map(value -> data.database(value, name));
+        Platform platform =
+                new Platform(
+                        name,
+                        machines.addresses(),
+                        machines.witness(),
+                        root.text("timing").orElse("default"),
+                        mainEntry(machines, applications),
+                        applications,
+                        database,
+                        root.get("files").map(data::files),
+                        root.get("backups").map(value -> data.backups(value, database)),
+                        root.get("alerts").map(PlatformReader::alerts).orElse(Alerts.NONE),
+                        link);
+        checkPorts(platform, machines);
+        return platform;
+    }
+
+    private List<Application> applications(SiteMachines machines) {
+        List<Application> applications = new ArrayList<>();
+        Map<String, String> routes = new HashMap<>();
+        for (Map.Entry<String, Value> each : root.children("applications").entrySet()) {
+            ApplicationReader reader = new ApplicationReader(yaml, each.getKey(), each.getValue());
+            Application application = reader.read(machines);
+            reader.localPaths().forEach(this::requireFile);
+            Application.Routing routing = application.routing();
+            String earlier =
+                    routes.putIfAbsent(routing.host().orElse("") + routing.path(), each.getKey());
+            if (earlier != null && !entrySection().has("haproxy")) {
+                yaml.error(
+                        each.getValue().at("path"),
+                        "%s and %s would receive the same requests"
+                                .formatted(earlier, each.getKey()),
+                        "give one of them its own 'path' or 'host'");
+            }
+            if (application.instances() > 1 && !entrySection().flag("balancer", true)) {
+                yaml.error(
+                        each.getValue().at("tomcat"),
+                        "several instances need a balancer",
+                        "remove 'instances'");
+            }
+            applications.add(application);
+        }
+        return applications;
+    }
+
+    /** If the section is missing, which has been reported, an empty one stands for it. */
+    private Value entrySection() {
+        return root.get("entry").orElse(new Value(root.at(), "", List.of(), Map.of(), Set.of()));
+    }
+
+    private Entry mainEntry(SiteMachines machines, List<Application> applications) {
+        Value value = entrySection();
+        value.get("vcl").ifPresent(this::requireFile);
+        value.get("haproxy").ifPresent(this::requireFile);
+        EntryReader reader = new EntryReader(yaml, value);
+        reader.checkKeys(applications.size());
+        List<String> on =
+                value.has("on")
+                        ? machines.nodes(value, "on")
+                        : applications.stream()
+                                .flatMap(each -> each.on().stream())
+                                .distinct()
+                                .toList();
+        return reader.read(machines, value, on);
+    }
+
+    private void requireFile(Value path) {
+        if (!exists.test(path.text())) {
+            yaml.error(
+                    path.at(),
+                    "there is no file '%s'".formatted(path.text()),
+                    "a relative path begins at the directory of this file");
+        }
+    }
+
+    private static Alerts alerts(Value value) {
+        return new Alerts(value.texts("mail"), value.text("mail-server"), value.texts("webhook"));
+    }
+
+    private Optional<SiteLink> link(boolean main, SiteMachines peer) {
+        Map<String, String> options = root.get("recovery-site").orElseThrow().pairs("options");
+        return peer.addresses().entrySet().stream()
+                .filter(each -> !peer.witness().equals(Optional.of(each.getKey())))
+                .findFirst()
+                .map(each -> new SiteLink(main, each.getKey(), each.getValue(), options));
+    }
+
+    private Platform recovery(
+            Platform main, Value site, SiteMachines machines, Optional<SiteLink> link) {
+        checkRecovery(main, site);
+        List<String> on = machines.nodes(site, "applications");
+        List<String> databaseServers = machines.nodes(site, "database");
+        List<String> fileServers = new DataReader(yaml, machines).fileServers(site, "files");
+        Platform platform =
+                new Platform(
+                        site.text("name").orElse(""),
+                        machines.addresses(),
+                        machines.witness(),
+                        main.timing(),
+                        new EntryReader(yaml, entrySection()).read(machines, site, on),
+                        main.applications().stream().map(each -> each.movedTo(on)).toList(),
+                        main.database().map(each -> each.movedTo(databaseServers)),
+                        main.files().map(each -> each.movedTo(fileServers)),
+                        Optional.empty(),
+                        main.alerts(),
+                        link);
+        checkPorts(platform, machines);
+        return platform;
+    }
+
+    private void checkRecovery(Platform main, Value site) {
+        if (site.text("name").equals(Optional.of(main.name()))) {
+            yaml.error(site.at("name"), "both sites have this name", "choose another name");
+        }
+        site.children("machines")
+                .forEach(
+                        (name, value) -> {
+                            if (main.machines().containsKey(name)) {
+                                yaml.error(
+                                        value.at(),
+                                        "both sites have a machine '%s'".formatted(name),
+                                        "rename one of them");
+                            }
+                        });
+        if (site.has("database") != root.has("database")) {
+            yaml.error(
+                    site.at("database"),
+                    "only one of the sites has a database",
+                    "write 'database' for both, or for neither");
+        }
+        if (site.has("files") && !root.has("files")) {
+            yaml.error(site.at("files"), "the main site has no shared files", "remove 'files'");
+        }
+        if (root.has("files") && !site.has("files") && site.items("applications").size() > 1) {
+            yaml.error(
+                    site.at("applications"),
+                    "several machines need a volume to share the files",
+                    "add 'files' with its servers");
+        }
+    }
+
+    private void checkPorts(Platform platform, SiteMachines machines) {
+        for (int port : platform.entry().ports()) {
+            machines.reserve(root, platform.entry().balancers(), port, "the load balancer");
+        }
+        platform.database()
+                .ifPresent(
+                        database -> {
+                            Value value = root.get("database").orElseThrow();
+                            machines.reserve(
+                                    value,
+                                    platform.applicationMachines(),
+                                    Database.LOCAL_PORT,
+                                    "the route to the database");
+                            machines.reserve(value, database.on(), database.port(), "the database");
+                        });
+        for (Application application : platform.applications()) {
+            Value value =
+                    Objects.requireNonNull(root.children("applications").get(application.name()));
+            application
+                    .ports()
+                    .forEach(
+                            port ->
+                                    machines.reserve(
+                                            value, application.on(), port, application.name()));
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package io.aplomb.platform.file;
+
+import java.util.List;
+
+/** The form that a YAML value must have. The reader and the JSON Schema both derive from it. */
+sealed interface Shape {
+    /**
+     * A scalar that matches a pattern.
+     *
+     * @param pattern in the syntax that Java and ECMAScript share
+     * @param expected the pattern in words
+     */
+    record Text(String pattern, String expected) implements Shape {}
+
+    /** Any scalar on one line, including a number or a boolean. */
+    record Scalar() implements Shape {}
+
+    /** One of some labels. */
+    record Choice(List<String> labels) implements Shape {}
+
+    /** An integer in a closed range. */
+    record Count(int min, int max) implements Shape {}
+
+    /** A boolean. */
+    record Flag() implements Shape {}
+
+    /** A list that is not empty, or a single item. */
+    record Many(Text item) implements Shape {}
+
+    /** A map whose keys the user chooses. */
+    record Named(Text key, Shape value) implements Shape {}
+
+    /** A map with known keys. */
+    record Section(List<Key> keys) implements Shape {
+        Section(Key... keys) {
+            this(List.of(keys));
+        }
+
+        List<String> names() {
+            return keys.stream().map(Key::name).toList();
+        }
+    }
+
+    /** A key of a section. */
+    record Key(String name, boolean required, Shape shape, String description) {}
+}

@@ -1,0 +1,139 @@
+package io.aplomb.platform.file;
+
+import io.aplomb.base.Suggestions;
+import io.aplomb.base.yaml.YamlReader;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
+
+/** The comparison of YAML nodes with their shapes. Not thread-safe. */
+record ShapeCheck(YamlReader yaml) {
+    private static final Shape.Text SCALAR = new Shape.Text(".*", "one line of text");
+
+    /**
+     * Returns what is valid of a node.
+     *
+     * @param what the value's name in messages
+     * @param key the node at which an error about a whole map is reported
+     */
+    Optional<Value> value(String what, Node key, Node node, Shape shape) {
+        return switch (shape) {
+            case Shape.Text text -> text(what, node, text);
+            case Shape.Scalar _ -> text(what, node, SCALAR);
+            case Shape.Flag _ -> choice(what, node, List.of("true", "false"));
+            case Shape.Choice(List<String> labels) -> choice(what, node, labels);
+            case Shape.Count count -> count(what, node, count);
+            case Shape.Many(Shape.Text item) -> many(what, node, item);
+            case Shape.Named named -> named(what, key, node, named);
+            case Shape.Section section -> section(what, key, node, section);
+        };
+    }
+
+    private Optional<Value> scalar(
+            String what, Node node, Predicate<String> valid, UnaryOperator<String> advice) {
+        if (!(node instanceof ScalarNode scalar)) {
+            yaml.error(node, what + " must be a single value", advice.apply(""));
+            return Optional.empty();
+        }
+        String text = scalar.getValue();
+        if (!valid.test(text)) {
+            yaml.error(node, "'%s' is not valid for %s".formatted(text, what), advice.apply(text));
+            return Optional.empty();
+        }
+        return Optional.of(new Value(node, text, List.of(), Map.of(), Set.of()));
+    }
+
+    private Optional<Value> text(String what, Node node, Shape.Text shape) {
+        return scalar(
+                what,
+                node,
+                text -> text.matches(shape.pattern()),
+                _ -> "write " + shape.expected());
+    }
+
+    private Optional<Value> choice(String what, Node node, List<String> labels) {
+        return scalar(what, node, labels::contains, text -> Suggestions.advice(text, labels));
+    }
+
+    private Optional<Value> count(String what, Node node, Shape.Count range) {
+        return scalar(
+                what,
+                node,
+                text ->
+                        text.matches("[0-9]{1,9}")
+                                && Integer.parseInt(text) >= range.min()
+                                && Integer.parseInt(text) <= range.max(),
+                _ -> "write a number from %d to %d".formatted(range.min(), range.max()));
+    }
+
+    private Optional<Value> many(String what, Node node, Shape.Text shape) {
+        List<Node> nodes = yaml.list(node);
+        if (nodes.isEmpty()) {
+            yaml.error(node, what + " is empty", "write " + shape.expected());
+        }
+        Map<String, Value> items = new LinkedHashMap<>();
+        for (Node each : nodes) {
+            Optional<Value> item = text(what, each, shape);
+            if (item.isPresent() && items.putIfAbsent(item.get().text(), item.get()) != null) {
+                yaml.error(
+                        each,
+                        "'%s' appears twice".formatted(item.get().text()),
+                        "remove one of them");
+            }
+        }
+        return Optional.of(new Value(node, "", List.copyOf(items.values()), Map.of(), Set.of()))
+                .filter(_ -> !items.isEmpty());
+    }
+
+    private Optional<Value> named(String what, Node key, Node node, Shape.Named shape) {
+        Map<String, YamlReader.Entry> entries = yaml.entries(node, what);
+        if (!(node instanceof MappingNode)) {
+            return Optional.empty();
+        }
+        if (entries.isEmpty()) {
+            yaml.error(node, what + " is empty", "write: name: value");
+        }
+        Map<String, Value> children = new LinkedHashMap<>();
+        for (YamlReader.Entry entry : entries.values()) {
+            Optional<Value> _ = text("a name in " + what, entry.key(), shape.key());
+            child(entry, shape.value()).ifPresent(value -> children.put(entry.name(), value));
+        }
+        return Optional.of(new Value(key, "", List.of(), children, entries.keySet()));
+    }
+
+    private Optional<Value> section(String what, Node key, Node node, Shape.Section shape) {
+        Map<String, YamlReader.Entry> entries = yaml.fields(node, what, shape.names());
+        if (!(node instanceof MappingNode)) {
+            return Optional.empty();
+        }
+        // A misspelled key has been reported, and is not also missing.
+        Set<String> written = new HashSet<>(entries.keySet());
+        entries.keySet()
+                .forEach(name -> Suggestions.nearest(name, shape.names()).ifPresent(written::add));
+        Map<String, Value> children = new LinkedHashMap<>();
+        for (Shape.Key known : shape.keys()) {
+            YamlReader.Entry entry = entries.get(known.name());
+            if (entry != null) {
+                child(entry, known.shape()).ifPresent(value -> children.put(known.name(), value));
+            } else if (known.required() && !written.contains(known.name())) {
+                yaml.error(
+                        key,
+                        "%s needs '%s'".formatted(what, known.name()),
+                        "add '%s'. %s".formatted(known.name(), known.description()));
+            }
+        }
+        return Optional.of(new Value(key, "", List.of(), children, written));
+    }
+
+    private Optional<Value> child(YamlReader.Entry entry, Shape shape) {
+        return value("'" + entry.name() + "'", entry.key(), entry.value(), shape);
+    }
+}

@@ -1,0 +1,16 @@
+package io.aplomb.platform.model;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The recipients of the cluster's alerts.
+ *
+ * @param mail the mail addresses
+ * @param mailServer the SMTP server as {@code HOST} or {@code HOST:PORT}; by default the local one
+ * @param webhooks the URLs
+ */
+public record Alerts(List<String> mail, Optional<String> mailServer, List<String> webhooks) {
+    /** No recipients. */
+    public static final Alerts NONE = new Alerts(List.of(), Optional.empty(), List.of());
+}

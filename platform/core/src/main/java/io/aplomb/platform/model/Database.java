@@ -1,0 +1,57 @@
+package io.aplomb.platform.model;
+
+import io.aplomb.databases.model.Engine;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * A replica set with one database for the applications.
+ *
+ * @param on the servers, of which the first is the first primary
+ * @param name the name of the database and of its owner
+ * @param passwordSecret the administrator's secret with that owner's password; by default one is
+ *     generated
+ * @param options the options of {@code aplomb db set}
+ */
+public record Database(
+        Engine engine,
+        List<String> on,
+        String name,
+        int port,
+        Optional<String> dataDirectory,
+        Optional<String> passwordSecret,
+        Map<String, String> options) {
+    /** The name of the replica set. */
+    public static final String SET = "database";
+
+    /** The port on 127.0.0.1 of each application machine that leads to the primary. */
+    public static final int LOCAL_PORT = 6432;
+
+    /** Copies the collections. */
+    public Database {
+        on = List.copyOf(on);
+        options = Collections.unmodifiableMap(new TreeMap<>(options));
+    }
+
+    /** Returns the name of the secret with the password. */
+    public String secret() {
+        return passwordSecret.orElse("database-password");
+    }
+
+    /** Returns the scheme of the engine's URLs, which is also its JDBC subprotocol. */
+    public String scheme() {
+        return engine == Engine.GALERA ? Engine.MARIADB.label() : engine.label();
+    }
+
+    /** Returns a copy with other servers. */
+    public Database movedTo(List<String> machines) {
+        return new Database(engine, machines, name, port, dataDirectory, passwordSecret, options);
+    }
+
+    Database withDataDirectory(String path) {
+        return new Database(engine, on, name, port, Optional.of(path), passwordSecret, options);
+    }
+}

@@ -1,0 +1,81 @@
+package io.aplomb.platform.model;
+
+import io.aplomb.base.net.IpAddress;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The platform at one site, which is one cluster.
+ *
+ * @param name the name of the cluster
+ * @param machines the addresses by machine, in the order of the file
+ * @param witness the machine that votes and runs nothing
+ * @param timing the cluster's timing profile
+ * @param link the relation to the other site, if there is one
+ */
+public record Platform(
+        String name,
+        Map<String, IpAddress> machines,
+        Optional<String> witness,
+        String timing,
+        Entry entry,
+        List<Application> applications,
+        Optional<Database> database,
+        Optional<SharedFiles> files,
+        Optional<Backups> backups,
+        Alerts alerts,
+        Optional<SiteLink> link) {
+    /** Copies the collections. */
+    public Platform {
+        machines = Collections.unmodifiableMap(new LinkedHashMap<>(machines));
+        applications = List.copyOf(applications);
+    }
+
+    /** Returns the address of a machine of this site. */
+    public IpAddress address(String machine) {
+        return Objects.requireNonNull(machines.get(machine), machine);
+    }
+
+    /** Returns the machines other than the witness. */
+    public List<String> nodes() {
+        return machines.keySet().stream()
+                .filter(each -> !witness.equals(Optional.of(each)))
+                .toList();
+    }
+
+    /** Returns the machines that run an application. */
+    public List<String> applicationMachines() {
+        return applications.stream().flatMap(each -> each.on().stream()).distinct().toList();
+    }
+
+    /** Returns whether this is the recovery site. */
+    public boolean isRecoverySite() {
+        return link.filter(each -> !each.main()).isPresent();
+    }
+
+    /**
+     * Returns the platform as a lab runs it. Its machines have one disk each, and nothing outside
+     * the lab can be reached, so there are no backups, no alerts and no DNS updates.
+     */
+    public Platform inLab() {
+        return new Platform(
+                name,
+                machines,
+                witness,
+                timing,
+                entry,
+                applications,
+                database.map(each -> each.withDataDirectory("/srv/database/data")),
+                files.map(SharedFiles::onRootDisk),
+                Optional.empty(),
+                Alerts.NONE,
+                link.map(
+                        each ->
+                                new SiteLink(
+                                        each.main(), each.peer(), each.peerAddress(), Map.of())));
+    }
+}

@@ -1,0 +1,37 @@
+package io.aplomb.platform.model;
+
+import java.util.List;
+
+/**
+ * A directory that all application machines share.
+ *
+ * @param on the servers of the volume; none for a plain directory at a recovery site
+ * @param mount the directory on the application machines
+ * @param disk the directory on which each server has mounted its disk
+ * @param rootDisk whether that may be on the root file system
+ * @param owner the account that owns the shared directory
+ */
+public record SharedFiles(
+        List<String> on, String mount, String disk, boolean rootDisk, String owner) {
+    /** The name of the volume. */
+    public static final String VOLUME = "files";
+
+    /** Copies the list. */
+    public SharedFiles {
+        on = List.copyOf(on);
+    }
+
+    /** Returns whether the directory is a replicated volume. */
+    public boolean isVolume() {
+        return !on.isEmpty();
+    }
+
+    /** Returns a copy with other servers. */
+    public SharedFiles movedTo(List<String> machines) {
+        return new SharedFiles(machines, mount, disk, rootDisk, owner);
+    }
+
+    SharedFiles onRootDisk() {
+        return new SharedFiles(on, mount, "/srv", true, owner);
+    }
+}

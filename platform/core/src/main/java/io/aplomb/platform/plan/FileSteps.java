@@ -1,0 +1,113 @@
+package io.aplomb.platform.plan;
+
+import io.aplomb.platform.compile.Desired;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+
+/** The part of a plan for the configuration files of the balancers and caches. Not thread-safe. */
+final class FileSteps {
+    /** The accounts that a data plane runs as, in the order of its preference. */
+    private static final List<String> DATA_PLANE = List.of("aplomb", "nobody");
+
+    private final Draft draft;
+    private final Desired desired;
+
+    /** The texts after the steps so far, where they differ from the observed ones. */
+    private final Map<Place, String> written = new HashMap<>();
+
+    private record Place(String machine, String file) {}
+
+    private record Change(String previous, String text) {}
+
+    FileSteps(Draft draft) {
+        this.draft = draft;
+        this.desired = draft.desired;
+    }
+
+    /** Adds only the route, because the instances need it before the balancers may use them. */
+    void routeToDatabase() {
+        String route = desired.databaseRoute();
+        configure(
+                Desired.HAPROXY,
+                desired.platform().applicationMachines(),
+                machine -> {
+                    String text = current(machine, Desired.HAPROXY);
+                    return text.contains(route)
+                            ? text
+                            : text + (text.contains(Desired.MARKER) ? "" : Desired.MARKER) + route;
+                },
+                false);
+    }
+
+    void balancers() {
+        List<String> machines = desired.platform().entry().balancers();
+        desired.acmeDirectory()
+                .ifPresent(
+                        path ->
+                                machines.forEach(
+                                        each ->
+                                                draft.own(
+                                                        "acme-directory:" + each,
+                                                        each,
+                                                        path,
+                                                        DATA_PLANE)));
+        boolean watched = Health.isActive(draft.observed.snapshot());
+        configure(Desired.HAPROXY, machines, each -> wanted(each, Desired.HAPROXY), watched);
+        configure(Desired.VCL, machines, each -> wanted(each, Desired.VCL), watched);
+    }
+
+    /** Updates the machines that do not serve clients, or no longer do. */
+    void others() {
+        List<String> machines = List.copyOf(new TreeSet<>(draft.observed.machines().keySet()));
+        configure(Desired.HAPROXY, machines, each -> wanted(each, Desired.HAPROXY), false);
+        configure(Desired.VCL, machines, each -> wanted(each, Desired.VCL), false);
+    }
+
+    /** A file that the platform neither needs nor has written stays. */
+    private String wanted(String machine, String file) {
+        String text = desired.file(machine, file);
+        String current = current(machine, file);
+        return text.isEmpty() && !current.contains(Desired.MARKER) ? current : text;
+    }
+
+    private String current(String machine, String file) {
+        return written.getOrDefault(new Place(machine, file), draft.observed.file(machine, file));
+    }
+
+    private void configure(
+            String file, List<String> machines, UnaryOperator<String> texts, boolean watched) {
+        Map<Change, List<String>> groups = new LinkedHashMap<>();
+        for (String machine : machines) {
+            Change change = new Change(current(machine, file), texts.apply(machine));
+            if (change.previous().equals(change.text())) {
+                continue;
+            }
+            if (!change.previous().isEmpty() && !change.previous().contains(Desired.MARKER)) {
+                draft.confirmations.add(
+                        new Plan.Confirmation(
+                                machine + ":" + file,
+                                "the %s of %s, which apply did not write, is replaced; 'aplomb config history' keeps it"
+                                        .formatted(file, machine)));
+            }
+            groups.computeIfAbsent(change, _ -> new ArrayList<>()).add(machine);
+            written.put(new Place(machine, file), change.text());
+        }
+        groups.forEach(
+                (change, group) ->
+                        draft.changes.add(
+                                new Step.Configure(
+                                        file,
+                                        List.copyOf(group),
+                                        change.previous(),
+                                        change.text(),
+                                        watched
+                                                && !draft.observed
+                                                        .file(group.getFirst(), file)
+                                                        .isEmpty())));
+    }
+}

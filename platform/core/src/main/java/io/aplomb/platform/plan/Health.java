@@ -1,0 +1,201 @@
+package io.aplomb.platform.plan;
+
+import io.aplomb.api.platform.ClusterOverview;
+import io.aplomb.api.platform.ClusterOverview.NodeState;
+import io.aplomb.api.platform.DatabaseStatus;
+import io.aplomb.api.platform.MachineStatus;
+import io.aplomb.api.platform.PlatformSnapshot;
+import io.aplomb.api.platform.ProxyStatus;
+import io.aplomb.api.platform.ProxyStatus.ServerStatus;
+import io.aplomb.api.platform.VolumeStatus;
+import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.compile.Instance;
+import io.aplomb.platform.model.Database;
+import io.aplomb.platform.model.Platform;
+import io.aplomb.platform.model.SharedFiles;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The questions about a platform's state that a snapshot answers. */
+public final class Health {
+    private Health() {}
+
+    /** An instance as one load balancer sees it. */
+    public record Server(String balancer, String backend, ServerStatus status) {
+        /** Returns whether it gets requests, and has passed its last check. */
+        public boolean isUp() {
+            return status.status().equals("UP") || status.status().equals("no check");
+        }
+
+        /** Returns whether it gets no requests, and has finished those that it had. */
+        public boolean isDrained() {
+            return status.status().startsWith("MAINT")
+                    && status.traffic().sessions() == 0
+                    && status.queued() == 0;
+        }
+    }
+
+    /** Returns the servers that have an instance's address, also in the user's own haproxy.cfg. */
+    public static List<Server> servers(PlatformSnapshot snapshot, Instance instance) {
+        List<Server> servers = new ArrayList<>();
+        for (MachineStatus machine : snapshot.machines()) {
+            for (ProxyStatus proxy :
+                    machine.reachable() ? machine.proxies() : List.<ProxyStatus>of()) {
+                for (ProxyStatus.BackendStatus backend : proxy.backends()) {
+                    backend.servers().stream()
+                            .filter(each -> instance.hasAddress(each.address()))
+                            .forEach(
+                                    each ->
+                                            servers.add(
+                                                    new Server(
+                                                            machine.name(), backend.name(), each)));
+                }
+            }
+        }
+        return servers;
+    }
+
+    /** Returns whether the balancers have an instance, and all of them can use it. */
+    public static boolean isServing(PlatformSnapshot snapshot, Instance instance) {
+        List<Server> servers = servers(snapshot, instance);
+        return !servers.isEmpty() && servers.stream().allMatch(Server::isUp);
+    }
+
+    /** Returns whether the cluster runs applications, which a standby site does not. */
+    public static boolean isActive(PlatformSnapshot snapshot) {
+        return cluster(snapshot)
+                .map(ClusterOverview::site)
+                .map(site -> site.holder().equals(site.name()))
+                .orElse(true);
+    }
+
+    private static Optional<ClusterOverview> cluster(PlatformSnapshot snapshot) {
+        return Optional.ofNullable(snapshot.cluster());
+    }
+
+    /** Returns the status of a resource. */
+    public static Optional<ClusterOverview.ResourceStatus> resource(
+            PlatformSnapshot snapshot, String id) {
+        return cluster(snapshot).stream()
+                .flatMap(each -> each.resources().stream())
+                .filter(each -> each.id().equals(id))
+                .findFirst();
+    }
+
+    /** Returns the machine on which a resource has started. */
+    public static Optional<String> location(PlatformSnapshot snapshot, String id) {
+        return resource(snapshot, id)
+                .filter(each -> each.role().equals("Started"))
+                .flatMap(each -> each.nodes().stream().findFirst());
+    }
+
+    /** Returns the status of the platform's replica set. */
+    public static Optional<DatabaseStatus> database(PlatformSnapshot snapshot) {
+        return cluster(snapshot).stream()
+                .flatMap(each -> each.databases().stream())
+                .filter(each -> each.name().equals(Database.SET))
+                .findFirst();
+    }
+
+    static Optional<VolumeStatus> volume(PlatformSnapshot snapshot) {
+        return cluster(snapshot).stream()
+                .flatMap(each -> each.volumes().stream())
+                .filter(each -> each.name().equals(SharedFiles.VOLUME))
+                .findFirst();
+    }
+
+    /**
+     * Returns what keeps the database from serving with all its replicas; empty if nothing does.
+     */
+    public static Optional<String> databaseProblem(PlatformSnapshot snapshot) {
+        DatabaseStatus status = database(snapshot).orElse(null);
+        if (status == null || !(status.phase().equals("serving") || status.isPassive())) {
+            return Optional.of("the database has no primary");
+        }
+        return status.members().stream()
+                .filter(
+                        each ->
+                                !each.node().equals(status.primary())
+                                        && !each.state().equals("streaming"))
+                .map(
+                        each ->
+                                "the database's replica on %s is %s"
+                                                .formatted(each.node(), each.state())
+                                        + (each.problem().isEmpty() ? "" : ": " + each.problem()))
+                .findFirst()
+                .or(
+                        () ->
+                                Optional.of("the database would not fail over")
+                                        .filter(
+                                                _ ->
+                                                        !status.isPassive()
+                                                                && !status.protectedByReplica()));
+    }
+
+    /** Returns everything by which a platform falls short of its full redundancy. */
+    public static List<String> problems(Desired desired, PlatformSnapshot snapshot) {
+        Platform platform = desired.platform();
+        List<String> problems = new ArrayList<>();
+        clusterProblem(platform, snapshot).ifPresent(problems::add);
+        if (location(snapshot, desired.address().id()).isEmpty()) {
+            problems.add("no machine has the address " + platform.entry().address());
+        }
+        for (MachineStatus machine : snapshot.machines()) {
+            if (!desired.file(machine.name(), Desired.HAPROXY).isEmpty()
+                    && machine.proxies().isEmpty()) {
+                problems.add("the load balancer of %s is not running".formatted(machine.name()));
+            }
+        }
+        if (isActive(snapshot)) {
+            desired.instances().forEach(each -> problem(snapshot, each).ifPresent(problems::add));
+        }
+        platform.database().flatMap(_ -> databaseProblem(snapshot)).ifPresent(problems::add);
+        volume(snapshot)
+                .filter(each -> !each.state().equals("healthy"))
+                .ifPresent(each -> problems.add("the shared files are " + each.state()));
+        return problems;
+    }
+
+    /** Returns what keeps the cluster from working with all machines; empty if nothing does. */
+    public static Optional<String> clusterProblem(Platform platform, PlatformSnapshot snapshot) {
+        List<String> absent =
+                platform.machines().keySet().stream()
+                        .filter(
+                                name ->
+                                        !isOnline(snapshot, name)
+                                                || snapshot.machines().stream()
+                                                        .noneMatch(
+                                                                each ->
+                                                                        each.name().equals(name)
+                                                                                && each
+                                                                                        .reachable()))
+                        .toList();
+        return absent.isEmpty()
+                ? cluster(snapshot).map(ClusterOverview::trouble).filter(text -> !text.isEmpty())
+                : Optional.of("the cluster lacks " + String.join(", ", absent));
+    }
+
+    /** Returns whether the cluster has a machine as an online member. */
+    public static boolean isOnline(PlatformSnapshot snapshot, String name) {
+        return cluster(snapshot).stream()
+                .flatMap(each -> each.nodes().stream())
+                .anyMatch(each -> each.name().equals(name) && each.state() == NodeState.ONLINE);
+    }
+
+    private static Optional<String> problem(PlatformSnapshot snapshot, Instance instance) {
+        if (location(snapshot, instance.id()).isEmpty()) {
+            return Optional.of(instance.id() + " is not running");
+        }
+        return servers(snapshot, instance).stream()
+                .filter(each -> !each.isUp())
+                .map(
+                        each ->
+                                "%s is %s for the balancer on %s"
+                                        .formatted(
+                                                instance.id(),
+                                                each.status().status(),
+                                                each.balancer()))
+                .findFirst();
+    }
+}

@@ -1,0 +1,98 @@
+package io.aplomb.platform.plan;
+
+import io.aplomb.platform.compile.Definition;
+import io.aplomb.platform.compile.Instance;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The part of a plan for the applications' instances. Not thread-safe. */
+final class InstanceSteps {
+    private final Draft draft;
+    private final Map<String, Instance> known = new LinkedHashMap<>();
+    private final List<Instance> former;
+
+    /** At the standby site nothing runs, so there is nothing to drain or to check. */
+    private final boolean running;
+
+    InstanceSteps(Draft draft) {
+        this.draft = draft;
+        this.running = Health.isActive(draft.observed.snapshot());
+        Instance.all(draft.observed.cib()).forEach(each -> known.put(each.id(), each));
+        Set<String> wanted =
+                draft.desired.instances().stream().map(Instance::id).collect(Collectors.toSet());
+        this.former = known.values().stream().filter(each -> !wanted.contains(each.id())).toList();
+    }
+
+    /** Those that do not serve are replaced first, because that takes no capacity away. */
+    void startAndReplace() {
+        List<Instance> instances = draft.desired.instances();
+        instances.stream().filter(each -> !known.containsKey(each.id())).forEach(this::start);
+        instances.stream()
+                .filter(each -> known.containsKey(each.id()))
+                .sorted(
+                        Comparator.comparing(
+                                each ->
+                                        !isPending(each)
+                                                && Health.isServing(
+                                                        draft.observed.snapshot(), each)))
+                .forEach(each -> replace(Objects.requireNonNull(known.get(each.id())), each));
+    }
+
+    private boolean isPending(Instance instance) {
+        return draft.observed.entry(Observed.PENDING).equals(instance.id());
+    }
+
+    private void start(Instance instance) {
+        if (Definition.find(draft.observed.cib(), instance.id()).isPresent()) {
+            draft.obstacles.add(
+                    "the cluster has a resource '%s', which apply did not create"
+                            .formatted(instance.id()));
+        }
+        for (Instance old : former) {
+            if (old.port() == instance.port()
+                    && (old.machine().equals(instance.machine())
+                            || old.machine().isEmpty()
+                            || instance.machine().isEmpty())) {
+                draft.obstacles.add(
+                        "%s needs port %d, which %s uses until it is removed; choose another port"
+                                .formatted(instance.id(), instance.port(), old.id()));
+            }
+        }
+        draft.changes.add(
+                running
+                        ? new Step.Start(instance)
+                        : new Step.Define(
+                                instance.id(), Optional.empty(), instance.definition().disabled()));
+    }
+
+    private void replace(Instance old, Instance instance) {
+        if (old.equals(instance) && !isPending(instance)) {
+            return;
+        }
+        if (Definition.isHeld(draft.observed.cib(), instance.id())) {
+            draft.obstacles.add(
+                    "%s is disabled or unmanaged, so its change cannot be checked"
+                            .formatted(instance.id()));
+        }
+        if (running) {
+            draft.changes.add(new Step.Replace(old, instance));
+        } else {
+            draft.define(instance.id(), instance.definition());
+        }
+    }
+
+    void retire() {
+        former.forEach(
+                each ->
+                        draft.changes.add(
+                                running
+                                        ? new Step.Retire(each)
+                                        : new Step.Delete(each.id(), each.definition())));
+    }
+}

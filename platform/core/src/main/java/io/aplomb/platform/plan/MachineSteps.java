@@ -1,0 +1,174 @@
+package io.aplomb.platform.plan;
+
+import io.aplomb.api.platform.ClusterOverview;
+import io.aplomb.api.platform.ClusterOverview.NodeState;
+import io.aplomb.api.platform.ClusterOverview.NodeStatus;
+import io.aplomb.base.net.IpAddress;
+import io.aplomb.platform.compile.Requirement;
+import io.aplomb.platform.model.Platform;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The part of a plan that forms the cluster, and checks its machines. Not thread-safe. */
+record MachineSteps(Draft draft) {
+    /** A cluster has at most five voters, and a witness must be one of them. */
+    private static final int VOTERS_BESIDE_WITNESS = 4;
+
+    private static final String WAIT = "--wait=120";
+
+    private Platform platform() {
+        return draft.desired.platform();
+    }
+
+    List<Step> membership() {
+        List<Step> steps = new ArrayList<>();
+        Set<String> members =
+                draft.observed.nodes().stream()
+                        .map(NodeStatus::name)
+                        .collect(Collectors.toCollection(HashSet::new));
+        if (members.isEmpty()) {
+            List<String> founders = founders();
+            steps.add(setup(founders));
+            members.addAll(founders);
+        }
+        platform().witness().filter(members::add).ifPresent(name -> steps.add(addWitness(name)));
+        for (String name : platform().nodes()) {
+            if (members.add(name)) {
+                steps.add(
+                        Step.Run.of(
+                                "add %s to the cluster".formatted(name),
+                                "cluster",
+                                "node",
+                                "add",
+                                name,
+                                address(name),
+                                "--start",
+                                "--enable",
+                                WAIT));
+            }
+        }
+        return steps;
+    }
+
+    /** The machine that runs the command must be one of them. */
+    private List<String> founders() {
+        String self = draft.observed.snapshot().self();
+        return platform().nodes().stream()
+                .sorted(Comparator.comparing(name -> !name.equals(self)))
+                .limit(platform().witness().isPresent() ? VOTERS_BESIDE_WITNESS : Long.MAX_VALUE)
+                .toList();
+    }
+
+    private Step setup(List<String> founders) {
+        List<String> command = new ArrayList<>(List.of("cluster", "setup", platform().name()));
+        founders.forEach(name -> command.addAll(List.of(name, address(name))));
+        command.addAll(List.of("--start", "--enable", WAIT));
+        return new Step.Run(
+                "form the cluster %s of %s"
+                        .formatted(platform().name(), String.join(", ", founders)),
+                List.of(command),
+                List.of());
+    }
+
+    private Step addWitness(String name) {
+        return new Step.Run(
+                "add %s as the witness".formatted(name),
+                List.of(
+                        List.of("quorum", "witness", "add", name, address(name)),
+                        List.of("cluster", "enable", name)),
+                List.of());
+    }
+
+    private String address(String machine) {
+        return "addr=" + platform().address(machine);
+    }
+
+    /**
+     * Adds the obstacles and notes about the machines.
+     *
+     * @param changing whether the plan has steps, which need every machine
+     */
+    void check(boolean changing) {
+        Observed observed = draft.observed;
+        if (observed.cluster().isPresent()
+                && !observed.snapshot().name().equals(platform().name())) {
+            draft.obstacles.add(
+                    "this machine belongs to the cluster '%s', and the file describes '%s'"
+                            .formatted(observed.snapshot().name(), platform().name()));
+            return;
+        }
+        if (changing) {
+            observed.cluster()
+                    .map(ClusterOverview::trouble)
+                    .filter(text -> !text.isEmpty())
+                    .ifPresent(draft.obstacles::add);
+        }
+        observed.nodes().forEach(node -> check(node, changing));
+        checkRequirements();
+    }
+
+    private void check(NodeStatus node, boolean changing) {
+        String name = node.name();
+        if (!platform().machines().containsKey(name)) {
+            draft.notes.add(
+                    "%s is not in the file; to remove it from the cluster: aplomb %s remove %s"
+                            .formatted(
+                                    name,
+                                    node.witness() ? "quorum witness" : "cluster node",
+                                    name));
+            return;
+        }
+        Observed.Machine machine = draft.observed.machines().get(name);
+        if (node.witness() != platform().witness().equals(Optional.of(name))) {
+            draft.obstacles.add(
+                    "%s is %s in the cluster, but not in the file; remove it from the cluster first"
+                            .formatted(name, node.witness() ? "a witness" : "a full node"));
+        } else if (machine != null
+                && !platform().address(name).equals(IpAddress.parse(machine.address()))) {
+            draft.obstacles.add(
+                    "%s has the address %s in the cluster, and %s in the file"
+                            .formatted(name, machine.address(), platform().address(name)));
+        } else if (changing && (machine == null || node.state() != NodeState.ONLINE)) {
+            draft.obstacles.add(
+                    "%s is %s; bring it back, or remove it from the file"
+                            .formatted(
+                                    name,
+                                    machine == null
+                                            ? "unreachable"
+                                            : "in the state "
+                                                    + node.state()
+                                                            .name()
+                                                            .toLowerCase(Locale.ROOT)));
+        }
+    }
+
+    private void checkRequirements() {
+        Map<String, Set<String>> lacking = new LinkedHashMap<>();
+        for (Requirement each : draft.desired.requirements()) {
+            if (each.anyOf().stream().noneMatch(sign -> draft.observed.has(each.machine(), sign))) {
+                lacking.computeIfAbsent(each.machine(), _ -> new LinkedHashSet<>())
+                        .add(each.what());
+            }
+        }
+        lacking.forEach(
+                (machine, what) -> {
+                    if (draft.observed.machines().containsKey(machine)) {
+                        draft.obstacles.add(
+                                "%s lacks %s".formatted(machine, String.join(", ", what)));
+                    } else {
+                        draft.notes.add(
+                                "%s has not been examined; it needs %s"
+                                        .formatted(machine, String.join(", ", what)));
+                    }
+                });
+    }
+}

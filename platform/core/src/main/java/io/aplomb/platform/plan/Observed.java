@@ -1,0 +1,96 @@
+package io.aplomb.platform.plan;
+
+import io.aplomb.api.platform.ClusterOverview;
+import io.aplomb.api.platform.DatabaseStatus;
+import io.aplomb.api.platform.PlatformSnapshot;
+import io.aplomb.cluster.model.Element;
+import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.compile.Operation;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The state of a cluster, as one of its machines sees it. Immutable.
+ *
+ * @param snapshot without a cluster if the machine belongs to none
+ * @param secrets the names of the cluster's secrets
+ * @param journal the entries of the {@link Operation}s, and {@link #PENDING}
+ * @param machines the members that have answered
+ */
+public record Observed(
+        PlatformSnapshot snapshot,
+        Element cib,
+        Set<String> secrets,
+        Map<String, String> journal,
+        Map<String, Machine> machines) {
+    /** The key of the instance that is being started or replaced, and may be out of service. */
+    public static final String PENDING = "pending-instance";
+
+    /** The entry of an operation that has begun, and is not known to have ended. */
+    public static final String STARTED = "started";
+
+    /**
+     * The state of one machine.
+     *
+     * @param address its address in the cluster
+     * @param signs those of {@link Desired#signs} that it has
+     * @param files its configuration files, by name
+     */
+    public record Machine(String address, Set<String> signs, Map<String, String> files) {}
+
+    /** Returns the state that a machine without a cluster sees. */
+    public static Observed nothing(String self) {
+        return new Observed(
+                new PlatformSnapshot(0, self, self, null, List.of()),
+                Element.of("cib", Map.of()),
+                Set.of(),
+                Map.of(),
+                Map.of());
+    }
+
+    Optional<ClusterOverview> cluster() {
+        return Optional.ofNullable(snapshot.cluster());
+    }
+
+    List<ClusterOverview.NodeStatus> nodes() {
+        return cluster().map(ClusterOverview::nodes).orElse(List.of());
+    }
+
+    Optional<DatabaseStatus> database() {
+        return Health.database(snapshot);
+    }
+
+    boolean hasVolume() {
+        return Health.volume(snapshot).isPresent();
+    }
+
+    boolean isLinked() {
+        return cluster().map(ClusterOverview::site).isPresent();
+    }
+
+    String entry(String key) {
+        return journal.getOrDefault(key, "");
+    }
+
+    String file(String machine, String name) {
+        Machine known = machines.get(machine);
+        return known == null ? "" : known.files().getOrDefault(name, "");
+    }
+
+    boolean has(String machine, String sign) {
+        Machine known = machines.get(machine);
+        return known != null && known.signs().contains(sign);
+    }
+
+    /** Returns the cluster's timing profile. */
+    String timing() {
+        return cib.childOrEmpty("configuration").childOrEmpty("crm_config").children().stream()
+                .flatMap(set -> set.children("nvpair").stream())
+                .filter(pair -> "timing".equals(pair.attribute("name")))
+                .map(pair -> pair.attribute("value", ""))
+                .findFirst()
+                .orElse("default");
+    }
+}

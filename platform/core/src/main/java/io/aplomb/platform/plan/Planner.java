@@ -1,0 +1,181 @@
+package io.aplomb.platform.plan;
+
+import io.aplomb.platform.compile.Definition;
+import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.compile.Operation;
+import io.aplomb.platform.compile.Operations;
+import io.aplomb.platform.model.Database;
+import io.aplomb.platform.model.Platform;
+import io.aplomb.platform.model.SiteLink;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The comparison of a platform with a cluster. Not thread-safe.
+ *
+ * <p>Everything is added before it is used, and removed after its last use:
+ *
+ * <pre>
+ *  machines, secrets, copies of files
+ *    -> database, volume -> routes to the database -> new instances -> changed instances
+ *    -> balancers -> address -> former balancers -> former instances -> former data services
+ * </pre>
+ *
+ * The plan depends only on the observed state, so a new plan continues an interrupted one.
+ */
+final class Planner {
+    private final Desired desired;
+    private final Observed observed;
+    private final Platform platform;
+    private final boolean inLab;
+    private final Draft draft;
+    private final Operations operations;
+
+    Planner(Desired desired, Observed observed, boolean inLab) {
+        this.desired = desired;
+        this.observed = observed;
+        this.platform = desired.platform();
+        this.inLab = inLab;
+        this.draft = new Draft(desired, observed);
+        this.operations = new Operations(platform);
+    }
+
+    Plan plan() {
+        MachineSteps machines = new MachineSteps(draft);
+        List<Step> membership = machines.membership();
+        timing();
+        boolean partial = platform.isRecoverySite() && !observed.isLinked();
+        if (partial) {
+            link();
+        } else {
+            changes();
+        }
+        machines.check(!membership.isEmpty() || !draft.changes.isEmpty());
+        return new Plan(
+                membership,
+                draft.changes,
+                draft.confirmations,
+                draft.obstacles,
+                draft.notes,
+                partial);
+    }
+
+    private void changes() {
+        DataSteps data = new DataSteps(draft);
+        InstanceSteps instances = new InstanceSteps(draft);
+        FileSteps files = new FileSteps(draft);
+        secrets();
+        uploads();
+        data.create();
+        boolean shared = isShared() && performAll(operations.siteData(desired.secrets()));
+        files.routeToDatabase();
+        if (platform.entry().balanced()) {
+            instances.startAndReplace();
+            files.balancers();
+            address();
+            files.others();
+        } else {
+            files.others();
+            address();
+            instances.startAndReplace();
+        }
+        alerts();
+        shared |= isShared() && performAll(operations.siteService(desired.instances()));
+        boolean _ = performAll(operations.backups());
+        draft.forgetOthers();
+        instances.retire();
+        data.remove();
+        if (platform.link().isPresent()
+                && !platform.isRecoverySite()
+                && (shared || !observed.isLinked())) {
+            noteOtherSite();
+        }
+    }
+
+    private boolean isShared() {
+        return platform.link().isPresent() && observed.isLinked();
+    }
+
+    private boolean performAll(List<Operation> all) {
+        boolean any = false;
+        for (Operation each : all) {
+            any |= draft.perform(each);
+        }
+        return any;
+    }
+
+    /** Each site must consent to a copy, and the main site can do so only once they are linked. */
+    private void link() {
+        SiteLink link = platform.link().orElseThrow();
+        draft.changes.add(
+                Step.Run.of(
+                        "link this site to " + link.peer(),
+                        "site",
+                        "link",
+                        link.peerAddress().toString()));
+        draft.notes.add("next, apply the file on %s, and then here again".formatted(link.peer()));
+    }
+
+    private void noteOtherSite() {
+        draft.notes.add(
+                "next, apply the file on %s, for the recovery site"
+                        .formatted(platform.link().orElseThrow().peer()));
+    }
+
+    private void timing() {
+        if (!observed.timing().equals(platform.timing())) {
+            draft.changes.add(
+                    new Step.Run(
+                            "set the timing profile " + platform.timing(),
+                            List.of(List.of("property", "set", "timing=" + platform.timing())),
+                            List.of(List.of("property", "set", "timing=" + observed.timing()))));
+        }
+    }
+
+    /** The recovery site copies the applications' secrets from the main site. */
+    private void secrets() {
+        Set<String> missing = new TreeSet<>(desired.siteSecrets());
+        missing.addAll(platform.isRecoverySite() ? Set.of() : desired.secrets());
+        missing.removeAll(observed.secrets());
+        Optional<String> generated =
+                platform.database()
+                        .filter(each -> each.passwordSecret().isEmpty())
+                        .map(Database::secret);
+        for (String name : missing) {
+            draft.changes.add(
+                    inLab || generated.equals(Optional.of(name))
+                            ? new Step.GenerateSecret(name)
+                            : Step.Run.of("ask for the secret " + name, "secret", "set", name));
+        }
+    }
+
+    private void uploads() {
+        desired.artifacts()
+                .forEach(
+                        (machine, artifacts) ->
+                                artifacts.stream()
+                                        .filter(each -> !observed.has(machine, each.path()))
+                                        .forEach(
+                                                each ->
+                                                        draft.changes.add(
+                                                                new Step.Upload(machine, each))));
+    }
+
+    private void address() {
+        draft.define("the address " + platform.entry().address(), desired.address());
+    }
+
+    private void alerts() {
+        desired.alerts().forEach(each -> draft.define("the alert " + each.id(), each));
+        for (String id : Definition.alerts(observed.cib())) {
+            if (desired.alerts().stream().noneMatch(each -> each.id().equals(id))) {
+                draft.changes.add(
+                        new Step.Delete(
+                                "the alert " + id,
+                                Definition.find(observed.cib(), id).orElseThrow()));
+            }
+        }
+    }
+}

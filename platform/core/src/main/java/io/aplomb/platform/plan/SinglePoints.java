@@ -1,0 +1,88 @@
+package io.aplomb.platform.plan;
+
+import io.aplomb.platform.model.Application;
+import io.aplomb.platform.model.Backups;
+import io.aplomb.platform.model.Database;
+import io.aplomb.platform.model.Platform;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The analysis of the single failures that would stop a platform or lose its data. */
+public final class SinglePoints {
+    private static final int MIN_VOTERS = 3;
+
+    private SinglePoints() {}
+
+    /** Returns one sentence for each, with its remedy. */
+    public static List<String> of(Platform platform) {
+        List<String> found = new ArrayList<>();
+        if (platform.machines().size() < MIN_VOTERS) {
+            found.add(
+                    "any machine: with fewer than three votes, nothing takes over from a lost one; add a 'witness'");
+        }
+        if (platform.entry().balanced() && platform.entry().on().size() == 1) {
+            found.add(
+                    "%s: the only load balancer; add a machine to the entry's 'on'"
+                            .formatted(platform.entry().on().getFirst()));
+        }
+        for (Application each : platform.applications()) {
+            if (each.on().size() == 1) {
+                found.add(
+                        "%s: the only machine of %s; add one to its 'on'"
+                                .formatted(each.on().getFirst(), each.name()));
+            }
+        }
+        platform.database().ifPresent(database -> addDatabase(found, database));
+        platform.files()
+                .filter(files -> !files.isVolume())
+                .ifPresent(
+                        _ ->
+                                found.add(
+                                        "%s: the only copy of the files at this site; add 'files'"
+                                                .formatted(
+                                                        platform.applicationMachines()
+                                                                .getFirst())));
+        if (!platform.isRecoverySite()) {
+            addBackups(found, platform);
+        }
+        if (platform.link().isEmpty()) {
+            found.add(
+                    "the site: its power, its switch and its uplink are shared by all machines; add a 'recovery-site'");
+        }
+        if (platform.alerts().mail().isEmpty() && platform.alerts().webhooks().isEmpty()) {
+            found.add(
+                    "an unnoticed failure: nobody is told that the redundancy is gone; add 'alerts'");
+        }
+        return found;
+    }
+
+    private static void addDatabase(List<String> found, Database database) {
+        if (database.on().size() == 1) {
+            found.add(
+                    "%s: the only database server at this site; add one"
+                            .formatted(database.on().getFirst()));
+        } else if (database.on().size() == 2
+                && "block".equals(database.options().get("on-last-replica-lost"))) {
+            found.add(
+                    "either database server: with on-last-replica-lost=block, writes need both; add a third");
+        }
+    }
+
+    private static void addBackups(List<String> found, Platform platform) {
+        if (platform.backups().isEmpty()
+                && (platform.database().isPresent() || platform.files().isPresent())) {
+            found.add("a mistake: the replicas copy a deletion at once; add 'backups'");
+        }
+        String location = platform.backups().map(Backups::location).orElse("");
+        platform.machines()
+                .forEach(
+                        (name, address) -> {
+                            if (location.contains("@" + name + ":")
+                                    || location.contains("@" + address + ":")) {
+                                found.add(
+                                        "%s: it has the backups, and belongs to the site that they protect"
+                                                .formatted(name));
+                            }
+                        });
+    }
+}

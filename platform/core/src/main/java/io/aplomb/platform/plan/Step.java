@@ -1,0 +1,199 @@
+package io.aplomb.platform.plan;
+
+import io.aplomb.platform.compile.Artifact;
+import io.aplomb.platform.compile.Definition;
+import io.aplomb.platform.compile.Instance;
+import io.aplomb.platform.compile.Operation;
+import io.aplomb.platform.compile.Operations;
+import java.util.List;
+import java.util.Optional;
+
+/** One change of a cluster. Immutable. */
+public sealed interface Step {
+    /** Returns the change in words, in the imperative. */
+    String description();
+
+    /**
+     * Returns the step that undoes this one, also if this one has failed halfway. There is none for
+     * a step that creates data, or that leaves nothing in use.
+     */
+    default Optional<Step> inverse() {
+        return Optional.empty();
+    }
+
+    /**
+     * Runs commands of {@code aplomb}.
+     *
+     * @param undo the commands that undo them; may be empty
+     */
+    record Run(String description, List<List<String>> commands, List<List<String>> undo)
+            implements Step {
+        static Run of(String description, String... command) {
+            return new Run(description, List.of(List.of(command)), List.of());
+        }
+
+        @Override
+        public Optional<Step> inverse() {
+            return undo.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(new Run("undo: " + description, undo, commands));
+        }
+    }
+
+    /** Runs the commands of an operation, and records that in the journal. */
+    record Perform(Operation operation) implements Step {
+        @Override
+        public String description() {
+            return operation.description();
+        }
+
+        @Override
+        public Optional<Step> inverse() {
+            return Operations.removal(operation.key())
+                    .map(command -> new Forget("undo: " + description(), operation.key(), command));
+        }
+    }
+
+    /** Runs a command that ends what an operation has set up, and removes that from the journal. */
+    record Forget(String description, String key, List<String> command) implements Step {}
+
+    /** Creates a secret with a random value. */
+    record GenerateSecret(String name) implements Step {
+        @Override
+        public String description() {
+            return "generate the secret " + name;
+        }
+    }
+
+    /** Waits until the database has a primary, and its replicas are up to date. */
+    record AwaitDatabase() implements Step {
+        @Override
+        public String description() {
+            return "wait for the database's replicas";
+        }
+    }
+
+    /** Copies a file or directory to a machine. */
+    record Upload(String machine, Artifact artifact) implements Step {
+        @Override
+        public String description() {
+            return "copy %s to %s (%s)".formatted(artifact.source(), machine, artifact.digest());
+        }
+    }
+
+    /**
+     * Creates a directory if necessary, gives it to an account, and records that in the journal.
+     *
+     * @param owners the first of these accounts that exists
+     */
+    record OwnDirectory(String key, String machine, String path, List<String> owners)
+            implements Step {
+        @Override
+        public String description() {
+            return "give %s:%s to the account %s".formatted(machine, path, owners.getFirst());
+        }
+    }
+
+    /**
+     * Rolls out a configuration file. An empty text stands for no file.
+     *
+     * @param watched whether each machine must stay healthy for a while
+     */
+    record Configure(
+            String file, List<String> machines, String previous, String text, boolean watched)
+            implements Step {
+        @Override
+        public String description() {
+            String change = previous.isEmpty() ? "install" : "update";
+            return "%s %s on %s"
+                    .formatted(
+                            text.isEmpty() ? "remove" : change, file, String.join(", ", machines));
+        }
+
+        @Override
+        public Optional<Step> inverse() {
+            return Optional.of(new Configure(file, machines, text, previous, false));
+        }
+    }
+
+    /**
+     * Adds or replaces a part of the cluster's configuration, and waits for the effects.
+     *
+     * @param what its name in words
+     */
+    record Define(String what, Optional<Definition> previous, Definition definition)
+            implements Step {
+        @Override
+        public String description() {
+            return (previous.isPresent() ? "change " : "add ") + what;
+        }
+
+        @Override
+        public Optional<Step> inverse() {
+            return Optional.of(
+                    previous.<Step>map(old -> new Define(what, Optional.of(definition), old))
+                            .orElse(new Delete(what, definition)));
+        }
+    }
+
+    /** Removes a resource or an alert. */
+    record Delete(String what, Definition definition) implements Step {
+        @Override
+        public String description() {
+            return "remove " + what;
+        }
+
+        @Override
+        public Optional<Step> inverse() {
+            return Optional.of(new Define(what, Optional.empty(), definition));
+        }
+    }
+
+    /** Starts a new instance, and waits until it is healthy. */
+    record Start(Instance instance) implements Step {
+        @Override
+        public String description() {
+            return "start " + instance.id();
+        }
+
+        @Override
+        public Optional<Step> inverse() {
+            return Optional.of(new Retire(instance));
+        }
+    }
+
+    /**
+     * Drains an instance, restarts it with another definition, and returns it once it is healthy.
+     */
+    record Replace(Instance previous, Instance instance) implements Step {
+        @Override
+        public String description() {
+            if (previous.equals(instance)) {
+                return "finish the interrupted change of " + instance.id();
+            }
+            return instance.machine().isEmpty()
+                    ? "restart %s, which interrupts the service".formatted(instance.id())
+                    : "drain, update and check " + instance.id();
+        }
+
+        @Override
+        public Optional<Step> inverse() {
+            return previous.equals(instance)
+                    ? Optional.empty()
+                    : Optional.of(new Replace(instance, previous));
+        }
+    }
+
+    /** Stops and removes an instance that no balancer uses, once its connections have ended. */
+    record Retire(Instance instance) implements Step {
+        @Override
+        public String description() {
+            return "stop and remove " + instance.id();
+        }
+
+        @Override
+        public Optional<Step> inverse() {
+            return Optional.of(new Start(instance));
+        }
+    }
+}

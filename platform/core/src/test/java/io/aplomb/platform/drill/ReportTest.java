@@ -1,0 +1,72 @@
+package io.aplomb.platform.drill;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** Tests the forms of a drill's report. */
+class ReportTest {
+    private static Report report(long lost, String problem) {
+        Report.Trial quiet =
+                new Report.Trial(
+                        "application",
+                        "kill <web>",
+                        new Report.Requests(80, 0, 0, 0, 40, ""),
+                        Optional.of(new Report.Writes(70, 100, 0)),
+                        1500,
+                        "");
+        Report.Trial outage =
+                new Report.Trial(
+                        "machine",
+                        "cut n1",
+                        new Report.Requests(300, 2, 40, 3000, 3100, "Connection reset"),
+                        Optional.of(new Report.Writes(200, 6000, lost)),
+                        20_000,
+                        problem);
+        return new Report(
+                "portal", "2026-01-01T00:00:00Z", 900, List.of(quiet, outage), List.of("the site"));
+    }
+
+    @Test
+    void text_listsEachEventAndWhatWasLeftOut() {
+        assertThat(ReportText.of(report(0, "")))
+                .isEqualTo(
+                        """
+                        Drill of portal, 2026-01-01T00:00:00Z
+
+                        EVENT       OUTAGE  REQUESTS  FAILED  SLOW  LONGEST  WRITE PAUSE  LOST WRITES  RECOVERY
+                        kill <web>  0.0 s   80        0       0     0.0 s    0.1 s        0 of 70      1.5 s
+                        cut n1      3.0 s   300       2       40    3.1 s    6.0 s        0 of 200     20.0 s
+
+                        No request is retried. The outage is the time in which requests failed or took more than 0.9 s.
+                        First failure after 'cut n1': Connection reset.
+                        Not tried: the site.
+                        Passed: the platform recovered from 2 event(s), and lost no acknowledged write.
+                        """);
+    }
+
+    @Test
+    void lostWriteOrMissingRecovery_failsTheDrill() {
+        assertThat(ReportText.of(report(3, "")))
+                .contains("FAILED: 3 acknowledged write(s) were lost.");
+        assertThat(ReportText.of(report(0, "n1 is off")))
+                .contains("No recovery from 'cut n1': n1 is off.", "FAILED");
+        assertThat(List.of(report(3, ""), report(0, "n1 is off"))).noneMatch(Report::passed);
+    }
+
+    @Test
+    void chart_hasBarsOnOneScale_andEscapesNames() {
+        String page = ReportHtml.of(report(0, ""));
+
+        assertThat(
+                        Pattern.compile("<rect [^>]* width=\"(\\d+)\"")
+                                .matcher(page)
+                                .results()
+                                .map(each -> each.group(1)))
+                .containsExactly("1", "7", "220", "440");
+        assertThat(page).contains("kill &lt;web&gt;").doesNotContain("<web>");
+    }
+}

@@ -1,0 +1,215 @@
+package io.aplomb.platform.apply;
+
+import io.aplomb.cluster.cib.CibWriter;
+import io.aplomb.platform.compile.Artifact;
+import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.plan.Health;
+import io.aplomb.platform.plan.Observed;
+import io.aplomb.platform.plan.Plan;
+import io.aplomb.platform.plan.Step;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** One run of {@code aplomb apply} at one site. Not thread-safe. */
+public final class Applier {
+    /** The indentation of the lines that belong to a step. */
+    public static final String INDENT = "      ";
+
+    private static final Duration JOIN_LIMIT = Duration.ofMinutes(2);
+    private static final Duration HEALTH_LIMIT = Duration.ofSeconds(30);
+    private static final Pattern RELEASE =
+            Pattern.compile(Pattern.quote(Artifact.RELEASES) + "/([0-9a-f]+)");
+
+    private final Cluster cluster;
+    private final Desired desired;
+    private final Options options;
+    private final Consumer<String> out;
+    private final StepRunner runner;
+
+    /**
+     * The choices of the administrator.
+     *
+     * @param consent tests whether a confirmation is given; it may ask
+     * @param overwrite the data directories, as {@code NODE:DIRECTORY}, that a replica may replace
+     * @param rollBack whether the steps are undone if one fails
+     * @param inLab whether this is a lab, in which missing secrets are generated
+     */
+    public record Options(
+            Predicate<Plan.Confirmation> consent,
+            List<String> overwrite,
+            boolean rollBack,
+            boolean inLab) {}
+
+    /**
+     * Prepares a run.
+     *
+     * @param out receives the lines of the progress
+     */
+    public Applier(
+            Cluster cluster,
+            Source source,
+            Desired desired,
+            Options options,
+            Consumer<String> out) {
+        this.cluster = cluster;
+        this.desired = desired;
+        this.options = options;
+        this.out = out;
+        this.runner =
+                new StepRunner(
+                        cluster,
+                        source,
+                        desired,
+                        options.overwrite(),
+                        line -> out.accept(INDENT + line));
+    }
+
+    /**
+     * Makes the cluster match the platform.
+     *
+     * @throws IOException if it cannot, with the reason and the state in which it has left things
+     */
+    public void apply() throws IOException, InterruptedException {
+        Observed observed = observe();
+        Plan plan = plan(observed);
+        if (!plan.membership().isEmpty()) {
+            formCluster(plan.membership());
+            observed = observe();
+            plan = plan(observed);
+        }
+        for (Plan.Confirmation each : plan.confirmations()) {
+            if (!options.consent().test(each)) {
+                throw new IOException(
+                        "nothing was changed, because %s\n  to accept that, add: --confirm %s"
+                                .formatted(each.consequence(), each.name()));
+            }
+        }
+        change(plan.changes());
+        if (!plan.changes().isEmpty()) {
+            prune(observed);
+        }
+        report(plan);
+    }
+
+    private Observed observe() throws IOException {
+        Observed observed = new Observer(cluster).observe(desired);
+        for (String machine : observed.machines().keySet()) {
+            if (!machine.equals(observed.snapshot().self())
+                    && cluster.machine(machine).isApplying()) {
+                throw new IOException("aplomb apply is running on " + machine);
+            }
+        }
+        return observed;
+    }
+
+    private Plan plan(Observed observed) throws IOException {
+        Plan plan = Plan.of(desired, observed, options.inLab());
+        if (!plan.obstacles().isEmpty()) {
+            throw new IOException(
+                    "the platform cannot be applied:\n  " + String.join("\n  ", plan.obstacles()));
+        }
+        return plan;
+    }
+
+    /** Machines stay in the cluster if a later step fails, so the next run asks for no token. */
+    private void formCluster(List<Step> steps) throws IOException, InterruptedException {
+        for (Step step : steps) {
+            out.accept("[cluster] " + step.description());
+            runner.run(step);
+        }
+        cluster.await(
+                JOIN_LIMIT, () -> Health.clusterProblem(desired.platform(), cluster.snapshot()));
+    }
+
+    private void change(List<Step> steps) throws IOException, InterruptedException {
+        for (int i = 0; i < steps.size(); i++) {
+            Step step = steps.get(i);
+            out.accept("[%d/%d] %s".formatted(i + 1, steps.size(), step.description()));
+            try {
+                runner.run(step);
+            } catch (IOException failed) {
+                String reason = "cannot %s: %s".formatted(step.description(), failed.getMessage());
+                throw new IOException(reason + "\n" + rollBack(steps.subList(0, i + 1)), failed);
+            }
+        }
+    }
+
+    /** Undoes the steps, the last of which has failed, and returns the outcome in words. */
+    private String rollBack(List<Step> begun) throws InterruptedException {
+        if (!options.rollBack()) {
+            return "The earlier steps stay in place. Apply the file again to continue.";
+        }
+        for (Step step :
+                begun.reversed().stream().flatMap(each -> each.inverse().stream()).toList()) {
+            out.accept("[rollback] " + step.description());
+            try {
+                runner.run(step);
+            } catch (IOException failed) {
+                return "The rollback has stopped, because it cannot %s: %s\nApply the previous file, or a corrected one."
+                        .formatted(step.description(), failed.getMessage());
+            }
+        }
+        return "The changes have been rolled back. Machines, secrets, databases and volumes that were added stay.";
+    }
+
+    /** Keeps the releases that are in use, and those that were in use before this run. */
+    private void prune(Observed before) throws IOException {
+        String text = CibWriter.write(before.cib()) + CibWriter.write(new Observer(cluster).cib());
+        Set<String> kept =
+                RELEASE.matcher(text)
+                        .results()
+                        .map(found -> found.group(1))
+                        .collect(Collectors.toCollection(HashSet::new));
+        desired.artifacts().values().forEach(all -> all.forEach(each -> kept.add(each.digest())));
+        for (String machine : before.machines().keySet()) {
+            try {
+                cluster.machine(machine).prune(kept);
+            } catch (IOException failed) {
+                out.accept(
+                        "Warning: %s keeps its old releases: %s"
+                                .formatted(machine, failed.getMessage()));
+            }
+        }
+    }
+
+    private void report(Plan plan) throws IOException, InterruptedException {
+        String name = desired.platform().name();
+        out.accept(
+                plan.changes().isEmpty()
+                        ? "No changes: %s matches the file.".formatted(name)
+                        : "Applied %d change(s) to %s.".formatted(plan.changes().size(), name));
+        if (!plan.isPartial()) {
+            Duration limit = plan.changes().isEmpty() ? Duration.ZERO : HEALTH_LIMIT;
+            Optional<String> _ =
+                    cluster.poll(
+                            limit,
+                            () ->
+                                    Health.problems(desired, cluster.snapshot()).stream()
+                                            .findFirst());
+            List<String> problems = Health.problems(desired, cluster.snapshot());
+            problems.forEach(each -> out.accept("Warning: " + each));
+            if (problems.isEmpty() && Health.isActive(cluster.snapshot())) {
+                desired.platform()
+                        .applications()
+                        .forEach(
+                                each ->
+                                        out.accept(
+                                                "%s is at %s"
+                                                        .formatted(
+                                                                each.name(),
+                                                                desired.url(
+                                                                        each.routing().path()
+                                                                                + "/"))));
+            }
+        }
+        plan.notes().forEach(each -> out.accept("Note: " + each));
+    }
+}

@@ -1,0 +1,77 @@
+package io.aplomb.platform.apply;
+
+import io.aplomb.api.platform.Action;
+import io.aplomb.api.platform.PlatformSnapshot;
+import io.aplomb.platform.node.MachineClient;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The existing commands and services of a cluster, as one of its machines offers them. Each method
+ * blocks, and throws an {@link IOException} with a message for the administrator.
+ */
+public interface Cluster {
+    /** Returns the status of the machines, which can be a second old. */
+    PlatformSnapshot snapshot() throws IOException;
+
+    /** Returns the client of a machine's service. */
+    MachineClient machine(String name);
+
+    /** Returns the client of the local machine's service. */
+    MachineClient local();
+
+    /**
+     * Returns the configuration files of the machines that answer: by machine, and then by name.
+     */
+    Map<String, Map<String, String>> files() throws IOException;
+
+    /**
+     * Runs a command of {@code aplomb} that the daemon executes.
+     *
+     * @param files the texts of the files that it reads, by name; {@code -} is standard input.
+     *     Without any, it may ask at the terminal, and its progress is shown
+     */
+    void run(List<String> command, Map<String, String> files) throws IOException;
+
+    /** Rolls a configuration file out, and watches each machine for some seconds. */
+    void configure(String file, String text, List<String> machines, int watchS) throws IOException;
+
+    /** Changes the state of a load balancer's server. */
+    void act(Action.OfServer action) throws IOException;
+
+    /** Returns the milliseconds since an arbitrary moment. */
+    long nowMs();
+
+    /** Waits for a short time, between two polls. */
+    void pause() throws InterruptedException;
+
+    /** A condition that is polled. */
+    interface Condition {
+        /** Returns why it does not hold, or empty if it does. */
+        Optional<String> problem() throws IOException;
+    }
+
+    /** Waits for a condition, and returns its last problem if the time runs out. */
+    default Optional<String> poll(Duration limit, Condition condition)
+            throws IOException, InterruptedException {
+        long endMs = nowMs() + limit.toMillis();
+        Optional<String> problem = condition.problem();
+        while (problem.isPresent() && nowMs() < endMs) {
+            pause();
+            problem = condition.problem();
+        }
+        return problem;
+    }
+
+    /** Waits for a condition, and fails if the time runs out. */
+    default void await(Duration limit, Condition condition)
+            throws IOException, InterruptedException {
+        Optional<String> problem = poll(limit, condition);
+        if (problem.isPresent()) {
+            throw new IOException("after %d s, %s".formatted(limit.toSeconds(), problem.get()));
+        }
+    }
+}

@@ -1,0 +1,164 @@
+package io.aplomb.platform.apply;
+
+import io.aplomb.api.platform.Action;
+import io.aplomb.api.platform.Action.ServerVerb;
+import io.aplomb.api.platform.ClusterOverview;
+import io.aplomb.api.platform.PlatformSnapshot;
+import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.compile.Instance;
+import io.aplomb.platform.node.MachineClient;
+import io.aplomb.platform.plan.Health;
+import io.aplomb.platform.plan.Observed;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * The start, replacement and removal of one instance. From before an instance leaves the balancers
+ * until it is back, the journal names it, so that a later run finishes an interrupted change.
+ */
+record Instances(Cluster cluster, Desired desired, Consumer<String> progress) {
+    /** The balancers' server timeout. Only a tunnel or a stream lasts longer. */
+    private static final Duration DRAIN_LIMIT = Duration.ofSeconds(60);
+
+    private static final Duration RETURN_LIMIT = Duration.ofSeconds(60);
+
+    /** The balancers' next checks, which an instance that has just been returned may still fail. */
+    private static final Duration PEER_LIMIT = Duration.ofSeconds(10);
+
+    void start(Instance instance) throws IOException, InterruptedException {
+        cluster.local().record(Observed.PENDING, instance.id());
+        run(instance);
+        cluster.local().record(Observed.PENDING, "");
+    }
+
+    void replace(Instance instance) throws IOException, InterruptedException {
+        boolean pending = new Observer(cluster).entry(Observed.PENDING).equals(instance.id());
+        boolean installed =
+                new Definitions(cluster)
+                        .find(instance.id())
+                        .equals(Optional.of(instance.definition()));
+        if (installed && !pending) {
+            return;
+        }
+        cluster.await(PEER_LIMIT, () -> lackOfPeer(instance));
+        cluster.local().record(Observed.PENDING, instance.id());
+        set(instance, ServerVerb.MAINTENANCE);
+        cluster.poll(
+                        DRAIN_LIMIT,
+                        () -> unless(instance, Health.Server::isDrained, "still has requests"))
+                .ifPresent(problem -> progress.accept(problem + "; they are cut off"));
+        run(instance);
+        set(instance, ServerVerb.READY);
+        cluster.await(RETURN_LIMIT, () -> unless(instance, Health.Server::isUp, "is not up"));
+        cluster.local().record(Observed.PENDING, "");
+    }
+
+    /** The last instance that serves must not be taken away, unless it is the only one there is. */
+    private Optional<String> lackOfPeer(Instance instance) throws IOException {
+        PlatformSnapshot snapshot = cluster.snapshot();
+        List<Instance> peers =
+                Instance.all(new Observer(cluster).cib()).stream()
+                        .filter(
+                                each ->
+                                        each.application().equals(instance.application())
+                                                && !each.id().equals(instance.id()))
+                        .filter(each -> !Health.servers(snapshot, each).isEmpty())
+                        .toList();
+        boolean last =
+                Health.isServing(snapshot, instance)
+                        && !peers.isEmpty()
+                        && peers.stream().noneMatch(each -> Health.isServing(snapshot, each));
+        return Optional.of(
+                        "%s is the only instance of %s that serves"
+                                .formatted(instance.id(), instance.application()))
+                .filter(_ -> last);
+    }
+
+    private void set(Instance instance, ServerVerb verb) throws IOException {
+        for (Health.Server each : Health.servers(cluster.snapshot(), instance)) {
+            cluster.act(
+                    new Action.OfServer(
+                            Optional.of(each.balancer()),
+                            each.backend(),
+                            each.status().name(),
+                            verb));
+        }
+    }
+
+    private Optional<String> unless(
+            Instance instance, Predicate<Health.Server> wanted, String complaint)
+            throws IOException {
+        return Health.servers(cluster.snapshot(), instance).stream()
+                .filter(wanted.negate())
+                .map(
+                        each ->
+                                "for the balancer on %s, %s %s"
+                                        .formatted(each.balancer(), instance.id(), complaint))
+                .findFirst();
+    }
+
+    /** Installs an instance's definition, and waits until it passes its health check. */
+    private void run(Instance instance) throws IOException, InterruptedException {
+        Definitions definitions = new Definitions(cluster);
+        definitions.install(instance.definition(), instance.startTimeoutS());
+        if (trouble(instance).isPresent()) {
+            // The failure of another version would delay the start of this one.
+            cluster.run(List.of("resource", "cleanup", instance.id()), Map.of("-", ""));
+        }
+        try {
+            cluster.await(
+                    Duration.ofSeconds(instance.startTimeoutS()), () -> healthProblem(instance));
+        } catch (IOException unhealthy) {
+            throw new IOException(
+                    unhealthy.getMessage()
+                            + trouble(instance).map(text -> "\n" + text).orElse("")
+                            + "\nthe output of Tomcat or of a command is in agent-logs/%s.log, in its machine's state directory"
+                                    .formatted(instance.id()),
+                    unhealthy);
+        }
+    }
+
+    private Optional<String> trouble(Instance instance) throws IOException {
+        return Health.resource(cluster.snapshot(), instance.id())
+                .map(ClusterOverview.ResourceStatus::trouble)
+                .filter(text -> !text.isEmpty());
+    }
+
+    private Optional<String> healthProblem(Instance instance) throws IOException {
+        Optional<String> machine = Health.location(cluster.snapshot(), instance.id());
+        if (machine.isEmpty()) {
+            return Optional.of(instance.id() + " is not running");
+        }
+        String host =
+                desired.platform().applications().stream()
+                        .filter(each -> each.name().equals(instance.application()))
+                        .flatMap(each -> each.routing().host().stream())
+                        .findFirst()
+                        .orElse("localhost");
+        return cluster.machine(machine.get()).check(instance.health(), host);
+    }
+
+    /** The balancers have been reloaded without it, but finish the requests that they had sent. */
+    void retire(Instance instance) throws IOException, InterruptedException {
+        Optional<String> machine = Health.location(cluster.snapshot(), instance.id());
+        if (machine.isPresent()) {
+            MachineClient client = cluster.machine(machine.get());
+            cluster.poll(
+                            DRAIN_LIMIT,
+                            () ->
+                                    client.connections(instance.port()) == 0
+                                            ? Optional.empty()
+                                            : Optional.of(instance.id() + " still has connections"))
+                    .ifPresent(problem -> progress.accept(problem + "; they are cut off"));
+        }
+        new Definitions(cluster).delete(instance.id());
+        if (new Observer(cluster).entry(Observed.PENDING).equals(instance.id())) {
+            cluster.local().record(Observed.PENDING, "");
+        }
+    }
+}

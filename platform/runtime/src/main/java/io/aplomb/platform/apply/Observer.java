@@ -1,0 +1,62 @@
+package io.aplomb.platform.apply;
+
+import io.aplomb.api.platform.MachineStatus;
+import io.aplomb.api.platform.PlatformSnapshot;
+import io.aplomb.base.Diagnostics;
+import io.aplomb.cluster.cib.CibReader;
+import io.aplomb.cluster.model.Element;
+import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.node.MachineClient;
+import io.aplomb.platform.plan.Observed;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The reader of a cluster's state. */
+public record Observer(Cluster cluster) {
+    private static final Logger LOG = LoggerFactory.getLogger(Observer.class);
+
+    /** Examines the cluster and its machines, without changing anything. */
+    public Observed observe(Desired desired) throws IOException {
+        PlatformSnapshot snapshot = cluster.snapshot();
+        if (snapshot.cluster() == null) {
+            return Observed.nothing(snapshot.self());
+        }
+        MachineClient.State state = cluster.local().state();
+        Map<String, Map<String, String>> files = cluster.files();
+        Map<String, Observed.Machine> machines = new HashMap<>();
+        for (MachineStatus each : snapshot.machines()) {
+            String name = each.name();
+            try {
+                if (each.reachable()) {
+                    machines.put(
+                            name,
+                            new Observed.Machine(
+                                    state.addresses().getOrDefault(name, ""),
+                                    cluster.machine(name).present(desired.signs(name)),
+                                    files.getOrDefault(name, Map.of())));
+                }
+            } catch (IOException unreachable) {
+                LOG.warn("cannot examine {}: {}", name, unreachable.getMessage());
+            }
+        }
+        return new Observed(
+                snapshot, parse(state.cib()), state.secrets(), state.journal(), machines);
+    }
+
+    Element cib() throws IOException {
+        return parse(cluster.local().state().cib());
+    }
+
+    String entry(String key) throws IOException {
+        return cluster.local().state().journal().getOrDefault(key, "");
+    }
+
+    private static Element parse(String xml) throws IOException {
+        Diagnostics diagnostics = new Diagnostics();
+        return CibReader.read(xml, "the cluster's configuration", diagnostics)
+                .orElseThrow(() -> new IOException(diagnostics.render()));
+    }
+}

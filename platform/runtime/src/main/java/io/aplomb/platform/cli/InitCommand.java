@@ -1,0 +1,158 @@
+package io.aplomb.platform.cli;
+
+import io.aplomb.base.Suggestions;
+import io.aplomb.platform.apply.Source;
+import io.aplomb.platform.file.Answers;
+import io.aplomb.platform.file.Schema;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import picocli.CommandLine.ParseResult;
+
+/** The command {@code aplomb init}. It never replaces a file. Not thread-safe. */
+final class InitCommand {
+    private static final List<String> TEMPLATES = List.of("small", "full");
+
+    /** After this many invalid answers to a question, the input is not coming from a person. */
+    private static final int MAX_ATTEMPTS = 5;
+
+    private static final String MACHINE = "[^\\s=,]+=[0-9A-Fa-f:.]+";
+
+    private final String self;
+    private final BufferedReader in;
+    private final PrintStream out;
+
+    InitCommand(String self, InputStream in, PrintStream out) {
+        this.self = self;
+        this.in = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
+        this.out = out;
+    }
+
+    int run(ParseResult command) throws IOException {
+        if (command.hasMatchedOption(PlatformSpec.SCHEMA)) {
+            out.print(Schema.json());
+            return 0;
+        }
+        String file = PlatformSpec.file(command);
+        if (Files.exists(Path.of(file))) {
+            throw new IOException(file + " exists; edit it, or name another file");
+        }
+        if (command.hasMatchedOption(PlatformSpec.TEMPLATE)) {
+            Files.writeString(
+                    Path.of(file), template(command.matchedOptionValue(PlatformSpec.TEMPLATE, "")));
+            out.printf(
+                    "Wrote %s. Put your own names and addresses into it, and then run: aplomb plan %s%n",
+                    file, file);
+            return 0;
+        }
+        Files.writeString(Path.of(file), ask().file());
+        out.printf("Wrote %s.%n", file);
+        Source _ = Source.read(file);
+        out.printf(
+                "See what it means: aplomb plan %s%nBuild it:          aplomb apply %s%n",
+                file, file);
+        return 0;
+    }
+
+    static String template(String name) throws IOException {
+        if (!TEMPLATES.contains(name)) {
+            throw new IOException(
+                    "there is no template '%s'; %s"
+                            .formatted(name, Suggestions.advice(name, TEMPLATES)));
+        }
+        try (InputStream text = InitCommand.class.getResourceAsStream(name + ".yaml")) {
+            return new String(Objects.requireNonNull(text).readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    private Answers ask() throws IOException {
+        String name = ask("The platform's name", "platform", "[a-z][a-z0-9-]{0,23}");
+        Map<String, String> machines = new LinkedHashMap<>();
+        String listed =
+                ask(
+                        "The machines, as %s=ADDRESS NAME=ADDRESS ... (of three, the last only votes)"
+                                .formatted(self),
+                        "",
+                        "%1$s([\\s,]+%1$s)*".formatted(MACHINE));
+        for (String each : listed.split("[\\s,]+", -1)) {
+            machines.put(
+                    each.substring(0, each.indexOf('=')), each.substring(each.indexOf('=') + 1));
+        }
+        String address =
+                ask(
+                        "A free address on their network, for the clients",
+                        "",
+                        "[0-9A-Fa-f:.]+(/[0-9]+)?");
+        List<String> application = askApplication();
+        String engine =
+                ask(
+                        "The database: postgresql, mariadb, galera or none",
+                        "postgresql",
+                        "postgresql|mariadb|galera|none");
+        return new Answers(
+                name,
+                machines,
+                address,
+                application,
+                Optional.of(engine).filter(each -> !each.equals("none")));
+    }
+
+    private List<String> askApplication() throws IOException {
+        List<String> lines = new ArrayList<>();
+        switch (ask(
+                "How the application runs: command, tomcat or service",
+                "command",
+                "command|tomcat|service")) {
+            case "tomcat" -> {
+                lines.add("tomcat:");
+                lines.add("  war: " + text("Its web archive on this machine", ""));
+                lines.add("  home: " + text("Tomcat's directory on the machines", "/opt/tomcat"));
+            }
+            case "service" -> lines.add("service: " + text("The name of its systemd unit", ""));
+            default -> {
+                lines.add("command: " + text("Its command line", ""));
+                String files = text("Its directory on this machine, to copy to the others", "none");
+                if (!files.equals("none")) {
+                    lines.add("files: " + files);
+                }
+            }
+        }
+        lines.add("port: " + ask("Its port", "8080", "[0-9]{1,5}"));
+        lines.add("health: " + ask("The page that shows whether it works", "/", "/[\\w.~/-]*"));
+        return lines;
+    }
+
+    private String text(String question, String defaultAnswer) throws IOException {
+        return Answers.quoted(ask(question, defaultAnswer, ".+"));
+    }
+
+    private String ask(String question, String defaultAnswer, String pattern) throws IOException {
+        for (int i = 0; i < MAX_ATTEMPTS; i++) {
+            out.print(
+                    question + (defaultAnswer.isEmpty() ? "" : " [" + defaultAnswer + "]") + ": ");
+            out.flush();
+            String line = in.readLine();
+            if (line == null) {
+                break;
+            }
+            String answer = line.isBlank() ? defaultAnswer : line.strip();
+            if (answer.matches(pattern)) {
+                return answer;
+            }
+            out.printf("'%s' is not a possible answer.%n", answer);
+        }
+        throw new IOException(
+                "a question has no answer; to edit a file instead: aplomb init --template small");
+    }
+}

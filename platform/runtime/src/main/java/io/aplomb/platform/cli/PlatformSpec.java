@@ -1,0 +1,149 @@
+package io.aplomb.platform.cli;
+
+import io.aplomb.host.text.CliOptions;
+import io.aplomb.platform.drill.Fault;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.ParseResult;
+
+/** The command-line syntax of the platform commands. */
+public final class PlatformSpec {
+    /** The names of the commands. */
+    public static final List<String> NAMES = List.of("init", "plan", "apply", "drill");
+
+    /** The option that directs a command to a lab. */
+    public static final String LAB = "--lab";
+
+    /** The internal option that tells a drill inside a lab where the lab's sockets are. */
+    public static final String LAB_DIRECTORY = "--lab-directory";
+
+    static final String TEMPLATE = "--template";
+    static final String SCHEMA = "--schema";
+    static final String SHOW = "--show";
+    static final String CONFIRM = "--confirm";
+    static final String OVERWRITE = "--overwrite";
+    static final String NO_ROLLBACK = "--no-rollback";
+    static final String ONLY = "--only";
+    static final String PAGE = "--page";
+    static final String JSON = "--json";
+    static final String HTML = "--html";
+
+    private PlatformSpec() {}
+
+    /** Returns the syntax of the command with one of the {@link #NAMES}. */
+    public static CommandSpec of(String name) {
+        return switch (name) {
+            case "init" ->
+                    command(name, "Asks a few questions, and writes a platform file.")
+                            .addOption(
+                                    CliOptions.text(
+                                            TEMPLATE,
+                                            "small|full",
+                                            "Write this template instead of asking."))
+                            .addOption(
+                                    CliOptions.flag(
+                                            SCHEMA,
+                                            "Print the JSON Schema of platform files, for an editor."));
+            case "plan" ->
+                    command(
+                                    name,
+                                    "Shows what apply would change, and the single points of failure.")
+                            .addOption(
+                                    CliOptions.flag(
+                                            SHOW,
+                                            "Also print the generated configurations and commands."))
+                            .addOption(lab());
+            case "apply" ->
+                    command(name, "Makes the machines match a platform file.")
+                            .addOption(
+                                    list(
+                                            CONFIRM,
+                                            "NAME",
+                                            "Accept the consequence that plan lists under this name."))
+                            .addOption(
+                                    list(
+                                            OVERWRITE,
+                                            "NODE:DIRECTORY",
+                                            "Let a new replica replace the data in this directory."))
+                            .addOption(
+                                    CliOptions.flag(
+                                            NO_ROLLBACK,
+                                            "If a step fails, leave everything as it is."))
+                            .addOption(lab());
+            default -> drill();
+        };
+    }
+
+    private static CommandSpec drill() {
+        return command(
+                        "drill",
+                        "Fails each part of a platform in turn, and reports what clients notice.")
+                .addOption(lab())
+                .addOption(list(CONFIRM, "NAME", "Drill the real platform of this name."))
+                .addOption(
+                        list(
+                                ONLY,
+                                "KIND",
+                                "Cause only these: "
+                                        + Arrays.stream(Fault.Kind.values())
+                                                .map(Fault.Kind::label)
+                                                .collect(Collectors.joining(", "))
+                                        + "."))
+                .addOption(
+                        list(
+                                PAGE,
+                                "PATH",
+                                "Request this page (default: the first page of each application)."))
+                .addOption(CliOptions.text(JSON, "FILE", "Also write the report as JSON."))
+                .addOption(
+                        CliOptions.text(
+                                HTML, "FILE", "Also write the report as a page with a chart."))
+                .addOption(
+                        OptionSpec.builder(LAB_DIRECTORY)
+                                .type(String.class)
+                                .arity("1")
+                                .hidden(true)
+                                .build());
+    }
+
+    /** Returns the file that a command line names. */
+    public static String file(ParseResult command) {
+        return command.matchedPositionalValue(0, "platform.yaml");
+    }
+
+    static List<String> values(ParseResult command, String option) {
+        return command.matchedOptionValue(option, List.of());
+    }
+
+    private static CommandSpec command(String name, String about) {
+        CommandSpec command = CommandSpec.create().name(name);
+        command.usageMessage().description(about);
+        return command.addPositional(
+                PositionalParamSpec.builder()
+                        .index("0")
+                        .arity("0..1")
+                        .type(String.class)
+                        .paramLabel("FILE")
+                        .description("The platform file (default: platform.yaml).")
+                        .build());
+    }
+
+    private static OptionSpec lab() {
+        return CliOptions.flag(LAB, "Use the lab that 'aplomb lab up FILE' has started.");
+    }
+
+    private static OptionSpec list(String name, String label, String about) {
+        return OptionSpec.builder(name)
+                .type(List.class)
+                .auxiliaryTypes(String.class)
+                .arity("1")
+                .splitRegex(",")
+                .paramLabel(label)
+                .description(about)
+                .build();
+    }
+}

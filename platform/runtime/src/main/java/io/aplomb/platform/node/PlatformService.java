@@ -1,0 +1,93 @@
+package io.aplomb.platform.node;
+
+import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.daemon.DaemonService;
+import io.aplomb.host.control.MachineService;
+import io.aplomb.host.control.PlatformJson;
+import io.aplomb.platform.compile.Artifact;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** The service that answers a {@link MachineClient}. Thread-safe. */
+public final class PlatformService implements DaemonService {
+    static final String NAME = "platform";
+
+    /** The requests. */
+    enum Request {
+        STATE,
+        RECORD,
+        DATABASE_PASSWORD,
+        APPLYING,
+        SIGNS,
+        APPEND,
+        UNPACK,
+        PRUNE,
+        OWN,
+        CHECK,
+        CONNECTIONS,
+        KILL
+    }
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public MachineService open(Path state, Supplier<Optional<ClusterNode>> node) {
+        Handler handler =
+                new Handler(
+                        state, new Journal(state, node), new Releases(Path.of(Artifact.RELEASES)));
+        return request -> {
+            try {
+                return handler.handle(
+                        Request.valueOf(request.getFirst()), request.subList(1, request.size()));
+            } catch (IllegalArgumentException invalid) {
+                throw new IOException(
+                        "invalid request; the machine may run another version", invalid);
+            } catch (InterruptedException interrupted) {
+                Thread.currentThread().interrupt();
+                throw new IOException("the daemon is shutting down", interrupted);
+            }
+        };
+    }
+
+    private record Handler(Path state, Journal journal, Releases releases) {
+        String handle(Request request, List<String> arguments)
+                throws IOException, InterruptedException {
+            Object result = "";
+            switch (request) {
+                case STATE -> result = PlatformJson.write(journal.state());
+                case RECORD -> journal.record(arguments.get(0), arguments.get(1));
+                case DATABASE_PASSWORD -> result = journal.databasePassword();
+                case APPLYING -> result = ApplyLock.isHeld(state);
+                case SIGNS -> result = String.join("\n", LocalSystem.present(arguments));
+                case APPEND ->
+                        releases.append(
+                                arguments.get(0),
+                                Long.parseLong(arguments.get(1)),
+                                Base64.getDecoder().decode(arguments.get(2)));
+                case UNPACK -> releases.unpack(arguments.getFirst());
+                case PRUNE -> releases.prune(Set.copyOf(arguments));
+                case OWN ->
+                        LocalSystem.own(
+                                Path.of(arguments.getFirst()),
+                                arguments.subList(1, arguments.size()));
+                case CHECK ->
+                        result =
+                                LocalSystem.check(URI.create(arguments.get(0)), arguments.get(1))
+                                        .orElse("");
+                case CONNECTIONS ->
+                        result = TcpSockets.connections(Integer.parseInt(arguments.getFirst()));
+                case KILL -> TcpSockets.killListeners(Integer.parseInt(arguments.getFirst()));
+            }
+            return result.toString();
+        }
+    }
+}

@@ -1,0 +1,145 @@
+package io.aplomb.platform.trial;
+
+import io.aplomb.host.probe.Endpoint;
+import io.aplomb.host.probe.HttpProbe;
+import io.aplomb.host.security.InsecureTrustManager;
+import io.aplomb.monitoring.timeline.ProbeSeries;
+import io.aplomb.platform.drill.Report;
+import io.aplomb.platform.model.Entry;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.URI;
+import java.security.GeneralSecurityException;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+
+/**
+ * The HTTP clients of one trial. They send requests at a fixed rate, whatever becomes of earlier
+ * ones, each on a new connection, and never retry. Thread-safe.
+ */
+final class RequestLoad implements AutoCloseable {
+    /** As in {@code aplomb probe}: a request that has lost a packet takes longer than this. */
+    static final long SLOW_MS = 900;
+
+    private static final long INTERVAL_MS = 50;
+
+    /** Longer than the balancers hold a request. It also bounds the requests in progress. */
+    private static final int TIMEOUT_MS = 15_000;
+
+    private static final int SERVER_ERROR = 500;
+
+    /** A URL, and the name by which clients know its host. */
+    record Page(URI url, String host) {}
+
+    private final List<Page> pages;
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    private final ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor();
+    private final ProbeSeries series = new ProbeSeries();
+
+    // The following fields are guarded by this.
+    private long sent;
+    private long failed;
+    private long slow;
+    private long longestNs;
+    private long outageNs;
+    private OptionalLong outageSinceNs = OptionalLong.empty();
+    private String firstFailure = "";
+
+    /** Starts the clients, which request the pages in turn. */
+    RequestLoad(List<Page> pages) {
+        this.pages = List.copyOf(pages);
+        var _ = timer.scheduleWithFixedDelay(this::send, 0, INTERVAL_MS, TimeUnit.MILLISECONDS);
+    }
+
+    private synchronized void send() {
+        Page page = pages.get((int) (sent++ % pages.size()));
+        long startNs = System.nanoTime();
+        ProbeSeries.Attempt attempt = series.begin(startNs);
+        clients.execute(() -> ended(attempt, startNs, fetch(page)));
+    }
+
+    /** Requests a page, and returns the failure. The cookie makes the request bypass a cache. */
+    static Optional<String> fetch(Page page) {
+        boolean tls = page.url().getScheme().equals("https");
+        int port =
+                page.url().getPort() > 0
+                        ? page.url().getPort()
+                        : tls ? Entry.HTTPS_PORT : Entry.HTTP_PORT;
+        String request =
+                "GET %s HTTP/1.1\r\nHost: %s\r\nCookie: aplomb-drill=1\r\nUser-Agent: aplomb-drill\r\nConnection: close\r\n\r\n"
+                        .formatted(page.url().getRawPath(), page.host());
+        try (Socket plain = Endpoint.of(page.url().getHost(), port, TIMEOUT_MS).connect();
+                Socket socket = tls ? encrypted(plain, page.host()) : plain) {
+            int status = HttpProbe.fetchBody(socket, request).status();
+            return status < SERVER_ERROR ? Optional.empty() : Optional.of("status " + status);
+        } catch (IOException | GeneralSecurityException failure) {
+            return Optional.of(String.valueOf(failure.getMessage()));
+        }
+    }
+
+    /** The drill measures availability, and sends nothing confidential. */
+    private static Socket encrypted(Socket plain, String host)
+            throws IOException, GeneralSecurityException {
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(null, new TrustManager[] {new InsecureTrustManager()}, null);
+        return context.getSocketFactory().createSocket(plain, host, plain.getPort(), true);
+    }
+
+    private synchronized void ended(
+            ProbeSeries.Attempt attempt, long startNs, Optional<String> failure) {
+        long nowNs = System.nanoTime();
+        boolean isSlow =
+                failure.isEmpty() && TimeUnit.NANOSECONDS.toMillis(nowNs - startNs) > SLOW_MS;
+        longestNs = Math.max(longestNs, nowNs - startNs);
+        slow += isSlow ? 1 : 0;
+        if (failure.isPresent() && failed++ == 0) {
+            firstFailure = failure.get();
+        }
+        for (ProbeSeries.Transition each :
+                series.end(attempt, nowNs, isSlow ? Optional.of("slow") : failure)) {
+            switch (each) {
+                case ProbeSeries.Transition.Stopped it ->
+                        outageSinceNs = OptionalLong.of(it.atNs());
+                case ProbeSeries.Transition.Recovered it -> {
+                    outageNs += it.outageNs();
+                    outageSinceNs = OptionalLong.empty();
+                }
+            }
+        }
+    }
+
+    /** Returns whether there is no outage, and no request is waiting for long. */
+    synchronized boolean isServed() {
+        return outageSinceNs.isEmpty() && series.waiting() * INTERVAL_MS < SLOW_MS;
+    }
+
+    /** Ends the clients, and returns their measurements. */
+    Report.Requests finish() {
+        long endNs = System.nanoTime();
+        close();
+        synchronized (this) {
+            long totalNs = outageNs + Math.max(0, endNs - outageSinceNs.orElse(endNs));
+            return new Report.Requests(
+                    sent,
+                    failed,
+                    slow,
+                    TimeUnit.NANOSECONDS.toMillis(totalNs),
+                    TimeUnit.NANOSECONDS.toMillis(longestNs),
+                    firstFailure);
+        }
+    }
+
+    /** Sends no more requests, and waits for those in progress. */
+    @Override
+    public void close() {
+        timer.close();
+        clients.close();
+    }
+}

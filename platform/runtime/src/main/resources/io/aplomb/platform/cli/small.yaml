@@ -1,0 +1,12 @@
+# An application on two machines, with a replicated database and a witness.
+name: portal
+machines: {node1: 192.0.2.11, node2: 192.0.2.12, node3: 192.0.2.13} # as uname -n prints them
+witness: node3                  # votes, and runs nothing
+entry: {address: 192.0.2.100}   # a free address, which the clients use
+applications:
+  web:
+    on: [node1, node2]
+    files: web                  # a directory beside this file, which is copied to the machines
+    command: python3 server.py  # runs in that directory, and listens on $PORT
+    health: /health
+database: {engine: postgresql, on: [node1, node2]}

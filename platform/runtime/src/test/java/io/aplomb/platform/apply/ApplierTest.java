@@ -1,0 +1,388 @@
+package io.aplomb.platform.apply;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.aplomb.platform.model.Platform;
+import io.aplomb.platform.plan.Observed;
+import io.aplomb.platform.plan.Plan;
+import io.aplomb.platform.plan.Step;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests whole runs of {@code aplomb apply} on a {@link FakeCluster}, which checks each change. */
+class ApplierTest {
+    private static final String SMALL =
+            """
+            name: portal
+            machines: {n1: 192.0.2.11, n2: 192.0.2.12, n3: 192.0.2.13, w: 192.0.2.14}
+            witness: w
+            entry: {address: 192.0.2.100}
+            applications:
+              web: {on: [n1, n2], files: web, command: ./server}
+            database: {engine: postgresql, on: [n1, n2]}
+            """;
+    private static final String TWO_SITES =
+            SMALL
+                    + """
+                    recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100, applications: r1, database: r1}
+                    """;
+
+    @TempDir private Path directory;
+    private FakeCluster cluster = new FakeCluster("n1");
+    private final List<String> printed = new ArrayList<>();
+    private final Set<String> confirmed = new HashSet<>();
+
+    @BeforeEach
+    void writeFirstVersion() throws IOException {
+        release("one");
+    }
+
+    private void release(String text) throws IOException {
+        Files.writeString(
+                Files.createDirectories(directory.resolve("web")).resolve("server"), text);
+    }
+
+    /** Applies a file, and returns the descriptions of the steps. */
+    private List<String> apply(String yaml) throws Exception {
+        printed.clear();
+        cluster.log.clear();
+        Source source =
+                Source.read(Files.writeString(directory.resolve("platform.yaml"), yaml).toString());
+        Platform site = source.contents().siteOf(cluster.snapshot().self()).orElseThrow();
+        Applier.Options options =
+                new Applier.Options(
+                        each -> confirmed.contains(each.name()), List.of(), true, false);
+        new Applier(cluster, source, source.compile(site), options, printed::add).apply();
+        return printed.stream()
+                .filter(line -> line.startsWith("["))
+                .map(line -> line.replaceAll("^\\[.*?] | \\([0-9a-f]{16}\\)$", ""))
+                .toList();
+    }
+
+    private void assertConverged(String yaml) throws Exception {
+        assertThat(apply(yaml)).isEmpty();
+        assertThat(cluster.log).isEmpty();
+        assertThat(printed).noneMatch(line -> line.startsWith("Warning"));
+        assertThat(cluster.serversInMaintenance()).isEmpty();
+    }
+
+    @Test
+    void emptyMachines_getThePlatform_andASecondRunChangesNothing() throws Exception {
+        assertThat(apply(SMALL))
+                .containsExactly(
+                        "form the cluster portal of n1, n2, n3",
+                        "add w as the witness",
+                        "generate the secret database-password",
+                        "copy web to n1",
+                        "copy web to n2",
+                        "set up the database on n1, n2",
+                        "wait for the database's replicas",
+                        "install haproxy.cfg on n1, n2",
+                        "start web-n1-8080",
+                        "start web-n2-8080",
+                        "update haproxy.cfg on n1, n2",
+                        "add the address 192.0.2.100");
+        assertThat(printed).contains("web is at http://192.0.2.100/");
+        assertConverged(SMALL);
+    }
+
+    @Test
+    void newVersion_replacesOneInstanceAtATime_andKeepsThePreviousRelease() throws Exception {
+        apply(SMALL);
+        release("two");
+        apply(SMALL);
+        release("three");
+
+        assertThat(apply(SMALL))
+                .containsExactly(
+                        "copy web to n1",
+                        "copy web to n2",
+                        "drain, update and check web-n1-8080",
+                        "drain, update and check web-n2-8080");
+        assertThat(cluster.releases).hasSize(4);
+        assertConverged(SMALL);
+    }
+
+    @Test
+    void unhealthyVersion_reachesOnlyOneInstance_andIsRolledBack() throws Exception {
+        apply(SMALL);
+        String before = cluster.configuration();
+
+        assertThatThrownBy(() -> apply(SMALL.replace("./server", "./broken")))
+                .hasMessageContainingAll(
+                        "cannot drain, update and check web-n1-8080",
+                        "after 120 s",
+                        "have been rolled back");
+
+        assertThat(cluster.log).noneMatch(line -> line.contains("n2-8080"));
+        assertThat(cluster.configuration()).isEqualTo(before);
+        assertConverged(SMALL);
+    }
+
+    @Test
+    void lateFailure_undoesTheEarlierSteps() throws Exception {
+        apply(SMALL);
+        String before = cluster.configuration();
+        var files = cluster.files();
+        cluster.refused = "backup schedule state";
+
+        assertThatThrownBy(
+                        () ->
+                                apply(
+                                        SMALL.replace(
+                                                        "[n1, n2], files",
+                                                        "[n1, n2, n3], environment: {A: b}, files")
+                                                + "alerts: {mail: a@example.org}\nbackups: {to: /backups}\n"))
+                .hasMessageContaining("have been rolled back");
+
+        assertThat(cluster.configuration().replace("    <alerts/>\n", "")).isEqualTo(before);
+        assertThat(cluster.files())
+                .containsAllEntriesOf(files)
+                .containsEntry("n3", Map.of("haproxy.cfg", ""));
+        assertThat(cluster.log).contains("backup remove database");
+        assertConverged(SMALL);
+    }
+
+    @Test
+    void firstRun_killedAfterAnyChange_isFinishedByTheNext() throws Exception {
+        apply(SMALL);
+        String expected = cluster.configuration();
+        int changes = cluster.log.size();
+        for (int i = 0; i < changes; i++) {
+            cluster = new FakeCluster("n1");
+            killAndResume(i, SMALL);
+            assertThat(cluster.configuration()).isEqualTo(expected);
+        }
+    }
+
+    @Test
+    void rollout_killedAfterAnyChange_isFinishedByTheNext() throws Exception {
+        apply(SMALL);
+        release("two");
+        apply(SMALL);
+        int changes = cluster.log.size();
+        for (int i = 0; i < changes; i++) {
+            release("version " + i);
+            killAndResume(i, SMALL);
+        }
+    }
+
+    private void killAndResume(int change, String yaml) throws Exception {
+        cluster.killedAfter = change;
+        assertThatThrownBy(() -> apply(yaml)).isInstanceOf(FakeCluster.Killed.class);
+        cluster.killedAfter = -1;
+        apply(yaml);
+        assertConverged(yaml);
+    }
+
+    @Test
+    void movedApplication_startsBeforeTheBalancersChange_andStopsAfterwards() throws Exception {
+        apply(SMALL);
+        String moved = SMALL.replace("[n1, n2], files", "[n2, n3], files");
+
+        assertThat(apply(moved))
+                .containsExactly(
+                        "copy web to n3",
+                        "install haproxy.cfg on n3",
+                        "start web-n3-8080",
+                        "update haproxy.cfg on n2",
+                        "update haproxy.cfg on n3",
+                        "change the address 192.0.2.100",
+                        "remove haproxy.cfg on n1",
+                        "stop and remove web-n1-8080");
+        assertConverged(moved);
+    }
+
+    @Test
+    void newParameter_isAppliedOnce() throws Exception {
+        apply(SMALL.replace("files: web, ", ""));
+
+        assertThat(apply(SMALL)).contains("drain, update and check web-n2-8080");
+        assertConverged(SMALL);
+    }
+
+    @Test
+    void otherPort_isReachedWithoutAnOutage() throws Exception {
+        apply(SMALL);
+        String changed = SMALL.replace("files: web", "files: web, port: 9000");
+
+        assertThat(apply(changed))
+                .startsWith("start web-n1-9000")
+                .endsWith("stop and remove web-n2-8080");
+        assertConverged(changed);
+    }
+
+    @Test
+    void newMachineAndReplica_areOneEditEach() throws Exception {
+        apply(SMALL);
+        String grown =
+                SMALL.replace("w: 192", "n4: 192.0.2.15, w: 192")
+                        .replace("on: [n1, n2]}", "on: [n1, n2, n4]}");
+
+        assertThat(apply(grown))
+                .containsExactly(
+                        "add n4 to the cluster",
+                        "add a replica on n4",
+                        "wait for the database's replicas");
+        assertConverged(grown);
+    }
+
+    @Test
+    void sickInstance_isReplacedFirst_soTheHealthyOneKeepsServing() throws Exception {
+        apply(SMALL);
+        cluster.sick.add("web-n2-8080");
+        release("two");
+
+        assertThatThrownBy(() -> apply(SMALL))
+                .hasMessageContaining("cannot drain, update and check web-n2-8080");
+        assertThat(cluster.log).noneMatch(line -> line.contains("n1-8080"));
+    }
+
+    @Test
+    void lastServingInstance_isNotTakenAway() throws Exception {
+        String two = SMALL.replace("[n1, n2], files", "[n1, n2], port: 9000, files");
+        apply(two);
+        cluster.sick.add("web-n2-9000");
+        cluster.journal.put(Observed.PENDING, "web-n1-9000");
+
+        assertThatThrownBy(() -> apply(two))
+                .hasMessageContaining("web-n1-9000 is the only instance of web that serves");
+    }
+
+    @Test
+    void removedDatabase_needsItsName_beforeAnyChange() throws Exception {
+        apply(SMALL);
+        String without = SMALL.replaceFirst("database: .*\n", "");
+
+        assertThatThrownBy(() -> apply(without))
+                .hasMessageContainingAll("the database on n1, n2 stops", "--confirm db:database");
+        assertThat(cluster.log).isEmpty();
+
+        confirmed.add("db:database");
+        assertThat(apply(without)).endsWith("remove the database from the cluster");
+        assertConverged(without);
+    }
+
+    @Test
+    void foreignConfiguration_isReplacedOnlyByName_andOtherwiseLeftAlone() throws Exception {
+        cluster.files.put("n2", new HashMap<>(Map.of("haproxy.cfg", "listen mine\n")));
+        cluster.files.put("n3", new HashMap<>(Map.of("haproxy.cfg", "listen mine\n")));
+
+        assertThatThrownBy(() -> apply(SMALL)).hasMessageContaining("--confirm n2:haproxy.cfg");
+
+        confirmed.add("n2:haproxy.cfg");
+        apply(SMALL);
+        assertThat(cluster.files()).containsEntry("n3", Map.of("haproxy.cfg", "listen mine\n"));
+    }
+
+    @Test
+    void impossibleChanges_areAllReported_andNothingChanges() throws Exception {
+        apply(SMALL);
+        cluster.lacking.add("mariadbd");
+        cluster.offline.add("w");
+
+        assertThatThrownBy(
+                        () ->
+                                apply(
+                                        SMALL.replace(
+                                                        "postgresql, on: [n1, n2]",
+                                                        "mariadb, on: [n1, n3]")
+                                                .replace("  web:", "  shop:")
+                                                .replace(".13", ".33")))
+                .hasMessageContainingAll(
+                        "cannot be changed to '--engine mariadb",
+                        "the database has a server on n2",
+                        "shop-n1-8080 needs port 8080, which web-n1-8080 uses",
+                        "n3 has the address 192.0.2.13 in the cluster",
+                        "w is unreachable",
+                        "n1 lacks the package mariadb-server");
+        assertThat(cluster.log).isEmpty();
+    }
+
+    @Test
+    void disabledInstance_staysDisabled_andBlocksOnlyItsOwnChange() throws Exception {
+        apply(SMALL);
+        cluster.pcs(List.of("resource", "disable", "web-n2-8080"));
+
+        assertThat(apply(SMALL)).isEmpty();
+        release("two");
+        assertThatThrownBy(() -> apply(SMALL)).hasMessageContaining("web-n2-8080 is disabled");
+    }
+
+    @Test
+    void secondRunElsewhere_isRefused() throws Exception {
+        apply(SMALL);
+        cluster.applying = "n2";
+
+        assertThatThrownBy(() -> apply(SMALL)).hasMessage("aplomb apply is running on n2");
+    }
+
+    @Test
+    void sharedFiles_areMountedBeforeAnInstanceStarts_andUnmountedAfterItStops() throws Exception {
+        String shared = SMALL + "files: {on: [n1, n2], disk: /bricks, mount: /srv/documents}\n";
+        apply(shared);
+        assertConverged(shared);
+        String moved = shared.replace("[n1, n2], files", "[n2, n3], files");
+        String mounts = "change the machines that mount the shared files";
+
+        assertThat(apply(moved))
+                .containsSubsequence(
+                        mounts, "start web-n3-8080", "stop and remove web-n1-8080", mounts);
+        assertConverged(moved);
+    }
+
+    @Test
+    void mainSite_sharesItsDataOnceItIsLinked() throws Exception {
+        apply(TWO_SITES);
+        assertThat(printed).contains("Note: next, apply the file on r1, for the recovery site");
+        cluster.linked = true;
+
+        apply(TWO_SITES);
+
+        assertThat(cluster.log)
+                .containsSubsequence(
+                        "site add database database",
+                        "site add secret database-password",
+                        "site add resource web-n2-8080",
+                        "site set entry-address=192.0.2.100");
+        assertConverged(TWO_SITES);
+    }
+
+    @Test
+    void recoverySite_linksFirst_andThenDefinesInstancesThatDoNotStart() throws Exception {
+        cluster = new FakeCluster("r1");
+        cluster.active = false;
+        assertThat(apply(TWO_SITES))
+                .containsExactly("form the cluster far of r1", "link this site to n1");
+        Source source = Source.read(directory.resolve("platform.yaml").toString());
+        Plan plan =
+                Plan.of(
+                        source.compile(source.contents().sites().getLast()),
+                        new Observer(cluster)
+                                .observe(source.compile(source.contents().sites().getLast())),
+                        false);
+
+        assertThat(plan.changes())
+                .map(Step::description)
+                .containsSubsequence(
+                        "copy the database on r1",
+                        "add web-r1-8080",
+                        "run web-r1-8080 only while this site is active");
+        assertThat(plan.changes())
+                .filteredOn(each -> each.description().equals("add web-r1-8080"))
+                .singleElement()
+                .asString()
+                .contains("target-role", "Stopped");
+    }
+}

@@ -1,0 +1,505 @@
+package io.aplomb.platform.apply;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.api.platform.Action;
+import io.aplomb.api.platform.ClusterOverview;
+import io.aplomb.api.platform.ClusterOverview.NodeState;
+import io.aplomb.api.platform.ClusterOverview.NodeStatus;
+import io.aplomb.api.platform.ClusterOverview.ResourceStatus;
+import io.aplomb.api.platform.DatabaseStatus;
+import io.aplomb.api.platform.MachineStatus;
+import io.aplomb.api.platform.PlatformSnapshot;
+import io.aplomb.api.platform.ProxyStatus;
+import io.aplomb.api.platform.ProxyStatus.BackendStatus;
+import io.aplomb.api.platform.ProxyStatus.ServerStatus;
+import io.aplomb.api.platform.ProxyStatus.Traffic;
+import io.aplomb.api.platform.SiteStatus;
+import io.aplomb.api.platform.VolumeStatus;
+import io.aplomb.base.Diagnostics;
+import io.aplomb.cluster.cib.CibReader;
+import io.aplomb.cluster.cib.CibWriter;
+import io.aplomb.cluster.model.Element;
+import io.aplomb.cluster.pcs.AgentCatalog;
+import io.aplomb.cluster.pcs.CibPush;
+import io.aplomb.cluster.pcs.Pcs;
+import io.aplomb.cluster.pcs.PcsRequest;
+import io.aplomb.cluster.pcs.PcsResult;
+import io.aplomb.host.control.PlatformJson;
+import io.aplomb.platform.compile.Definition;
+import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.compile.Instance;
+import io.aplomb.platform.node.MachineClient;
+import io.aplomb.platform.plan.Health;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * A cluster in memory, on a virtual clock. Its configuration is changed by the real pcs code. An
+ * instance is healthy if its machine has its files and a route to the database, and its definition
+ * does not contain the word "broken". Every change is checked for what would make a request fail.
+ */
+final class FakeCluster implements Cluster {
+    private static final Pattern SERVER =
+            Pattern.compile("server (\\S+) (\\d+\\.\\d+\\.\\d+\\.\\d+:\\d+)");
+    private static final Pattern RELEASE = Pattern.compile("/srv/aplomb/releases/([0-9a-f]+)");
+
+    /** The changes so far, as command lines and similar texts. */
+    final List<String> log = new ArrayList<>();
+
+    final Map<String, String> journal = new HashMap<>();
+    final Map<String, Map<String, String>> files = new HashMap<>();
+    final Set<String> lacking = new HashSet<>();
+    final Set<String> offline = new HashSet<>();
+
+    /** The resources that fail their health checks, whatever their definitions. */
+    final Set<String> sick = new HashSet<>();
+
+    /** The releases, as {@code MACHINE DIGEST}. */
+    final Set<String> releases = new TreeSet<>();
+
+    /** The change after which the command dies, as an index into {@link #log}. */
+    int killedAfter = -1;
+
+    /** The beginning of the changes that are refused. */
+    String refused = "nothing";
+
+    String applying = "";
+    boolean linked;
+    boolean active = true;
+
+    private final String self;
+    private String name = "";
+    private final Map<String, String> addresses = new LinkedHashMap<>();
+    private final Set<String> witnesses = new HashSet<>();
+    private final Set<String> secrets = new HashSet<>();
+    private final List<String> databaseNodes = new ArrayList<>();
+    private boolean hasVolume;
+
+    /** The time at which the last request ends, for each server in maintenance. */
+    private final Map<String, Long> drainedAtMs = new HashMap<>();
+
+    private Element cib =
+            parse(
+                    "<cib validate-with='pacemaker-3.9'><configuration><crm_config/><nodes/><resources/><constraints/></configuration><status/></cib>");
+    private List<Instance> instances = List.of();
+    private boolean serving;
+    private long nowMs;
+
+    /** The death of the command. */
+    static final class Killed extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
+
+    FakeCluster(String self) {
+        this.self = self;
+    }
+
+    private static Element parse(String xml) {
+        Diagnostics diagnostics = new Diagnostics();
+        return CibReader.read(xml, "cib", diagnostics)
+                .orElseThrow(() -> new AssertionError(diagnostics.render()));
+    }
+
+    String configuration() {
+        return CibWriter.write(cib);
+    }
+
+    Set<String> serversInMaintenance() {
+        return drainedAtMs.keySet();
+    }
+
+    private interface Change {
+        void make() throws IOException;
+    }
+
+    private void change(String description, Change change) throws IOException {
+        if (description.startsWith(refused)) {
+            throw new IOException("refused by the test");
+        }
+        change.make();
+        log.add(description);
+        instances = Instance.all(cib);
+        boolean nowServing =
+                servers(holder()).stream().anyMatch(each -> each.status().equals("UP"));
+        assertThat(nowServing || !serving || !active)
+                .as("the service continues after: %s", description)
+                .isTrue();
+        serving = nowServing;
+        if (log.size() - 1 == killedAfter) {
+            throw new Killed();
+        }
+    }
+
+    private String holder() {
+        Matcher first =
+                Pattern.compile("operation=\"ne\"[^>]*? value=\"([^\"]+)\"")
+                        .matcher(
+                                Definition.find(cib, "entry-address")
+                                        .map(FakeCluster::xml)
+                                        .orElse(""));
+        return first.find() ? first.group(1) : "";
+    }
+
+    private static String xml(Definition definition) {
+        return definition.elements().stream().map(CibWriter::write).collect(Collectors.joining());
+    }
+
+    private String balancerText(String machine) {
+        return files.getOrDefault(machine, Map.of()).getOrDefault(Desired.HAPROXY, "");
+    }
+
+    private boolean isHealthy(Instance instance) {
+        String xml = xml(instance.definition());
+        return active
+                && !xml.contains("broken")
+                && !sick.contains(instance.id())
+                && RELEASE.matcher(xml)
+                        .results()
+                        .allMatch(
+                                each -> releases.contains(instance.machine() + " " + each.group(1)))
+                && (!xml.contains("DATABASE_HOST")
+                        || instance.machine().isEmpty()
+                        || balancerText(instance.machine()).contains("listen database"));
+    }
+
+    private List<ServerStatus> servers(String balancer) {
+        return SERVER.matcher(balancerText(balancer))
+                .results()
+                .map(each -> server(balancer, each.group(1), each.group(2)))
+                .toList();
+    }
+
+    private ServerStatus server(String balancer, String server, String address) {
+        Long drainedMs = drainedAtMs.get(balancer + " " + server);
+        boolean up =
+                instances.stream().anyMatch(each -> each.hasAddress(address) && isHealthy(each));
+        String status = drainedMs != null ? "MAINT" : up ? "UP" : "DOWN";
+        Traffic traffic =
+                new Traffic(
+                        drainedMs == null ? up ? 1 : 0 : nowMs < drainedMs ? 1 : 0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0);
+        return new ServerStatus(server, address, status, "", 1, false, 0, 0, 0, 0, traffic);
+    }
+
+    @Override
+    public PlatformSnapshot snapshot() {
+        if (name.isEmpty()) {
+            return new PlatformSnapshot(nowMs, self, self, null, List.of());
+        }
+        List<ResourceStatus> resources = new ArrayList<>();
+        instances.forEach(
+                each ->
+                        resources.add(
+                                started(
+                                        each.id(),
+                                        each.machine().isEmpty() ? holder() : each.machine())));
+        resources.add(started("entry-address", holder()));
+        List<NodeStatus> nodes =
+                addresses.keySet().stream()
+                        .map(
+                                each ->
+                                        new NodeStatus(
+                                                each,
+                                                offline.contains(each)
+                                                        ? NodeState.OFFLINE
+                                                        : NodeState.ONLINE,
+                                                witnesses.contains(each),
+                                                List.of()))
+                        .toList();
+        ClusterOverview cluster =
+                new ClusterOverview(true, "", self, false, nodes, resources)
+                        .withDatabases(databaseNodes.isEmpty() ? List.of() : List.of(database()))
+                        .withVolumes(
+                                hasVolume
+                                        ? List.of(
+                                                new VolumeStatus(
+                                                        "files", "gluster", "healthy", "", "",
+                                                        List.of(), List.of(), List.of()))
+                                        : List.of())
+                        .withSite(
+                                linked
+                                        ? new SiteStatus(
+                                                name,
+                                                "",
+                                                "other",
+                                                "",
+                                                0,
+                                                active ? name : "other",
+                                                1,
+                                                "",
+                                                List.of(),
+                                                List.of())
+                                        : null);
+        return new PlatformSnapshot(
+                nowMs, name, self, cluster, addresses.keySet().stream().map(this::status).toList());
+    }
+
+    private static ResourceStatus started(String id, String machine) {
+        return new ResourceStatus(
+                id, "", "", machine.isEmpty() ? "Stopped" : "Started", List.of(machine), true, "");
+    }
+
+    private DatabaseStatus database() {
+        List<DatabaseStatus.DatabaseMember> members =
+                databaseNodes.stream()
+                        .map(
+                                each ->
+                                        new DatabaseStatus.DatabaseMember(
+                                                each, "streaming", true, "", 0, "", ""))
+                        .toList();
+        return new DatabaseStatus(
+                "database",
+                "postgresql",
+                1,
+                "serving",
+                databaseNodes.getFirst(),
+                false,
+                true,
+                List.of(),
+                Optional.empty(),
+                members);
+    }
+
+    private MachineStatus status(String machine) {
+        BackendStatus backend =
+                new BackendStatus(
+                        "web",
+                        "http",
+                        "UP",
+                        0,
+                        0,
+                        new Traffic(0, 0, 0, 0, 0, 0, 0, 0, 0, 0),
+                        servers(machine),
+                        0);
+        ProxyStatus proxy =
+                new ProxyStatus(1, List.of(), 0, 0, 0, List.of(), List.of(backend), List.of());
+        return new MachineStatus(
+                machine,
+                !offline.contains(machine),
+                "",
+                1,
+                0,
+                0,
+                0,
+                balancerText(machine).isEmpty() ? List.of() : List.of(proxy),
+                List.of(),
+                List.of(),
+                List.of());
+    }
+
+    @Override
+    public MachineClient machine(String machine) {
+        return new MachineClient(
+                request -> handle(machine, request.get(1), request.subList(2, request.size())));
+    }
+
+    private String handle(String machine, String request, List<String> arguments)
+            throws IOException {
+        switch (request) {
+            case "STATE" -> {
+                journal.values().removeIf(String::isEmpty);
+                return PlatformJson.write(
+                        new MachineClient.State(configuration(), secrets, journal, addresses));
+            }
+            case "APPLYING" -> {
+                return Boolean.toString(applying.equals(machine));
+            }
+            case "SIGNS" -> {
+                return arguments.stream()
+                        .filter(each -> has(machine, each))
+                        .collect(Collectors.joining("\n"));
+            }
+            case "CHECK" -> {
+                URI page = URI.create(arguments.getFirst());
+                return instances.stream()
+                                .anyMatch(each -> each.health().equals(page) && isHealthy(each))
+                        ? ""
+                        : page + " is refused";
+            }
+            case "RECORD" ->
+                    change(
+                            "record " + arguments,
+                            () -> journal.put(arguments.get(0), arguments.get(1)));
+            case "UNPACK" ->
+                    change(
+                            "upload to " + machine,
+                            () -> releases.add(machine + " " + arguments.getFirst()));
+            case "PRUNE" ->
+                    releases.removeIf(
+                            each ->
+                                    each.startsWith(machine + " ")
+                                            && !arguments.contains(
+                                                    each.substring(machine.length() + 1)));
+            case "OWN" -> change("own " + arguments, () -> {});
+            default -> assertThat(request).isIn("APPEND", "CONNECTIONS");
+        }
+        return "0";
+    }
+
+    private boolean has(String machine, String sign) {
+        Matcher release = RELEASE.matcher(sign);
+        return release.lookingAt()
+                ? releases.contains(machine + " " + release.group(1))
+                : lacking.stream().noneMatch(sign::contains);
+    }
+
+    @Override
+    public MachineClient local() {
+        return machine(self);
+    }
+
+    @Override
+    public Map<String, Map<String, String>> files() {
+        Map<String, Map<String, String>> copy = new HashMap<>();
+        files.forEach((machine, texts) -> copy.put(machine, Map.copyOf(texts)));
+        return copy;
+    }
+
+    @Override
+    public void run(List<String> command, Map<String, String> inputs) throws IOException {
+        change(String.join(" ", command), () -> execute(command, inputs));
+    }
+
+    private void execute(List<String> command, Map<String, String> inputs) throws IOException {
+        switch (command.get(0) + " " + command.get(1)) {
+            case "cluster setup", "cluster node", "quorum witness" -> join(command);
+            case "cluster cib-push" ->
+                    push(
+                            parse(inputs.getOrDefault("before", "")),
+                            parse(inputs.getOrDefault("platform", "")));
+            case "secret set" -> secrets.add(command.get(2));
+            case "db setup" -> {
+                if (!databaseNodes.isEmpty()) {
+                    throw new IOException("the name 'database' is in use");
+                }
+                assertThat(secrets).contains(option(command, "--password-secret"));
+                databaseNodes.addAll(List.of(option(command, "--nodes").split(",", -1)));
+            }
+            case "db add" -> databaseNodes.add(command.get(3));
+            case "volume create" -> {
+                hasVolume = true;
+                pcs(List.of("resource", "create", "files", "aplomb:Volume", "clone", "--force"));
+                cib =
+                        Desired.mounts(List.of(option(command, "--on").split(",", -1)))
+                                .installedIn(cib);
+            }
+            case "site link" -> linked = true;
+            case "resource delete" -> delete(command);
+            case "property set", "alert delete", "resource enable" -> pcs(command);
+            default ->
+                    assertThat(command.getFirst())
+                            .isIn("cluster", "db", "backup", "site", "constraint");
+        }
+    }
+
+    private static String option(List<String> command, String option) {
+        return command.get(command.indexOf(option) + 1);
+    }
+
+    private void join(List<String> command) {
+        name = command.get(1).equals("setup") ? command.get(2) : name;
+        for (int i = 0; i < command.size(); i++) {
+            if (command.get(i).startsWith("addr=")) {
+                addresses.put(command.get(i - 1), command.get(i).substring("addr=".length()));
+            }
+        }
+        if (command.get(1).equals("witness")) {
+            witnesses.add(command.get(3));
+        }
+    }
+
+    private void push(Element before, Element after) {
+        if (CibPush.apply(cib, after, "", Optional.of(before))
+                instanceof CibPush.Pushed(Element pushed)) {
+            for (Instance each : instances) {
+                if (!Definition.find(pushed, each.id()).equals(Optional.of(each.definition()))) {
+                    assertThat(Health.servers(snapshot(), each))
+                            .as("the requests to %s", each.id())
+                            .allMatch(server -> server.status().traffic().sessions() == 0);
+                }
+            }
+            cib = parse(CibWriter.write(pushed));
+        }
+    }
+
+    private void delete(List<String> command) {
+        if (command.get(2).equals("database")) {
+            databaseNodes.clear();
+            return;
+        }
+        instances.stream()
+                .filter(each -> each.id().equals(command.get(2)))
+                .forEach(each -> assertThat(Health.servers(snapshot(), each)).isEmpty());
+        pcs(command);
+    }
+
+    void pcs(List<String> command) {
+        PcsResult result =
+                Pcs.run(
+                        new PcsRequest(
+                                cib,
+                                command,
+                                false,
+                                Instant.EPOCH.atOffset(ZoneOffset.UTC),
+                                AgentCatalog.none()));
+        assertThat(result).isNotInstanceOf(PcsResult.Refused.class);
+        cib = result instanceof PcsResult.Changed changed ? changed.cib() : cib;
+    }
+
+    @Override
+    public void configure(String file, String text, List<String> machines, int watchS)
+            throws IOException {
+        for (String machine : machines) {
+            change(
+                    "configure %s on %s".formatted(file, machine),
+                    () -> files.computeIfAbsent(machine, _ -> new HashMap<>()).put(file, text));
+        }
+    }
+
+    @Override
+    public void act(Action.OfServer action) throws IOException {
+        String server = action.machine().orElseThrow() + " " + action.server();
+        change(
+                action.verb() + " " + server,
+                () ->
+                        drainedAtMs.compute(
+                                server,
+                                (_, _) ->
+                                        action.verb() == Action.ServerVerb.READY
+                                                ? null
+                                                : Long.valueOf(nowMs + 25_000)));
+    }
+
+    @Override
+    public long nowMs() {
+        return nowMs;
+    }
+
+    @Override
+    public void pause() {
+        nowMs += 10_000;
+    }
+}

@@ -1,0 +1,219 @@
+package io.aplomb.platform.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.balancer.haproxy.compile.FileResolver;
+import io.aplomb.balancer.haproxy.compile.HaproxyConfig;
+import io.aplomb.balancer.haproxy.compile.LoadOptions;
+import io.aplomb.balancer.haproxy.syntax.ConfigSource;
+import io.aplomb.base.Diagnostic;
+import io.aplomb.base.Diagnostics;
+import io.aplomb.cluster.cib.CibReader;
+import io.aplomb.cluster.cib.CibWriter;
+import io.aplomb.cluster.model.Element;
+import io.aplomb.platform.compile.Artifact;
+import io.aplomb.platform.compile.Definition;
+import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.compile.LocalFiles;
+import io.aplomb.platform.file.PlatformReader;
+import io.aplomb.platform.model.Platform;
+import io.aplomb.platform.model.PlatformFile;
+import io.aplomb.platform.plan.Observed;
+import io.aplomb.platform.plan.Plan;
+import io.aplomb.testkit.GoldenFiles;
+import io.aplomb.testkit.ProjectDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Compiles the examples and a template, compares the output of {@code plan --show} with recorded
+ * files, and has the load balancer and the cluster parse it.
+ */
+class ExamplesTest {
+    private static final Path EXAMPLES = ProjectDirectory.root().resolve("examples/platforms");
+    private static final Path RECORDED =
+            ProjectDirectory.root().resolve("platform/runtime/src/test/resources/plans");
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "portal/platform",
+                "tp5/platform",
+                "module16/platform",
+                "module16/pacemaker",
+                "progres/platform"
+            })
+    void example_compilesAsRecorded(String name) throws IOException {
+        check(name.replace('/', '-'), Files.readString(EXAMPLES.resolve(name + ".yaml")));
+    }
+
+    @Test
+    void fullTemplate_compilesAsRecorded() throws IOException {
+        check("template-full", InitCommand.template("full"));
+    }
+
+    @Test
+    void ownVclHostsIpv6AndGalera_compileAsRecorded() throws IOException {
+        check(
+                "variants",
+                """
+                name: variants
+                machines: {a: "2001:db8::1", b: "2001:db8::2", w: "2001:db8::3"}
+                witness: w
+                timing: relaxed
+                entry: {address: "2001:db8::100/64", vcl: own.vcl}
+                applications:
+                  api: {on: [a, b], command: ./api --name "it's", host: api.example.org, path: /v1/, session-cookie: sid}
+                  admin: {on: a, agent: "ocf:heartbeat:nginx", files: conf, parameters: {configfile: "${RELEASE}/n.conf"}, port: 81, path: /v1/admin}
+                database: {engine: galera, on: [a, b], options: {max-lag: 3}}
+                backups: {to: /mnt/backups}
+                alerts: {webhook: "https://hooks.example.org/a?b=c"}
+                """);
+    }
+
+    @Test
+    void ownHaproxy_isKeptAndGetsTheRouteToTheDatabase() throws IOException {
+        Platform site =
+                read(InitCommand.template("small").replace("100}", "100, haproxy: own.cfg}"))
+                        .main();
+
+        String text = compile(site).file("node1", Desired.HAPROXY);
+
+        assertThat(text)
+                .startsWith("# own.cfg\n")
+                .contains("listen database")
+                .doesNotContain("frontend entry");
+    }
+
+    @Test
+    void examples_areAsShortAsPromised() throws IOException {
+        assertThat(Files.readAllLines(EXAMPLES.resolve("portal/platform.yaml")))
+                .hasSizeLessThanOrEqualTo(12);
+        assertThat(Files.readAllLines(EXAMPLES.resolve("progres/platform.yaml")))
+                .hasSizeLessThanOrEqualTo(50);
+    }
+
+    @Test
+    void guides_showTheExample_andTheSameCommands() throws IOException {
+        List<String> english = blocks("docs/getting-started/platform.md");
+
+        assertThat(english).contains(Files.readString(EXAMPLES.resolve("portal/platform.yaml")));
+        assertThat(blocks("docs/fr/plateforme.md")).containsExactlyElementsOf(english);
+    }
+
+    private static List<String> blocks(String page) throws IOException {
+        return Pattern.compile("```(?:yaml|sh|console)\n(.*?)```", Pattern.DOTALL)
+                .matcher(Files.readString(ProjectDirectory.root().resolve(page)))
+                .results()
+                .map(each -> each.group(1))
+                .toList();
+    }
+
+    private static PlatformFile read(String yaml) {
+        Diagnostics diagnostics = new Diagnostics();
+        return PlatformReader.read("platform.yaml", yaml, _ -> true, diagnostics)
+                .orElseThrow(() -> new AssertionError(diagnostics.render()));
+    }
+
+    private static Desired compile(Platform site) {
+        Map<String, Artifact> artifacts = new HashMap<>();
+        site.applications().stream()
+                .flatMap(each -> each.program().localPaths().stream())
+                .forEach(
+                        path ->
+                                artifacts.put(
+                                        path,
+                                        new Artifact(
+                                                path,
+                                                "DIGEST",
+                                                path.replaceFirst(".*/", ""),
+                                                !path.endsWith(".war"))));
+        return Desired.of(
+                site,
+                new LocalFiles(artifacts, Map.of("own.vcl", "vcl 4.1;", "own.cfg", "# own.cfg")));
+    }
+
+    private static void check(String name, String yaml) throws IOException {
+        StringBuilder text = new StringBuilder();
+        for (Platform site : read(yaml).sites()) {
+            Desired desired = compile(site);
+            text.append(
+                    PlanText.of(
+                            site,
+                            Plan.of(desired, Observed.nothing(""), false),
+                            Optional.of(desired)));
+            site.nodes().stream()
+                    .map(each -> desired.file(each, Desired.HAPROXY))
+                    .filter(each -> !each.isEmpty())
+                    .distinct()
+                    .forEach(ExamplesTest::parseBalancer);
+            parseResources(desired);
+        }
+        Path recorded = RECORDED.resolve(name + ".txt");
+        if (GoldenFiles.isRecording()) {
+            Files.writeString(recorded, text);
+        }
+        assertThat(text.toString()).isEqualTo(Files.readString(recorded));
+    }
+
+    private static void parseBalancer(String text) {
+        FileResolver files =
+                new FileResolver() {
+                    @Override
+                    public Kind kind(String path) {
+                        return path.contains("acme") ? Kind.ABSENT : Kind.FILE;
+                    }
+
+                    @Override
+                    public Content read(String path) {
+                        return new Content.Unreadable("the test has no files");
+                    }
+                };
+        var result =
+                HaproxyConfig.load(
+                        List.of(new ConfigSource("haproxy.cfg", text)),
+                        Map.of(),
+                        files,
+                        LoadOptions.forHost("lb"));
+        // With a VCL program, a backend leads to another frontend on purpose.
+        assertThat(result.diagnostics())
+                .map(Diagnostic::render)
+                .filteredOn(each -> !each.contains("advice: server 'direct' has the address"))
+                .isEmpty();
+    }
+
+    /** The definitions must also come back unchanged, or every run of apply would replace them. */
+    private static void parseResources(Desired desired) {
+        String empty =
+                """
+                <cib validate-with="pacemaker-3.9"><configuration><crm_config/><nodes/>
+                <resources><clone id="files-clone"><primitive id="files" class="aplomb" type="Volume"/></clone></resources>
+                <constraints/></configuration><status/></cib>
+                """;
+        Diagnostics diagnostics = new Diagnostics();
+        Element cib = CibReader.read(empty, "cib.xml", diagnostics).orElseThrow();
+        List<Definition> all = new ArrayList<>(List.of(desired.address()));
+        desired.instances().forEach(each -> all.add(each.definition()));
+        all.addAll(desired.alerts());
+        for (Definition each : all) {
+            cib = each.installedIn(cib);
+        }
+        Optional<Element> parsed = CibReader.read(CibWriter.write(cib), "cib.xml", diagnostics);
+        assertThat(diagnostics.render()).isEmpty();
+        assertThat(all)
+                .allMatch(
+                        each ->
+                                Definition.find(parsed.orElseThrow(), each.id())
+                                        .equals(Optional.of(each)));
+    }
+}

@@ -1,0 +1,115 @@
+package io.aplomb.platform.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** Tests the commands on a computer that is not a machine of the platform. */
+class PlatformCommandsTest {
+    @TempDir private Path directory;
+    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+
+    private Path file() {
+        return directory.resolve("platform.yaml");
+    }
+
+    private int run(String input, String command, String... options) {
+        output.reset();
+        PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
+        List<String> arguments = new ArrayList<>(List.of(file().toString()));
+        arguments.addAll(List.of(options));
+        return new PlatformCommands(
+                        Map.of(
+                                "APLOMB_NODE",
+                                "laptop",
+                                "APLOMB_STATE",
+                                directory.toString(),
+                                "APLOMB_RUN",
+                                "off"),
+                        _ -> {
+                            throw new AssertionError("there is no lab");
+                        },
+                        new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
+                        out,
+                        out)
+                .run(
+                        new CommandLine(PlatformSpec.of(command))
+                                .parseArgs(arguments.toArray(String[]::new)));
+    }
+
+    private String printed() {
+        return output.toString(StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void init_asksUntilTheAnswersAreValid_andPlanReadsItsFile() throws IOException {
+        String answers =
+                "Shop!\nshop\na=192.0.2.1 b=192.0.2.2, c=192.0.2.3\n192.0.2.100\n\nserver --motd 'a: b'\n\n\n/health\n\n";
+
+        assertThat(run(answers, "init")).as(printed()).isZero();
+
+        assertThat(file())
+                .hasContent(
+                        """
+                        name: shop
+                        machines:
+                          a: 192.0.2.1
+                          b: 192.0.2.2
+                          c: 192.0.2.3
+                        witness: c
+                        entry: {address: 192.0.2.100}
+                        applications:
+                          web:
+                            on: [a, b]
+                            command: 'server --motd ''a: b'''
+                            port: 8080
+                            health: /health
+                        database: {engine: postgresql, on: [a, b]}
+                        """);
+        assertThat(run("", "plan")).isZero();
+        assertThat(printed())
+                .contains(
+                        "assumes empty machines",
+                        "start web-b-8080",
+                        "it needs the account nobody, the program server, the package postgresql");
+    }
+
+    @Test
+    void init_neverReplacesAFile() throws IOException {
+        assertThat(run("", "init", "--template", "small")).isZero();
+        assertThat(run("", "init", "--template", "full")).isOne();
+
+        assertThat(file()).hasContent(InitCommand.template("small"));
+    }
+
+    @Test
+    void init_withoutAnswers_writesNothing() {
+        assertThat(run("shop\n", "init")).isOne();
+        assertThat(file()).doesNotExist();
+    }
+
+    @Test
+    void applyAndDrill_onAnotherComputer_sayWhereToRunThem() throws IOException {
+        Files.writeString(file(), InitCommand.template("small"));
+        Files.createDirectory(directory.resolve("web"));
+
+        for (String command : List.of("apply", "drill")) {
+            assertThat(run("", command)).isOne();
+            assertThat(printed())
+                    .isEqualTo(
+                            "Error: this machine is named 'laptop'; run the command on one of node1, node2, or add --lab\n");
+        }
+    }
+}
