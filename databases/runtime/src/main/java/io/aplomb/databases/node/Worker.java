@@ -177,7 +177,10 @@ final class Worker {
         }
     }
 
-    /** The planner starts the server again afterwards. A takeover cancels the copy. */
+    /**
+     * The planner starts the server again afterwards. A takeover cancels the copy. After any other
+     * change of epoch, such as a switchover at the other site, it begins again.
+     */
     private void copyData(ReplicaSet set) {
         CompletableFuture<Path> result = lastCopy();
         try {
@@ -190,7 +193,9 @@ final class Worker {
         } catch (IOException failed) {
             result.completeExceptionally(failed);
         } catch (InterruptedException _) {
-            result.completeExceptionally(new IOException("the set has changed during the copy"));
+            if (closed) {
+                result.completeExceptionally(new IOException("the member has been stopped"));
+            }
         } finally {
             boolean _ = end();
         }
