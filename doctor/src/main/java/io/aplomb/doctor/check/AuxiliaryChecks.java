@@ -42,7 +42,7 @@ public final class AuxiliaryChecks {
                                             .flatMap(AuxiliaryChecks::silentServices))
                             .toList();
             case AuxiliaryFile.Hosts(String name, String text) -> hosts(entries(name, text));
-            case AuxiliaryFile.TomcatManager(String name, String text) ->
+            case AuxiliaryFile.ManagerContext(String name, String text) ->
                     ADDRESS_FILTER.matcher(XML_COMMENT.matcher(text).replaceAll("")).find()
                             ? List.of()
                             : List.of(DetectedProblem.of(Problem.MANAGER_OPEN, "place", name));

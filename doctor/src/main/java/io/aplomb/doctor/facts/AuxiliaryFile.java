@@ -24,7 +24,7 @@ public sealed interface AuxiliaryFile {
     record Hosts(String name, String text) implements AuxiliaryFile {}
 
     /** The context descriptor of a privileged Tomcat application, such as the Manager. */
-    record TomcatManager(String name, String text) implements AuxiliaryFile {}
+    record ManagerContext(String name, String text) implements AuxiliaryFile {}
 
     /**
      * A file that is not read, because its name has the wrong extension.

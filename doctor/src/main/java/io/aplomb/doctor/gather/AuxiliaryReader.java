@@ -51,7 +51,7 @@ final class AuxiliaryReader {
      */
     static Optional<AuxiliaryFile> of(String name, String text, boolean local) {
         if (PRIVILEGED_CONTEXT.matcher(text).find()) {
-            return Optional.of(new AuxiliaryFile.TomcatManager(name, text));
+            return Optional.of(new AuxiliaryFile.ManagerContext(name, text));
         }
         if (name.endsWith("mon.cf") || MONITORING.matcher(text).find()) {
             return Optional.of(monitoring(name, text, local));
@@ -93,7 +93,7 @@ final class AuxiliaryReader {
                     .ifPresent(
                             text ->
                                     found.add(
-                                            new AuxiliaryFile.TomcatManager(
+                                            new AuxiliaryFile.ManagerContext(
                                                     file.toString(), text)));
         }
         glob(root, "etc/{aplomb,haproxy,keepalived,nginx,mon}/*.c*").stream()

@@ -217,7 +217,8 @@ class DatabaseClusterSoak {
     void primaryWithoutAMajority_inMaintenance_isLeftAlone() throws Exception {
         SetStatus before = lab.status();
         LabMachine primary = lab.primary();
-        cluster.pcs(primary, "property set maintenance-mode=true --wait=60");
+        cluster.pcs(primary, "property set maintenance-mode=true");
+        cluster.awaitStatus(primary, "Resource management is DISABLED");
         try {
             try (var _ = PortFilter.allowOnly(primary, before.ports().getFirst())) {
                 Polling.pause(OUTAGE_MS);
