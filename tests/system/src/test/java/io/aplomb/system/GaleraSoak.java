@@ -378,7 +378,7 @@ class GaleraSoak {
                 now -> CommonScenarios.member(now, absent).state().equals("offline"));
         lab.execute(lab.primary(), "CREATE TABLE unindexed SELECT seq AS n FROM seq_1_to_12000");
         // Without a key, the replica scans the table for each row.
-        lab.execute(lab.primary(), "UPDATE unindexed SET n = -n");
+        lab.execute(lab.primary(), "UPDATE unindexed SET n = n + 12000");
         long failures = failedJoins(absent);
 
         lab.cluster().pcs(absent, "node unstandby " + absent.name());
