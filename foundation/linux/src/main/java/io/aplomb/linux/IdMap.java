@@ -23,6 +23,13 @@ public record IdMap(String ranges) {
         return new IdMap(Files.readString(Path.of("/proc/self/gid_map")));
     }
 
+    /**
+     * Returns whether 0 is the only ID, as in a namespace that an unprivileged user has created.
+     */
+    public boolean hasOnlyRoot() {
+        return ranges.matches("\\s*0\\s+\\d+\\s+1\\s*");
+    }
+
     /** Returns whether the ID is mapped in this namespace. */
     public boolean has(int id) {
         return ranges.lines()

@@ -54,8 +54,17 @@ final class AddressAgent implements ResourceAgent {
 
     @Override
     public ActionResult stop(AgentContext context) throws IOException {
-        try (Network network = Network.open()) {
-            return stop(network, IpAddress.parse(context.call().parameter("ip", "")));
+        IpAddress ip = IpAddress.parse(context.call().parameter("ip", ""));
+        long drainMs = AddressParameters.drainMs(context.call()).orElse(0);
+        try (Network network = Network.open();
+                AddressDrain drain = new AddressDrain()) {
+            if (ip != null
+                    && drainMs > 0
+                    && network.addresses().stream()
+                            .anyMatch(each -> each.address().ip().equals(ip))) {
+                drain.pause(ip, drainMs);
+            }
+            return stop(network, ip);
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +54,9 @@ record AddressParameters(
                     text.isEmpty() ? "parameter ip is missing" : text + " is not an IP address");
         }
         rejectUnsupported(call);
+        if (drainMs(call).isEmpty()) {
+            throw new InvalidParameterException("drain_ms must be a number from 0 to 9999");
+        }
         String nic = call.parameter("nic", "");
         int alias = nic.indexOf(':'); // legacy alias syntax, such as eth0:1
         return new AddressParameters(
@@ -71,6 +75,14 @@ record AddressParameters(
                 number(call, "arp_count_refresh", 0) > 0,
                 !isTrue(call, "noprefixroute"),
                 preferred(call));
+    }
+
+    /** Returns the pause before a removal; empty if it is invalid, which must not fail a stop. */
+    static OptionalInt drainMs(AgentCall call) {
+        String text = call.parameter("drain_ms", "0");
+        return text.matches("[0-9]{1,4}")
+                ? OptionalInt.of(Integer.parseInt(text))
+                : OptionalInt.empty();
     }
 
     private static void rejectUnsupported(AgentCall call) throws InvalidParameterException {

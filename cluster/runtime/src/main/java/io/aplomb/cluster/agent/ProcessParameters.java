@@ -1,6 +1,8 @@
 package io.aplomb.cluster.agent;
 
+import io.aplomb.linux.IdMap;
 import io.aplomb.linux.UserDatabase;
+import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -69,7 +71,16 @@ record ProcessParameters(
         if (!user.isEmpty() && UserDatabase.user(user).isEmpty()) {
             throw new InvalidParameterException("there is no user " + user);
         }
-        return user;
+        return user.isEmpty() || hasOneUser() ? "" : user;
+    }
+
+    /** Returns whether this is an ordinary user's lab or container, in which only root exists. */
+    private static boolean hasOneUser() {
+        try {
+            return IdMap.users().hasOnlyRoot();
+        } catch (IOException withoutNamespaces) {
+            return false;
+        }
     }
 
     /** Parses a list of NAME=value entries. */

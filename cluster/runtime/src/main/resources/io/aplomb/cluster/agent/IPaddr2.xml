@@ -58,6 +58,11 @@ unique_clone_address).
       <shortdesc lang="en">IPv6 preferred lifetime</shortdesc>
       <content type="string" default="forever"/>
     </parameter>
+    <parameter name="drain_ms" unique="0" required="0">
+      <longdesc lang="en">Milliseconds before a removal in which open TCP connections can finish, and new ones must wait.</longdesc>
+      <shortdesc lang="en">Drain time in ms</shortdesc>
+      <content type="integer" default="0"/>
+    </parameter>
   </parameters>
   <actions>
     <action name="start" timeout="20s"/>

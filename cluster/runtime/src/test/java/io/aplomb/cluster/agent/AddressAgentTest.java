@@ -1,6 +1,7 @@
 package io.aplomb.cluster.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.cluster.controller.AgentName;
@@ -15,7 +16,11 @@ import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
@@ -276,6 +281,42 @@ class AddressAgentTest {
             frame.ifPresent(one -> frames.add(HexFormat.of().formatHex(one.bytes())));
         }
         return frames;
+    }
+
+    @Test
+    void stop_withDrain_holdsNewConnections_andServesOpenOnes() throws Exception {
+        try (NetworkThread machine = machine()) {
+            machine.ip("link set lo up");
+            Map<String, String> vip = Map.of("ip", "192.0.2.80", "drain_ms", "1");
+            assertThat(perform(machine, "start", vip).rc()).isZero();
+            var site = new InetSocketAddress("192.0.2.80", 80);
+            var other = new InetSocketAddress("192.0.2.9", 80);
+            machine.run(
+                    () -> {
+                        try (ServerSocket server = new ServerSocket(80);
+                                Socket open = connect(site, 60_000);
+                                Socket accepted = server.accept();
+                                AddressDrain drain = new AddressDrain()) {
+                            drain.pause(IpAddress.v4(0xc0000250), 1);
+                            assertThatThrownBy(() -> connect(site, 100))
+                                    .isInstanceOf(SocketTimeoutException.class);
+                            connect(other, 60_000).close();
+                            open.getOutputStream().write(7);
+                            assertThat(accepted.getInputStream().read()).isEqualTo(7);
+                        }
+                        assertThatThrownBy(() -> connect(site, 60_000))
+                                .hasMessageContaining("refused");
+                        return site;
+                    });
+            assertThat(perform(machine, "stop", vip).rc()).isZero();
+            assertThat(perform(machine, "monitor", vip).rc()).isEqualTo(Ocf.NOT_RUNNING);
+        }
+    }
+
+    private static Socket connect(InetSocketAddress address, int timeoutMs) throws IOException {
+        Socket socket = new Socket();
+        socket.connect(address, timeoutMs);
+        return socket;
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.aplomb.databases.server;
 
 import io.aplomb.host.process.ProcessRunner;
+import io.aplomb.linux.IdMap;
 import io.aplomb.linux.Processes;
 import io.aplomb.linux.UserDatabase;
 import java.io.IOException;
@@ -43,7 +44,7 @@ public record Account(String name, int uid, int gid, boolean switched) {
         if (Processes.getuid() != 0) {
             return new Account(System.getProperty("user.name"), Processes.getuid(), -1, false);
         }
-        if (Files.readString(Path.of("/proc/self/uid_map")).matches("\\s*0\\s+\\d+\\s+1\\s*")) {
+        if (IdMap.users().hasOnlyRoot()) {
             return new Account(NESTED_NAME, 0, -1, false);
         }
         UserDatabase.User user =

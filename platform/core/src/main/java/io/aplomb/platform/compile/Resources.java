@@ -27,12 +27,15 @@ record Resources(Platform platform, LocalFiles files) {
     /** The time that an instance gets to end its work, after which it is killed. */
     private static final String STOP = "stop interval=0s timeout=60s";
 
+    /** With this pause, a move still ends before clients repeat their first attempt to connect. */
+    private static final int DRAIN_MS = 500;
+
     Script address() {
         Entry entry = platform.entry();
         String prefix = entry.prefixBits() == 0 ? "" : " cidr_netmask=" + entry.prefixBits();
         String create =
-                "resource create %s aplomb:IPaddr2 ip=%s%s op monitor interval=5s meta resource-stickiness=100 %s"
-                        .formatted(ADDRESS, entry.address(), prefix, RETRY);
+                "resource create %s aplomb:IPaddr2 ip=%s%s drain_ms=%d op monitor interval=5s meta resource-stickiness=100 %s"
+                        .formatted(ADDRESS, entry.address(), prefix, DRAIN_MS, RETRY);
         return new Script(ADDRESS, List.of(Script.split(create), only(ADDRESS, entry.on())));
     }
 
