@@ -4,11 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.doctor.facts.Configurations;
+import io.aplomb.host.control.PlatformJson;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class RequiredPortsTest {
+    @Test
+    void databaseStatus_withoutAnArbitratorInItsJson_hasNone() throws IOException {
+        String json = "{\"name\": \"app\", \"ports\": [5432], \"members\": []}";
+
+        assertThat(PlatformJson.read(json, DatabaseStatus.class).arbitrator()).isEmpty();
+    }
+
     @Test
     void replicatedDatabase_needsItsPortsOnMembersAndTheArbitratorOnly() {
         var member = new DatabaseStatus.DatabaseMember("db1", "serving", false, "", 0, "", "");

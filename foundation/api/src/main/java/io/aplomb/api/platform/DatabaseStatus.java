@@ -1,6 +1,7 @@
 package io.aplomb.api.platform;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,8 @@ public record DatabaseStatus(
 
     public DatabaseStatus {
         ports = List.copyOf(ports);
+        // JSON may omit the component.
+        arbitrator = Objects.requireNonNullElse(arbitrator, Optional.empty());
         members = List.copyOf(members);
     }
 
