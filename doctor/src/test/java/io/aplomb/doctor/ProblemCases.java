@@ -9,8 +9,8 @@ import io.aplomb.api.platform.VolumeStatus.VolumeProblem;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.doctor.EachProblemTest.Case;
 import io.aplomb.doctor.check.AdvertChecks;
-import io.aplomb.doctor.check.BackupChecks;
 import io.aplomb.doctor.check.AuxiliaryChecks;
+import io.aplomb.doctor.check.BackupChecks;
 import io.aplomb.doctor.check.CertificateChecks;
 import io.aplomb.doctor.check.CheckRunner;
 import io.aplomb.doctor.check.ClusterChecks;
@@ -370,6 +370,24 @@ final class ProblemCases {
                 Problem.NO_ALERT,
                 files(watch),
                 files(watch + " period wd {Sun-Sat}\n alert mail.alert ops\n"));
+        String platform =
+                """
+                name: shop
+                machines: {a: 10.0.0.1, b: 10.0.0.2, c: 10.0.0.3}
+                entry: {address: 10.0.0.100}
+                applications:
+                  web: {on: [a, b], command: web}
+                alerts: {mail: ops@example.org}
+                """;
+        String recovery =
+                """
+                recovery-site:
+                  name: far
+                  machines: {d: 10.1.0.1, e: 10.1.0.2, f: 10.1.0.3}
+                  address: 10.1.0.100
+                  applications: [d, e]
+                """;
+        add(Problem.SINGLE_POINT, files(platform), files(platform + recovery));
         String hosts = "192.168.1.1 lb1\n192.168.2.2 lb2\n192.0.2.3 www # public\n";
         add(Problem.HOSTS_INVALID, files(hosts.replace("1.1", "1.1/24")), files(hosts));
         add(Problem.HOSTS_STRAY, files(hosts.replace("168.2", "169.1")), files(hosts));

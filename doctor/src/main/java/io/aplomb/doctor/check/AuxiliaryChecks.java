@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Checks mon.cf, hosts files, Tomcat's managers and the names of files. */
+/** Checks mon.cf, platform files, hosts files, Tomcat's managers and the names of files. */
 public final class AuxiliaryChecks {
     private static final Pattern XML_COMMENT = Pattern.compile("(?s)<!--.*?-->");
 
@@ -40,6 +40,19 @@ public final class AuxiliaryChecks {
                                     ConfigurationChecks.diagnostics(diagnostics).stream(),
                                     Stream.ofNullable(config)
                                             .flatMap(AuxiliaryChecks::silentServices))
+                            .toList();
+            case AuxiliaryFile.Platform(String name, var diagnostics, var singlePoints) ->
+                    Stream.concat(
+                                    ConfigurationChecks.diagnostics(diagnostics).stream(),
+                                    singlePoints.stream()
+                                            .map(
+                                                    point ->
+                                                            DetectedProblem.of(
+                                                                    Problem.SINGLE_POINT,
+                                                                    "place",
+                                                                    name,
+                                                                    "point",
+                                                                    point)))
                             .toList();
             case AuxiliaryFile.Hosts(String name, String text) -> hosts(entries(name, text));
             case AuxiliaryFile.ManagerContext(String name, String text) ->

@@ -57,6 +57,7 @@ public enum Problem {
     HOSTS_INVALID(Severity.WARNING),
     HOSTS_STRAY(Severity.WARNING),
     MANAGER_OPEN(Severity.WARNING),
+    SINGLE_POINT(Severity.ADVICE),
 
     // VRRP traffic
     ROUTER_CLASH(Severity.ERROR),

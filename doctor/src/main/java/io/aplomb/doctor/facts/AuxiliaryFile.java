@@ -20,6 +20,19 @@ public sealed interface AuxiliaryFile {
         }
     }
 
+    /**
+     * A parsed platform file.
+     *
+     * @param singlePoints the single points of failure of each of its sites, each with its remedy
+     */
+    record Platform(String name, List<Diagnostic> diagnostics, List<String> singlePoints)
+            implements AuxiliaryFile {
+        public Platform {
+            diagnostics = List.copyOf(diagnostics);
+            singlePoints = List.copyOf(singlePoints);
+        }
+    }
+
     /** A file in the format of hosts(5). */
     record Hosts(String name, String text) implements AuxiliaryFile {}
 

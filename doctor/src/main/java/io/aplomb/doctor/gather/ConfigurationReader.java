@@ -165,7 +165,9 @@ public final class ConfigurationReader {
         for (Path path : paths) {
             String name = path.toString();
             String text = Files.readString(path, StandardCharsets.ISO_8859_1);
-            if (text.contains("<cib")) {
+            if (AuxiliaryReader.isPlatform(text)) {
+                auxiliary.add(AuxiliaryReader.platform(path));
+            } else if (text.contains("<cib")) {
                 Diagnostics diagnostics = new Diagnostics();
                 Optional<Element> cib = CibReader.read(Files.readString(path), name, diagnostics);
                 clusters.add(cluster(name, cib, diagnostics.all()));
@@ -187,7 +189,7 @@ public final class ConfigurationReader {
     private static UnknownFileException unknown(String name) {
         return new UnknownFileException(
                 name
-                        + ": unknown type of configuration; expected haproxy.cfg, nginx.conf, VCL,"
+                        + ": unknown type of configuration; expected a platform file, haproxy.cfg, nginx.conf, VCL,"
                         + " keepalived.conf, mon.cf, a cluster's XML (aplomb cluster cib), a script"
                         + " of pcs commands, a hosts file or the context.xml of Tomcat's manager");
     }

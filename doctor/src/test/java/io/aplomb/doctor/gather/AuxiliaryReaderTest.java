@@ -7,6 +7,7 @@ import io.aplomb.host.control.ProcessRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -19,6 +20,28 @@ final class AuxiliaryReaderTest {
     private Path write(String name, String text) throws IOException {
         Files.createDirectories(Objects.requireNonNull(root.resolve(name).getParent()));
         return Files.writeString(root.resolve(name), text);
+    }
+
+    @Test
+    void platformFile_hasItsErrorsReportedWithTheirPositions() throws Exception {
+        Path file =
+                write(
+                        "site.yaml",
+                        """
+                name: shop
+                machines: {a: 10.0.0.1, b: 10.0.0.2}
+                entry: {adress: 10.0.0.100}
+                applications:
+                  web: {on: [a, b], files: absent, command: web}
+                """);
+
+        assertThat(
+                        ConfigurationReader.ofMachine("a", false)
+                                .read(List.of(file), OffsetDateTime.MIN)
+                                .auxiliary())
+                .flatMap(AuxiliaryChecks::of)
+                .map(found -> found.problem().id() + " " + found.values().get("place"))
+                .contains("configuration " + file + ":3:9", "configuration " + file + ":5:28");
     }
 
     @Test

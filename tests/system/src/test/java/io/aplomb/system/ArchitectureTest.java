@@ -70,10 +70,11 @@ class ArchitectureTest {
                                     "virtual-ip/runtime",
                                     "databases/runtime",
                                     "storage/runtime",
-                                    "monitoring/runtime")),
+                                    "monitoring/runtime",
+                                    "platform/core")),
                     entry("daemon", List.of("doctor", "sites/runtime", "console")),
                     entry("platform/core", List.of("cluster/core", "databases/core")),
-                    entry("platform/runtime", List.of("platform/core", "daemon")),
+                    entry("platform/runtime", List.of("daemon")),
                     entry("lab/core", List.of(HOST)),
                     entry("lab/runtime", List.of("lab/core", "platform/runtime")),
                     entry("app", List.of("lab/runtime", "cache/runtime")));
