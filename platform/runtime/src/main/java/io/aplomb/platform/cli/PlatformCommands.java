@@ -164,7 +164,10 @@ public record PlatformCommands(
         Set<Fault.Kind> kinds = kinds(PlatformSpec.values(command, PlatformSpec.ONLY));
         Report report =
                 prepareDrill(command, source)
-                        .run(kinds, PlatformSpec.values(command, PlatformSpec.PAGE));
+                        .run(
+                                kinds,
+                                PlatformSpec.values(command, PlatformSpec.SKIP),
+                                PlatformSpec.values(command, PlatformSpec.PAGE));
         out.print("\n" + ReportText.of(report));
         if (command.hasMatchedOption(PlatformSpec.JSON)) {
             Files.writeString(

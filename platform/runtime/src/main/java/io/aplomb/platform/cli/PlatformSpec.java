@@ -28,6 +28,7 @@ public final class PlatformSpec {
     static final String OVERWRITE = "--overwrite";
     static final String NO_ROLLBACK = "--no-rollback";
     static final String ONLY = "--only";
+    static final String SKIP = "--skip";
     static final String PAGE = "--page";
     static final String JSON = "--json";
     static final String HTML = "--html";
@@ -93,6 +94,7 @@ public final class PlatformSpec {
                                                 .map(Fault.Kind::label)
                                                 .collect(Collectors.joining(", "))
                                         + "."))
+                .addOption(list(SKIP, "NAME", "Do not fail this instance or machine."))
                 .addOption(
                         list(
                                 PAGE,

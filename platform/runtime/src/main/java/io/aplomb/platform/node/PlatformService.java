@@ -1,15 +1,18 @@
 package io.aplomb.platform.node;
 
+import io.aplomb.api.event.EventKind;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.daemon.DaemonService;
 import io.aplomb.host.control.MachineService;
 import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.events.EventJournal;
 import io.aplomb.platform.compile.Artifact;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -85,9 +88,20 @@ public final class PlatformService implements DaemonService {
                                         .orElse("");
                 case CONNECTIONS ->
                         result = TcpSockets.connections(Integer.parseInt(arguments.getFirst()));
-                case KILL -> TcpSockets.killListeners(Integer.parseInt(arguments.getFirst()));
+                case KILL -> kill(Integer.parseInt(arguments.getFirst()));
             }
             return result.toString();
+        }
+
+        /** The timeline shows the event as the cause of what follows. */
+        private static void kill(int port) throws IOException {
+            try (EventJournal events = EventJournal.open(System.getenv(), "drill")) {
+                String title =
+                        "aplomb drill kills the server on %s:%d"
+                                .formatted(EventJournal.nodeName(System.getenv()), port);
+                events.emit(EventKind.ACT, title, "", Map.of());
+                TcpSockets.killListeners(port);
+            }
         }
     }
 }

@@ -35,16 +35,17 @@ public record Drill(Cluster cluster, Optional<Power> power, Desired desired, Con
      * Runs the drill. It ends early if the platform does not recover from an event.
      *
      * @param kinds the kinds of events to cause
+     * @param skipped the instances and machines to leave alone
      * @param paths the pages to request; by default the first page of each application
      * @throws IOException if it cannot begin
      */
-    public Report run(Set<Fault.Kind> kinds, List<String> paths)
+    public Report run(Set<Fault.Kind> kinds, List<String> skipped, List<String> paths)
             throws IOException, InterruptedException {
         List<RequestLoad.Page> pages = pages(paths);
         requireReady(pages);
         String startedAt = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
         List<String> notTried = new ArrayList<>();
-        List<Fault> faults = select(kinds, notTried);
+        List<Fault> faults = select(kinds, skipped, notTried);
         Optional<DrillTable> table = createTable();
         List<Report.Trial> trials = new ArrayList<>();
         for (Fault fault : faults) {
@@ -110,8 +111,16 @@ public record Drill(Cluster cluster, Optional<Power> power, Desired desired, Con
         }
     }
 
-    private List<Fault> select(Set<Fault.Kind> kinds, List<String> notTried) throws IOException {
+    private List<Fault> select(Set<Fault.Kind> kinds, List<String> skipped, List<String> notTried)
+            throws IOException {
         List<Fault> faults = new ArrayList<>(Fault.all(desired));
+        for (String name : skipped) {
+            if (!faults.removeIf(each -> each.subject().equals(name))) {
+                throw new IOException(
+                        "there is no instance or machine '%s' to skip".formatted(name));
+            }
+            notTried.add("the loss of %s, as requested".formatted(name));
+        }
         faults.stream()
                 .map(Fault::kind)
                 .distinct()
