@@ -35,6 +35,10 @@
         <servlet-class>io.aplomb.progres.web.HealthServlet</servlet-class>
     </servlet>
     <servlet>
+        <servlet-name>count</servlet-name>
+        <servlet-class>io.aplomb.progres.web.CountServlet</servlet-class>
+    </servlet>
+    <servlet>
         <servlet-name>audit</servlet-name>
         <servlet-class>io.aplomb.progres.web.AuditServlet</servlet-class>
     </servlet>
@@ -60,6 +64,10 @@
         <servlet-name>health</servlet-name>
         <url-pattern>/health</url-pattern>
         <url-pattern>/alive</url-pattern>
+    </servlet-mapping>
+    <servlet-mapping>
+        <servlet-name>count</servlet-name>
+        <url-pattern>/count</url-pattern>
     </servlet-mapping>
     <servlet-mapping>
         <servlet-name>audit</servlet-name>

@@ -223,6 +223,15 @@ final class Registry {
         }
     }
 
+    /** Returns the number of registrations. */
+    long count() throws SQLException {
+        try (Connection connection = open();
+                Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery("SELECT count(*) FROM registration")) {
+            return row.next() ? row.getLong(1) : 0;
+        }
+    }
+
     /**
      * Checks that the database responds.
      *

@@ -12,8 +12,8 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 /**
  * Creates the registry and its connection pool when the application starts. The JDBC URL comes from
- * the system property {@value #PROPERTY} or the environment variable {@value #VARIABLE}. The
- * database need not be available at startup.
+ * the system property {@value #PROPERTY} or the environment variable {@value #VARIABLE}, or else
+ * from the variable that a platform file sets. The database need not be available at startup.
  */
 public final class Site implements ServletContextListener {
 
@@ -57,13 +57,17 @@ public final class Site implements ServletContextListener {
 
     /** Returns the directory on the shared volume, or null if none is configured. */
     private static @Nullable DocumentDirectory documents() {
-        String path = System.getProperty("progres.documents", System.getenv("PROGRES_DOCUMENTS"));
+        String path =
+                System.getProperty(
+                        "progres.documents",
+                        System.getenv().getOrDefault("PROGRES_DOCUMENTS", System.getenv("FILES")));
         return path == null || path.isEmpty() ? null : new DocumentDirectory(Path.of(path));
     }
 
     private static String address() {
         return Optional.ofNullable(System.getProperty(PROPERTY))
                 .or(() -> Optional.ofNullable(System.getenv(VARIABLE)))
+                .or(() -> Optional.ofNullable(System.getenv("DATABASE_JDBC_URL")))
                 .orElse(DEFAULT_URL);
     }
 
