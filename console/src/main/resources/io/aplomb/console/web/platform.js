@@ -25,7 +25,8 @@ const HAS_OWN_CARD = /^aplomb:+(Database|Volume|Mirror|Site)$/;
 
 /** Renders the page. */
 export function platformPage() {
-  const overview = survey(state.snapshot);
+  const surveyed = survey(state.snapshot);
+  const overview = {...surveyed, pools: surveyed.pools.filter(one => !one.isRoute)};
   const data = stores(state.snapshot.cluster);
   const site = state.snapshot.cluster?.site;
   const others = overview.resources.filter(group => group.state !== 'up' || !group.resources.every(one => HAS_OWN_CARD.test(one.agent)));
@@ -82,7 +83,7 @@ function folded(things, card, more) {
 }
 
 function clients(overview) {
-  const frontends = overview.balancers.filter(one => one.machine.reachable).flatMap(one => one.machine.proxies).flatMap(proxy => proxy.frontends);
+  const frontends = overview.balancers.filter(one => one.machine.reachable).flatMap(one => one.frontends);
   const sum = read => frontends.reduce((total, frontend) => total + read(frontend.traffic), 0);
   return html`<div class="card" data-wire="clients">
     ${frontends.length === 0 ? t('clients') : html`<p class="metric"><b>${count(sum(traffic => traffic.requestRate || traffic.sessionRate))}</b> ${t('requests.per.second')}</p>
@@ -99,14 +100,14 @@ function address(one) {
 }
 
 function balancer(host, overview) {
-  const proxies = host.machine.proxies;
   const holds = overview.addresses.filter(one => one.holders.includes(host.name));
-  const role = host.state === 'down' ? t('balancer.silent') : holds.length > 0 ? t('balancer.active') : overview.addresses.some(one => one.kind === 'router') ? t('balancer.waits') : t('balancer.serves');
-  const rate = proxies.flatMap(proxy => proxy.frontends).reduce((sum, part) => sum + (part.traffic.requestRate || part.traffic.sessionRate), 0);
+  const waits = overview.addresses.some(one => one.kind === 'router' || overview.balancers.some(other => one.holders.includes(other.name)));
+  const role = host.state === 'down' ? t('balancer.silent') : holds.length > 0 ? t('balancer.active') : waits ? t('balancer.waits') : t('balancer.serves');
+  const rate = host.frontends.reduce((sum, part) => sum + (part.traffic.requestRate || part.traffic.sessionRate), 0);
   return html`<div class="card ${host.state} ${holds.length > 0 ? 'active' : ''}" data-wire="b:${host.name}">
     <h3>${mark(host.state, t('state.' + host.state))}${opener(['machine', host.name], host.name)}<span class="role">${role}</span></h3>
     ${host.state === 'down' ? nothing : html`<p class="faint">${t('per.second', count(rate))}</p>
-    ${proxies.flatMap(proxy => proxy.frontends).filter(part => part.status !== 'OPEN').map(part => html`<p>${mark('failing')}${part.name}: ${known('frontend.', part.status)}</p>`)}`}</div>`;
+    ${host.frontends.filter(part => part.status !== 'OPEN').map(part => html`<p>${mark('failing')}${part.name}: ${known('frontend.', part.status)}</p>`)}`}</div>`;
 }
 
 function pools(all) {

@@ -6,6 +6,7 @@ export const SEVERITY_ORDER = ['down', 'failing', 'unknown', 'aside', 'up', 'idl
 const DATABASE = /mysql|mariadb|pgsql|postgres|galera|redis|mongo|oracle|db2|slapd|ldap/i;
 const STORAGE = /filesystem|drbd|gluster|lvm|nfs|exportfs|iscsi|zfs|raid/i;
 const ADDRESS = /ipaddr|ipsrcaddr|\bvip\b/i;
+const PLATFORM_DATABASE = 'database';
 const NEARLY_FULL = 0.8;
 
 /** Returns a server's state, given its status in the statistics. */
@@ -42,8 +43,10 @@ export function survey(snapshot) {
   const names = [...new Set([...machines.map(machine => machine.name), ...nodes.map(node => node.name)])];
   const hosts = names.map(name => host(name, machines, nodes, snapshot.cluster?.resources ?? []));
   const addresses = [...virtualIps(machines), ...addressResources(snapshot.cluster)];
-  const balancers = hosts.flatMap(asBalancer);
-  const pools = poolsOf(machines, addresses);
+  // The applications of a platform file reach their database through a proxy, which serves no client.
+  const isRoute = proxy => proxy.name === PLATFORM_DATABASE && (snapshot.cluster?.databases ?? []).some(one => one.name === proxy.name);
+  const balancers = hosts.flatMap(one => asBalancer(one, isRoute));
+  const pools = poolsOf(machines, addresses).map(pool => ({...pool, isRoute: isRoute(pool)}));
   const resources = resourceGroups(snapshot.cluster);
   const overview = {snapshot, hosts, addresses, balancers, pools, resources, monitors: monitorsOf(machines)};
   overview.problems = problems(overview);
@@ -57,9 +60,11 @@ function host(name, machines, nodes, resources) {
 }
 
 /** A load balancer whose process died is still shown, as down. */
-function asBalancer(one) {
-  if (one.machine?.dead.includes('proxy')) return [{...one, state: 'down'}];
-  return one.machine?.proxies.length > 0 ? [one] : [];
+function asBalancer(one, isRoute) {
+  const all = one.machine?.proxies.flatMap(proxy => proxy.frontends) ?? [];
+  const frontends = all.filter(frontend => !isRoute(frontend));
+  if (one.machine?.dead.includes('proxy')) return [{...one, frontends, state: 'down'}];
+  return one.machine?.proxies.length > 0 && (all.length === 0 || frontends.length > 0) ? [{...one, frontends}] : [];
 }
 
 function virtualIps(machines) {
@@ -189,7 +194,7 @@ function problems(overview) {
   else if (cluster?.trouble) add(2, 'cluster', [cluster.trouble], null);
   overview.addresses.forEach(address => checkAddress(address, add));
   if (overview.balancers.length > 0 && overview.balancers.every(one => one.machine.dead.includes('proxy'))) add(3, 'balancers.none', [], null);
-  overview.pools.forEach(pool => checkPool(pool, add));
+  overview.pools.filter(pool => !pool.isRoute).forEach(pool => checkPool(pool, add));
   const dead = overview.hosts.filter(one => one.state === 'down').map(one => one.name);
   overview.hosts.forEach(one => checkHost(one, dead, add));
   const running = new Set(cluster?.resources.filter(one => one.nodes.length > 0).map(one => one.id));

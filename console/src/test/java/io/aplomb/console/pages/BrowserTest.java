@@ -161,6 +161,25 @@ class BrowserTest {
     }
 
     @Test
+    void routeToThePlatformsDatabase_isNeitherALoadBalancerNorASecondProblem() {
+        Object seen =
+                browser.run(
+                        """
+                        const {survey} = await import('/survey.js');
+                        const servers = [{name: 'primary', status: 'DOWN', traffic: {}}];
+                        const route = {frontends: [{name: 'database', status: 'OPEN'}], backends: [{name: 'database', traffic: {}, servers}]};
+                        const entry = {frontends: [{name: 'entry', status: 'OPEN'}], backends: []};
+                        const machine = (name, ...proxies) => ({name, reachable: true, dead: [], virtualIps: [], monitors: [], proxies});
+                        const databases = [{name: 'database', phase: 'electing', members: []}];
+                        const cluster = {quorum: true, nodes: [], resources: [], databases};
+                        const found = survey({machines: [machine('a', entry, route), machine('b', route)], cluster});
+                        return [...found.balancers.map(one => one.name + one.frontends.length), ...found.problems.map(one => one.key)].join();
+                        """);
+
+        assertThat(seen).isEqualTo("a1,database.down");
+    }
+
+    @Test
     void cloneWithAStoppedInstance_isOneProblem_thatDoesNotAffectClients() {
         Object problems =
                 browser.run(

@@ -59,6 +59,7 @@ class PicturesTest {
 
             nowMs.addAndGet(DEAD_MS);
             browser.await("shop/shop-07 is down");
+            browser.run("scrollTo(0, 0)");
             save(browser, "console-platform");
             browser.press("Français");
             browser.await("Un service utilisé est en panne");
