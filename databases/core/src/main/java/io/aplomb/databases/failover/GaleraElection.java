@@ -125,7 +125,10 @@ final class GaleraElection implements Candidates {
     private ReplicaSet forced(String winner) {
         Set<String> diverged = new TreeSet<>(component.diverged());
         for (Member each : set.members()) {
-            if (!isFrozen(each.node()) || !position(winner).includes(position(each.node()))) {
+            // A new domain makes every server copy the data, also one whose own is not the set's.
+            boolean unknown =
+                    component.domain().isLogged() ? !hasData(each.node()) : !isFrozen(each.node());
+            if (unknown || !position(winner).includes(position(each.node()))) {
                 diverged.add(each.node());
             }
         }

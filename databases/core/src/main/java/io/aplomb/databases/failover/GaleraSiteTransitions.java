@@ -50,7 +50,7 @@ final class GaleraSiteTransitions {
         ReplicaSet next =
                 GaleraElection.withWriter(set.withMembers(SiteTransitions::joining), set.primary())
                         .with(new Voters(Set.of(), false, Position.START));
-        return inNewDomain(next)
+        return inNewDomain(next.with(next.component().withDiverged(toKeep(set, set.primary()))))
                 .withEvent(
                         nowMs,
                         Kind.SITE,
@@ -68,20 +68,29 @@ final class GaleraSiteTransitions {
                 : GaleraElection.withWriter(common, set.primary());
     }
 
-    /** A server that is not following the other site may have writes that nobody has saved. */
     private static ReplicaSet activated(ReplicaSet set, ReplicaSet common, String winner) {
-        if (!GaleraElection.keepsData(set, set.member(winner))) {
-            return set;
-        }
+        return GaleraElection.keepsData(set, set.member(winner))
+                ? inNewDomain(common.with(set.component().withDiverged(toKeep(set, winner))))
+                : set;
+    }
+
+    /**
+     * Returns the servers whose data is kept when they copy a writer's. One that is not following
+     * may have writes that nobody has saved, or data that is not the set's.
+     */
+    private static Set<String> toKeep(ReplicaSet set, String writer) {
         Set<String> diverged = new TreeSet<>(set.component().diverged());
-        common.replicas().stream()
-                .filter(each -> each.request() != Member.Request.CLONE)
-                .filter(
-                        each ->
-                                each.state() == Member.State.OFFLINE
-                                        || each.status().epoch() != set.epoch())
+        set.members().stream()
+                .filter(each -> !each.node().equals(writer))
+                .filter(each -> each.request() != Member.Request.CLONE && !isFollowing(set, each))
                 .forEach(each -> diverged.add(each.node()));
-        return inNewDomain(common.with(set.component().withDiverged(diverged)));
+        return diverged;
+    }
+
+    private static boolean isFollowing(ReplicaSet set, Member member) {
+        return member.status().epoch() == set.epoch()
+                && (member.state() == Member.State.STREAMING
+                        || member.state() == Member.State.LAGGING);
     }
 
     /**

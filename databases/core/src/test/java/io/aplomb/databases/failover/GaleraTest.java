@@ -120,6 +120,40 @@ class GaleraTest {
     }
 
     @Test
+    void takeover_keepsTheDataOfAServerThatHasFailedToFollow() throws RefusedException {
+        serveWithLog();
+        apply(new Change.FollowRemote("remote", 7));
+        apply(new Change.Report("a", 3, State.JOINING, "cannot use the primary"));
+        apply(new Change.Report("b", 3, State.STREAMING, ""));
+        apply(new Change.Report("c", 3, State.LAGGING, ""));
+
+        apply(new Change.Activate("b", Position.START));
+
+        assertThat(set.component().diverged()).containsExactly("a");
+    }
+
+    @Test
+    void enableLog_keepsTheDataOfAServerThatCannotJoin() throws RefusedException {
+        apply(new Change.Report("c", 1, State.JOINING, "it does not hold the data of this set"));
+
+        apply(new Change.EnableLog());
+
+        assertThat(set.component().diverged()).containsExactly("c");
+    }
+
+    @Test
+    void forcedBootstrap_inANewDomain_keepsForeignData() throws RefusedException {
+        serveWithLog();
+        apply(new Change.PrimaryFailed(2, "its server has exited"));
+        apply(new Change.Frozen("b", 2, new Position(7, "uuid:7", 0)));
+        apply(new Change.Frozen("c", 2, Position.START));
+
+        apply(new Change.Failover(2, "b", true));
+
+        assertThat(set.component().diverged()).containsExactly("a", "c");
+    }
+
+    @Test
     void cancelledSiteSwitchover_resumesTheRunningCluster() throws RefusedException {
         serveWithLog();
         apply(new Change.Suspend(true));
