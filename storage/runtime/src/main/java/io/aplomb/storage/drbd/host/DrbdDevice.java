@@ -49,6 +49,7 @@ public record DrbdDevice(String name, String path) {
 
     /** Starts the resource, or applies its file again. This attaches the disk and connects. */
     public void adjust() throws IOException, InterruptedException {
+        DrbdFiles.installHandler();
         synchronized (CONNECTING) {
             adm("adjust");
         }

@@ -87,9 +87,17 @@ public record DrbdFiles(String name) {
         return used;
     }
 
-    /** Installs the handler and the resource's file. The first file that it replaces is kept. */
+    /** Installs the handler, unless it is current. Without it, DRBD would suspend I/O for ever. */
+    static void installHandler() throws IOException {
+        Path handler = Path.of(ResourceFile.HANDLER);
+        String script = DrbdDevice.resource("handler.sh");
+        if (!Files.isExecutable(handler) || !read(handler).equals(script)) {
+            replace(handler, script, "rwxr-xr-x");
+        }
+    }
+
+    /** Installs the resource's file. The first file that it replaces is kept. */
     public void write(String text) throws IOException {
-        replace(Path.of(ResourceFile.HANDLER), DrbdDevice.resource("handler.sh"), "rwxr-xr-x");
         String old = text();
         Path backup = Path.of(ResourceFile.path(name) + ".before-aplomb");
         if (!old.isEmpty() && !old.equals(text) && !Files.exists(backup)) {

@@ -121,7 +121,7 @@ public record DrbdClient(ServerClient.Transport transport, String node, String n
         String _ = call(Request.STOP, device);
     }
 
-    /** Erases the signatures on the disk of a stopped device, and deletes the resource's file. */
+    /** Deletes the resource's file, and the signatures on its stopped disk if one is DRBD's. */
     public void destroy(String disk) throws IOException {
         String _ = call(Request.DESTROY, disk);
     }

@@ -96,7 +96,7 @@ final class DrbdRequests {
     }
 
     private String destroy() throws IOException, InterruptedException {
-        String _ = device.run("erase");
+        String _ = device.run("erase-copy");
         files.delete();
         return "";
     }

@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/** The subcommand {@code adopt} for DRBD. Without {@code --fix}, it changes no file. */
+/** The subcommand {@code adopt} for DRBD. Without {@code --fix}, it changes no configuration. */
 final class DrbdAdoptCommand {
     private static final String FIX = "--fix";
 

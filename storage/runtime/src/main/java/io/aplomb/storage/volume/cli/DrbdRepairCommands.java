@@ -7,6 +7,7 @@ import io.aplomb.storage.drbd.CopyReport;
 import io.aplomb.storage.drbd.DeviceState;
 import io.aplomb.storage.drbd.DrbdTransitions;
 import io.aplomb.storage.drbd.DrbdVolume;
+import io.aplomb.storage.drbd.config.ResourceFile;
 import io.aplomb.storage.drbd.node.DrbdClient;
 import java.io.IOException;
 import java.time.Duration;
@@ -68,6 +69,14 @@ final class DrbdRepairCommands {
                                                                 volume.copies().stream()
                                                                         .map(DrbdVolume.Copy::label)
                                                                         .toList())));
+        DrbdClient target = session.drbd(copy.node(), name);
+        // drbdadm writes the metadata to the disk that the file names.
+        if (!ResourceFile.path(name).equals(target.read().usedDisks().get(label))) {
+            throw CommandFailure.because(
+                    "%s does not name the disk %s; nothing was changed"
+                            .formatted(ResourceFile.path(name), label),
+                    "  to change the path of a disk, remove the volume and adopt it again");
+        }
         String source = volume.peer(copy.node());
         DeviceState state = session.drbd(source, name).state();
         if (!state.isPrimary()
@@ -82,7 +91,6 @@ final class DrbdRepairCommands {
             throw CommandFailure.because(
                     "%s must be primary and up to date; nothing was changed".formatted(source));
         }
-        DrbdClient target = session.drbd(copy.node(), name);
         target.initialize(copy.disk());
         target.start();
         // The primary may have cleared the record before the disk was detached.

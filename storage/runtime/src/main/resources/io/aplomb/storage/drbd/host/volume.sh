@@ -26,6 +26,23 @@ check_nfs() {
     fail "another NFS server is running; run: systemctl disable --now nfs-server nfsdcld"
 }
 
+# DIRECTORY. The list of the clients that may reclaim their locks moves with the files. The owner of the directory can replace
+# its entries, and nfsdcld runs as root without capabilities, so it reaches the list through a mount of its own.
+mount_client_list() {
+  if ! mounts | grep -qxF $nfs/clients; then
+    [ -d "$1/.aplomb-nfs" ] && [ ! -L "$1/.aplomb-nfs" ] || rm -f "$1/.aplomb-nfs"
+    mkdir -p -m 700 "$1/.aplomb-nfs" $nfs/clients
+    mount --bind "$1/.aplomb-nfs" $nfs/clients
+  fi
+  if [ "$(findmnt -no SOURCE $nfs/clients)" != "$device[/.aplomb-nfs]" ]; then
+    umount $nfs/clients
+    fail "$1/.aplomb-nfs has been replaced"
+  fi
+  chown 0:0 $nfs/clients
+  chmod 700 $nfs/clients
+  find $nfs/clients -mindepth 1 -maxdepth 1 \( -type l -delete -o ! -user 0 -exec chown 0:0 {} + \)
+}
+
 # DIRECTORY CLIENTS OPTIONS LEASE GRACE
 start_nfs() {
   check_nfs
@@ -33,9 +50,8 @@ start_nfs() {
   : >"$nfs/$name.owner"
   [ -e $nfsd/threads ] || mount -t nfsd nfsd $nfsd
   [ -d /run/rpc_pipefs/nfsd ] || mount -t rpc_pipefs sunrpc /run/rpc_pipefs
-  # The list of the clients that may reclaim their locks moves with the files.
-  mkdir -p -m 700 "$1/.aplomb-nfs"
-  spawn nfsdcld --foreground --pipefsdir /run/rpc_pipefs --storagedir "$1/.aplomb-nfs"
+  mount_client_list "$1"
+  spawn nfsdcld --foreground --pipefsdir /run/rpc_pipefs --storagedir $nfs/clients
   for client in $2; do exportfs -i -o "$3,sync,no_subtree_check,fsid=0" "$client:$1"; done
   spawn rpc.mountd --foreground --no-tcp --no-udp
   # The kernel waits only a second for nfsdcld, and then keeps the list on the local disk.
@@ -110,6 +126,9 @@ case $action in
     ;;
   check-nfs) check_nfs ;;
   erase) wipefs --all --quiet "$device" ;;
+  erase-copy) # the path may have come to lead to another disk
+    ! wipefs --noheadings --output TYPE "$device" | grep -qw drbd || wipefs --all --quiet "$device"
+    ;;
   format) mkfs.ext4 -q -F "$device" ;;
   grow)
     case $(findmnt -fno FSTYPE -S "$device" || true) in
