@@ -236,7 +236,8 @@ public final class DatabaseLab implements AutoCloseable {
                 .strip();
     }
 
-    private static Path log(LabMachine server) {
+    /** Returns the log file of a database server. */
+    public static Path log(LabMachine server) {
         return server.directory().resolve("state/agent-logs/main.log");
     }
 
