@@ -134,6 +134,8 @@ public final class MariadbBackups implements BackupEngine {
     public Recovered recover(Path work, Path data, Replay replay)
             throws IOException, InterruptedException {
         List<BinlogReplay> parts = BinlogReplay.until(plan(data, replay), replay.targetMs());
+        // A table with DATA DIRECTORY is copied into its database, with a link to the live file.
+        String _ = account.run("find", data + "/", "-name", "*.isl", "-delete");
         String _ =
                 account.run(
                         List.of(

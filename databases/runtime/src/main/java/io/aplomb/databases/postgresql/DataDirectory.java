@@ -86,6 +86,16 @@ record DataDirectory(Installation installation) {
         }
     }
 
+    /** Returns whether there is a tablespace other than the built-in ones. */
+    boolean hasTablespaces() throws IOException {
+        if (!Files.isDirectory(resolve("pg_tblspc"))) {
+            return false;
+        }
+        try (Stream<Path> tablespaces = Files.list(resolve("pg_tblspc"))) {
+            return tablespaces.findAny().isPresent();
+        }
+    }
+
     /** Returns the number of replication slots that Aplomb does not manage. */
     long foreignSlots() throws IOException {
         try (Stream<Path> slots = Files.list(resolve("pg_replslot"))) {

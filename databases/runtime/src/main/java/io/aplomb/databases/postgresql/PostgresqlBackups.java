@@ -145,6 +145,13 @@ public final class PostgresqlBackups implements BackupEngine {
     @Override
     public Recovered recover(Path work, Path data, Replay replay)
             throws IOException, InterruptedException {
+        // CREATE TABLESPACE is logged with its absolute path, so the temporary server would write
+        // into the files of the live one.
+        if (!replay.files().isEmpty() && instance.data().hasTablespaces()) {
+            throw new IOException(
+                    "the server on %s has a tablespace, which a recovery would overwrite; name a backup, or restore into a directory of a node without a server"
+                            .formatted(environment.node()));
+        }
         account.write(work.resolve("postgresql.conf"), "");
         account.write(work.resolve("pg_hba.conf"), "local all all trust\n");
         account.write(data.resolve("recovery.signal"), "");

@@ -78,7 +78,10 @@ public record Job(
         return new Job(foreign, definition, backups, Attempts.NONE, Archive.NONE, Alerts.NONE);
     }
 
-    /** Returns a copy with more options set. An imported job becomes this cluster's own. */
+    /**
+     * Returns a copy with more options set. An imported job becomes this cluster's own only if
+     * there are none, since its retention then removes the other cluster's backups.
+     */
     public Job configured(Map<String, String> options, long nowMs) {
         Map<String, String> all = new TreeMap<>(settings.options());
         all.putAll(options);
@@ -91,7 +94,7 @@ public record Job(
                         settings.destination(),
                         all,
                         sinceMs,
-                        false);
+                        settings.imported() && !options.isEmpty());
         return new Job(
                 next,
                 definition,

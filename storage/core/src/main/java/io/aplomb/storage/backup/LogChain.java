@@ -59,6 +59,21 @@ public record LogChain(List<Snapshot> snapshots) {
         return snapshots.isEmpty() ? 0 : snapshots.getLast().number(Snapshot.UNTIL);
     }
 
+    /**
+     * Returns whether log has been archived that a recovery from a backup with this chain does not
+     * reach, because the log has a gap or its last snapshots are missing.
+     *
+     * @param job the job as it was before the snapshots were listed
+     */
+    public boolean endsEarly(Job job, Backup backup, List<Snapshot> all) {
+        long reachedMs = Math.max(untilMs(), backup.finishedAtMs());
+        return job.archive().untilMs() > reachedMs
+                || all.stream()
+                        .filter(each -> each.belongsTo(job) && each.is(Snapshot.Kind.LOG))
+                        .filter(each -> each.number(Snapshot.SERIES) != backup.series())
+                        .anyMatch(each -> each.number(Snapshot.UNTIL) > reachedMs);
+    }
+
     /** Returns the end of the log in the engine's notation; empty if the chain is. */
     public String position() {
         return snapshots.isEmpty() ? "" : snapshots.getLast().tag(Snapshot.POSITION);

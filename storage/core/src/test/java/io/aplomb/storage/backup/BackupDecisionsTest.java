@@ -156,6 +156,35 @@ final class BackupDecisionsTest {
         assertThat(Schedule.isBackupDue(job, START + HOUR)).as("after a gap").isTrue();
     }
 
+    private static boolean endsEarly(Job job, List<Snapshot> all) {
+        Backup backup = job.backups().getLast();
+        return LogChain.of(job, backup, all, OptionalLong.empty()).endsEarly(job, backup, all);
+    }
+
+    @Test
+    void logChain_endsEarly_atAGapOrWithoutItsLastSnapshot() {
+        List<Snapshot> all = new ArrayList<>();
+        Job job = backedUp(archived(job(Map.of()), all, false, "/0"), "b", START, "");
+        assertThat(endsEarly(job, all)).isFalse();
+        job = archived(archived(job, all, true, "/1"), all, true, "/2");
+        assertThat(endsEarly(job, all)).isFalse();
+        assertThat(endsEarly(job, all.subList(0, 2))).isTrue();
+
+        job = archived(job, all, false, "/9");
+        assertThat(endsEarly(job, all)).isTrue();
+        assertThat(endsEarly(job.imported("main", "vault"), all)).isTrue();
+        assertThat(endsEarly(backedUp(job, "c", START + HOUR, ""), all)).isFalse();
+    }
+
+    @Test
+    void importedJob_isNotTakenOverByAChangeOfOptions() {
+        Job imported = job(Map.of()).imported("main", "vault");
+        Job changed = imported.configured(Map.of("scratch-directory", "/srv"), START);
+        assertThat(changed.settings().text(JobOption.SCRATCH_DIRECTORY)).isEqualTo("/srv");
+        assertThat(changed.settings().imported()).isTrue();
+        assertThat(changed.configured(Map.of(), START).settings().imported()).isFalse();
+    }
+
     @Test
     void schedule_followsTheTimeOfDay_andMakesUpForMissedBackupsOnce() {
         assertThat(Schedule.isBackupDue(job(Map.of()), START + 1)).isFalse();

@@ -45,6 +45,11 @@ final class JobCommands {
                     "the destination of a job cannot be changed; create another job");
         }
         it.commit(catalog -> catalog.withJob(name, job -> job.configured(options, nowMs)));
+        if (it.job().settings().imported()) {
+            it.note(
+                    "The job is imported, and makes no backups. If the other cluster is gone for good: aplomb backup schedule "
+                            + name);
+        }
         return ReportCommands.status(it);
     }
 

@@ -1,6 +1,7 @@
 package io.aplomb.storage.backup.node;
 
 import io.aplomb.host.backup.BackupEngine;
+import io.aplomb.host.backup.DatabaseCatalog;
 import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.storage.backup.Destination;
@@ -146,7 +147,24 @@ public final class Backups implements AutoCloseable {
                 || here.databases().isStarted(set)) {
             throw new IOException("the cluster has not stopped " + job.settings().source().label());
         }
-        return RunContext.engine(here, job);
+        BackupEngine engine = RunContext.engine(here, job);
+        requireUnshared(here.databases(), set, here.node().self(), engine.dataDirectory());
+        return engine;
+    }
+
+    /** A set that does not exist may have had the data directory that another one has now. */
+    static void requireUnshared(DatabaseCatalog databases, String set, String node, Path data)
+            throws IOException, InterruptedException {
+        for (DatabaseCatalog.Description other : databases.sets()) {
+            if (!other.name().equals(set) && other.nodes().contains(node)) {
+                Path theirs = databases.open(other.name(), other.definition()).dataDirectory();
+                if (Files.exists(data) && Files.exists(theirs) && Files.isSameFile(data, theirs)) {
+                    throw new IOException(
+                            "%s:%s has the data of the set '%s'"
+                                    .formatted(node, data, other.name()));
+                }
+            }
+        }
     }
 
     /** Returns the new name of the old data, or an empty text if there was none. */

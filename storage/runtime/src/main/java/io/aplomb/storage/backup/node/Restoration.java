@@ -5,6 +5,7 @@ import io.aplomb.storage.backup.Backup;
 import io.aplomb.storage.backup.Job;
 import io.aplomb.storage.backup.JobReport;
 import io.aplomb.storage.backup.LogChain;
+import io.aplomb.storage.backup.Run;
 import io.aplomb.storage.backup.Snapshot;
 import io.aplomb.storage.backup.Source;
 import io.aplomb.storage.restic.Programs;
@@ -16,6 +17,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -47,7 +49,7 @@ record Restoration(RunContext it) {
         Backup backup = choose(job, request);
         Optional<Path> directory =
                 Optional.of(request.directory()).filter(text -> !text.isEmpty()).map(Path::of);
-        if (directory.isPresent() && !isVacant(directory.get())) {
+        if (directory.isPresent() && !isVacant(Links.requireOwn(directory.get()))) {
             throw new IOException(
                     "%s is not empty; a restore with --into needs a new directory"
                             .formatted(directory.get()));
@@ -148,7 +150,7 @@ record Restoration(RunContext it) {
                             "--from0",
                             "--files-from=" + names,
                             copy + "/",
-                            Files.createDirectories(live) + "/");
+                            Files.createDirectories(Links.requireOwn(live)) + "/");
             String _ = Programs.run("sync", "-f", live.toString());
             return result;
         }
@@ -220,6 +222,12 @@ record Restoration(RunContext it) {
                                     JobReport.time(
                                             Math.max(chain.untilMs(), backup.finishedAtMs()))));
         }
+        if (it.run().kind() == Run.Kind.RESTORE
+                && recovery.withLog()
+                && recovery.targetMs().isEmpty()
+                && chain.endsEarly(job, backup, all)) {
+            throw gap(backup, chain);
+        }
         List<Path> logs = fetch(chain, work);
         beginExtraction(backup, data);
         it.restic().feed(base, engine.unpack(work, data));
@@ -235,6 +243,16 @@ record Restoration(RunContext it) {
                         new BackupEngine.Replay(logs, chain.position(), recovery.targetMs()));
         return "%d database(s), with writes until %s"
                 .formatted(recovered.databases(), JobReport.time(recovered.lastWriteMs()));
+    }
+
+    private static IOException gap(Backup backup, LogChain chain) {
+        String advice =
+                chain.untilMs() < backup.finishedAtMs()
+                        ? "name that backup"
+                        : "add --time " + Instant.ofEpochMilli(chain.untilMs());
+        return new IOException(
+                "the archived log has a gap after backup %s; to restore without the later writes, %s"
+                        .formatted(backup.snapshot(), advice));
     }
 
     /** Extracts the last version of each file, and returns the files in the order of the log. */

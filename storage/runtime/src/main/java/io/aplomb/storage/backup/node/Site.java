@@ -109,6 +109,6 @@ public record Site(
             }
             return path.get();
         }
-        return Path.of(((Source.Directory) source).path());
+        return Links.requireOwn(Path.of(((Source.Directory) source).path()));
     }
 }
