@@ -1,6 +1,7 @@
 package io.aplomb.cluster.agent;
 
 import io.aplomb.cluster.watchdog.StopStep;
+import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -69,7 +70,11 @@ final class OcfEnvironment {
         // result.
         environment.put("HA_debug", "0");
         environment.put("HA_RSCTMP", paths.temporary().toString());
-        environment.put("HA_VARRUN", paths.run().toString());
+        // Otherwise the agents keep their own name for that directory. Debian's is /var/run, and
+        // they refuse to create a directory, such as that of Apache's PID file, under another name.
+        if (!paths.run().equals(Path.of("/run"))) {
+            environment.put("HA_VARRUN", paths.run().toString());
+        }
         environment.put("HA_SBIN_DIR", paths.tools().toString());
         environment.put("HA_cluster_type", "corosync");
         environment.put("HA_mcp", "true");
