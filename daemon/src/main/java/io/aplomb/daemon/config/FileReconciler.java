@@ -115,7 +115,9 @@ final class FileReconciler {
                     switch (rollout.phase()) {
                         case CHECK -> {
                             requireReplaceable(file, document, change, text);
-                            yield file.check(text);
+                            // Without force, a text that is empty by mistake is refused like any
+                            // invalid one.
+                            yield change.force() && file.isRemoval(text) ? "" : file.check(text);
                         }
                         case ACTIVATE -> activate(file, document, change, text);
                         case REVERT, COMMITTED, ABORTED -> converge(file, document);

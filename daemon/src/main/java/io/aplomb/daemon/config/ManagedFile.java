@@ -32,8 +32,12 @@ record ManagedFile(String name, Path path, String language, List<ReloadableProce
     }
 
     /** For a component of the daemon, the empty text stands for a file that does not exist. */
+    boolean isRemoval(String text) {
+        return text.isEmpty() && processes.stream().anyMatch(HostedComponent.class::isInstance);
+    }
+
     void write(String text, AtomicWriter disk) throws IOException {
-        if (text.isEmpty() && processes.stream().anyMatch(HostedComponent.class::isInstance)) {
+        if (isRemoval(text)) {
             AtomicFile.delete(path);
         } else {
             disk.write(path, encode(text));

@@ -20,6 +20,9 @@ final class FileSteps {
     /** The texts after the steps so far, where they differ from the observed ones. */
     private final Map<Place, String> written = new HashMap<>();
 
+    /** Whether the former instances, which need the route to the database, have been removed. */
+    private boolean retired;
+
     private record Place(String machine, String file) {}
 
     private record Change(String previous, String text) {}
@@ -68,10 +71,20 @@ final class FileSteps {
         configure(Desired.VCL, machines, each -> wanted(each, Desired.VCL), false);
     }
 
+    /** Removes the route to the database from the machines that no longer run an instance. */
+    void formerRoutes() {
+        retired = true;
+        others();
+    }
+
     /** A file that the platform neither needs nor has written stays. */
     private String wanted(String machine, String file) {
         String text = desired.file(machine, file);
         String current = current(machine, file);
+        String route = desired.databaseRoute();
+        if (!retired && current.contains(route) && !text.contains(route)) {
+            return (text.isEmpty() ? Desired.MARKER : text) + route;
+        }
         return text.isEmpty() && !current.contains(Desired.MARKER) ? current : text;
     }
 

@@ -20,7 +20,8 @@ import java.util.TreeSet;
  * <pre>
  *  machines, secrets, copies of files
  *    -> database, volume -> routes to the database -> new instances -> changed instances
- *    -> balancers -> address -> former balancers -> former instances -> former data services
+ *    -> balancers -> address -> former balancers -> former instances and their routes
+ *    -> former data services
  * </pre>
  *
  * The plan depends only on the observed state, so a new plan continues an interrupted one.
@@ -86,6 +87,7 @@ final class Planner {
         boolean _ = performAll(operations.backups());
         draft.forgetOthers();
         instances.retire();
+        files.formerRoutes();
         data.remove();
         if (platform.link().isPresent()
                 && !platform.isRecoverySite()

@@ -199,8 +199,9 @@ class ApplierTest {
                         "update haproxy.cfg on n2",
                         "update haproxy.cfg on n3",
                         "change the address 192.0.2.100",
-                        "remove haproxy.cfg on n1",
-                        "stop and remove web-n1-8080");
+                        "update haproxy.cfg on n1",
+                        "stop and remove web-n1-8080",
+                        "remove haproxy.cfg on n1");
         assertConverged(moved);
     }
 
