@@ -46,6 +46,10 @@
             </exclusions>
         </dependency>
         <dependency>
+            <groupId>org.mariadb.jdbc</groupId>
+            <artifactId>mariadb-java-client</artifactId>
+        </dependency>
+        <dependency>
             <!-- Unpacks the database's programs. -->
             <groupId>org.apache.commons</groupId>
             <artifactId>commons-compress</artifactId>

@@ -62,8 +62,8 @@ record DatabaseCheck(int kept, List<Long> lost, List<String> twice) {
                     PreparedStatement select =
                             connection.prepareStatement(
                                     "SELECT email, number FROM registration"
-                                            + " WHERE email LIKE '%@' || ?")) {
-                select.setString(1, domain);
+                                            + " WHERE email LIKE ?")) {
+                select.setString(1, "%@" + domain);
                 Map<String, List<Long>> stored = new HashMap<>();
                 try (ResultSet rows = select.executeQuery()) {
                     while (rows.next()) {

@@ -18,12 +18,17 @@ import java.util.UUID;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
-/** Stores registrations in the database. Thread-safe; several servers may share one database. */
+/**
+ * Stores registrations in PostgreSQL or MariaDB. Thread-safe; several servers may share one
+ * database.
+ */
 final class Registry {
 
-    /** Serializes schema creation among servers that start at the same time. */
+    /** Serializes schema creation among servers that start together. MariaDB does that itself. */
     private static final String SCHEMA_LOCK = "SELECT pg_advisory_xact_lock(2409)";
 
+    private static final String POSTGRESQL_DUPLICATE = "23505"; // unique_violation
+    private static final int MARIADB_DUPLICATE = 1062; // ER_DUP_ENTRY
     private static final int HEALTH_LIMIT_S = 1;
 
     private final DataSource database;
@@ -66,7 +71,7 @@ final class Registry {
                                 (request, degree, family_name, given_name, email, subject,
                                  file_name, file, file_bytes, stored_as)
                             VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
-                            ON CONFLICT DO NOTHING RETURNING number""")) {
+                            RETURNING number""")) {
                 insert.setObject(1, request);
                 insert.setString(2, candidate.degree().code());
                 insert.setString(3, candidate.familyName());
@@ -82,9 +87,18 @@ final class Registry {
                         return new Outcome.Registered(inserted.getLong(1));
                     }
                 }
+            } catch (SQLException refused) {
+                if (!isDuplicate(refused)) {
+                    throw refused;
+                }
             }
             return earlier(connection, request, candidate);
         }
+    }
+
+    private static boolean isDuplicate(SQLException failure) {
+        return POSTGRESQL_DUPLICATE.equals(failure.getSQLState())
+                || failure.getErrorCode() == MARIADB_DUPLICATE;
     }
 
     /** Returns the name in the shared directory, or null if there is no such directory. */
@@ -262,8 +276,12 @@ final class Registry {
     private void createTables(Connection connection) throws SQLException {
         connection.setAutoCommit(false);
         try (Statement statement = connection.createStatement()) {
-            boolean _ = statement.execute(SCHEMA_LOCK);
-            boolean _ = statement.execute(schema());
+            if (connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")) {
+                boolean _ = statement.execute(SCHEMA_LOCK);
+                boolean _ = statement.execute(schema("postgresql.sql"));
+            } else {
+                boolean _ = statement.execute(schema("mariadb.sql"));
+            }
             connection.commit();
             hasTables = true;
         } finally {
@@ -271,14 +289,14 @@ final class Registry {
         }
     }
 
-    private static String schema() throws SQLException {
-        try (InputStream text = Registry.class.getResourceAsStream("schema.sql")) {
+    private static String schema(String name) throws SQLException {
+        try (InputStream text = Registry.class.getResourceAsStream(name)) {
             if (text == null) {
-                throw new IllegalStateException("schema.sql is missing");
+                throw new IllegalStateException(name + " is missing");
             }
             return new String(text.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException unreadable) {
-            throw new SQLException("schema.sql cannot be read", unreadable);
+            throw new SQLException(name + " cannot be read", unreadable);
         }
     }
 }

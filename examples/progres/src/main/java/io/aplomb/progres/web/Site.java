@@ -4,10 +4,13 @@ import jakarta.servlet.ServletContext;
 import jakarta.servlet.ServletContextEvent;
 import jakarta.servlet.ServletContextListener;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.apache.tomcat.jdbc.pool.DataSource;
 import org.apache.tomcat.jdbc.pool.PoolProperties;
 import org.jspecify.annotations.Nullable;
+import org.mariadb.jdbc.MariaDbDataSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /**
@@ -71,15 +74,34 @@ public final class Site implements ServletContextListener {
                 .orElse(DEFAULT_URL);
     }
 
-    private static PoolProperties settings(String address) {
+    private static PGSimpleDataSource postgresql(String address) {
         PGSimpleDataSource database = new PGSimpleDataSource();
         database.setUrl(address);
         database.setConnectTimeout(CONNECT_TIMEOUT_S);
         database.setSocketTimeout(SOCKET_TIMEOUT_S);
         database.setTcpKeepAlive(true);
         database.setApplicationName("progres");
+        return database;
+    }
+
+    private static MariaDbDataSource mariadb(String address) {
+        try {
+            return new MariaDbDataSource(
+                    "%s%sconnectTimeout=%d&socketTimeout=%d"
+                            .formatted(
+                                    address,
+                                    address.contains("?") ? "&" : "?",
+                                    TimeUnit.SECONDS.toMillis(CONNECT_TIMEOUT_S),
+                                    TimeUnit.SECONDS.toMillis(SOCKET_TIMEOUT_S)));
+        } catch (SQLException invalid) {
+            throw new IllegalArgumentException("the database's URL is invalid", invalid);
+        }
+    }
+
+    private static PoolProperties settings(String address) {
         PoolProperties settings = new PoolProperties();
-        settings.setDataSource(database);
+        settings.setDataSource(
+                address.startsWith("jdbc:mariadb:") ? mariadb(address) : postgresql(address));
         settings.setInitialSize(0);
         settings.setMinIdle(0);
         settings.setMaxIdle(CONNECTIONS);
