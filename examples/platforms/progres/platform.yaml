@@ -1,5 +1,5 @@
-# PROGRES as the thesis draws it, except for the database: the example application runs only on PostgreSQL.
-# For the thesis's Galera pair, whose arbitrator then runs on the witness, write "engine: galera".
+# PROGRES as the thesis draws it: two balancers with a cache, two machines with several Tomcats, two GlusterFS servers,
+# two Galera servers with an arbitrator, and the CERIST site. The witness runs the arbiters of Galera and GlusterFS.
 # Build the application first: ./mvnw -Pjar -pl examples/progres package
 name: progres
 machines:
@@ -21,17 +21,13 @@ applications:
     port: 8081
     path: /master
     health: /master/health
-    environment: &settings
-      PROGRES_DATABASE: ${DATABASE_JDBC_URL}
-      PROGRES_DOCUMENTS: ${FILES}
   doctorat:
     on: [tomcat1, tomcat2]
     tomcat: {war: ../../progres/target/progres.war, home: ../../progres/target/platform/tomcat, alive: /doctorat/alive}
     port: 8091
     path: /doctorat
     health: /doctorat/health
-    environment: *settings
-database: {engine: postgresql, on: [percona1, percona2]}
+database: {engine: galera, on: [percona1, percona2]}
 files: {on: [glusterfs1, glusterfs2], disk: /bricks/brick1, mount: /srv/documents}
 backups: {to: "sftp:backup@198.51.100.13:/backups", credentials: backup-ssh, every: 6h}
 alerts: {mail: ops@example.org}

@@ -12,6 +12,9 @@ import java.util.Locale;
  * @param subject the instance or the machine; empty where the cluster's state decides
  */
 public record Fault(Kind kind, String subject) {
+    /** The subject of the second event of the kind {@link Kind#SITE}. */
+    public static final String FAILBACK = "failback";
+
     /** The kinds of events, in the order in which a drill causes them. */
     public enum Kind {
         /** The database's primary moves, as before a maintenance. */
@@ -25,7 +28,12 @@ public record Fault(Kind kind, String subject) {
         /** The database's primary is killed. */
         DATABASE,
         /** A machine loses its power, and boots again. Only a lab can do this. */
-        MACHINE;
+        MACHINE,
+        /**
+         * The main site loses its power, the recovery site takes over, and the main site boots. A
+         * second event moves the service back. Only a lab can do this.
+         */
+        SITE;
 
         /** Returns the name that users write. */
         public String label() {
@@ -49,6 +57,10 @@ public record Fault(Kind kind, String subject) {
         }
         platform.database().ifPresent(_ -> faults.add(new Fault(Kind.DATABASE, "")));
         platform.machines().keySet().forEach(name -> faults.add(new Fault(Kind.MACHINE, name)));
+        if (platform.link().isPresent()) {
+            faults.add(new Fault(Kind.SITE, ""));
+            faults.add(new Fault(Kind.SITE, FAILBACK));
+        }
         return faults;
     }
 }

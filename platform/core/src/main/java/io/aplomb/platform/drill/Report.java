@@ -2,6 +2,7 @@ package io.aplomb.platform.drill;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The result of a drill. Its JSON form has the names of the components.
@@ -23,7 +24,8 @@ public record Report(
      * The measurements of one event, from just before it until the redundancy is back.
      *
      * @param kind the label of its {@link Fault.Kind}
-     * @param writes empty without a database
+     * @param writes the rows; empty without a database
+     * @param fileWrites the appends to the shared files; empty without those
      * @param recoveryMs the time until every part was in service again
      * @param problem what had not recovered when the drill gave up, or empty
      */
@@ -32,8 +34,13 @@ public record Report(
             String event,
             Requests requests,
             Optional<Writes> writes,
+            Optional<Writes> fileWrites,
             long recoveryMs,
-            String problem) {}
+            String problem) {
+        Stream<Writes> allWrites() {
+            return Stream.concat(writes.stream(), fileWrites.stream());
+        }
+    }
 
     /**
      * The HTTP requests of a trial. None is retried.
@@ -53,23 +60,44 @@ public record Report(
             String firstFailure) {}
 
     /**
-     * The database writes of a trial.
+     * The writes of a trial to one kind of storage.
      *
      * @param pauseMs the longest time between two acknowledged writes
-     * @param lost the acknowledged writes that the primary lacks afterwards
+     * @param lost the acknowledged writes that the active site lacks afterwards
+     * @param announced empty unless a site has taken over, and has said what it may lack
      */
-    public record Writes(long acknowledged, long pauseMs, long lost) {}
+    public record Writes(
+            long acknowledged, long pauseMs, long lost, Optional<Announced> announced) {
+        /** Returns the number of lost writes that no announcement covers. */
+        public long unannounced() {
+            return lost - announced.map(Announced::lost).orElse(0L);
+        }
+    }
+
+    /**
+     * The loss that a site announced before it took over.
+     *
+     * @param after the time up to which its copy was said to be complete, in ISO 8601
+     * @param writes the writes that were acknowledged between then and the takeover
+     * @param lost those of them that were lost
+     */
+    public record Announced(String after, long writes, long lost) {}
 
     /** Returns the number of acknowledged writes that were lost. */
     public long lostWrites() {
-        return trials.stream()
-                .flatMap(each -> each.writes().stream())
-                .mapToLong(Writes::lost)
-                .sum();
+        return trials.stream().flatMap(Trial::allWrites).mapToLong(Writes::lost).sum();
     }
 
-    /** Returns whether the platform recovered from every event, and lost no acknowledged write. */
+    long unannouncedLosses() {
+        return trials.stream().flatMap(Trial::allWrites).mapToLong(Writes::unannounced).sum();
+    }
+
+    /**
+     * Returns whether the platform recovered from every event, and lost no acknowledged write
+     * without announcing it.
+     */
     public boolean passed() {
-        return lostWrites() == 0 && trials.stream().allMatch(each -> each.problem().isEmpty());
+        return unannouncedLosses() == 0
+                && trials.stream().allMatch(each -> each.problem().isEmpty());
     }
 }

@@ -50,7 +50,7 @@ public final class ReportHtml {
                 escape(ReportText.title(report)),
                 escape(ReportText.verdict(report)),
                 chart(report.trials()),
-                table(report.trials()),
+                table(report),
                 ReportText.remarks(report).stream()
                         .map(each -> "<li>" + escape(each) + "</li>\n")
                         .collect(Collectors.joining()));
@@ -106,13 +106,13 @@ public final class ReportHtml {
                         ReportText.seconds(ms));
     }
 
-    private static String table(List<Report.Trial> trials) {
+    private static String table(Report report) {
         StringBuilder table = new StringBuilder("<table>\n<thead><tr>");
-        ReportText.COLUMNS.forEach(
-                each -> table.append("<th scope=\"col\">").append(each).append("</th>"));
+        ReportText.columns(report)
+                .forEach(each -> table.append("<th scope=\"col\">").append(each).append("</th>"));
         table.append("</tr></thead>\n<tbody>\n");
-        for (Report.Trial trial : trials) {
-            List<String> cells = ReportText.cells(trial);
+        for (Report.Trial trial : report.trials()) {
+            List<String> cells = ReportText.cells(report, trial);
             table.append("<tr><th scope=\"row\">").append(escape(cells.getFirst())).append("</th>");
             cells.stream()
                     .skip(1)

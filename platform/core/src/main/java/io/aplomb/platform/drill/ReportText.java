@@ -4,28 +4,17 @@ import io.aplomb.base.TextTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** The text form of a drill's report, and the words that it shares with the HTML form. */
 public final class ReportText {
-    static final List<String> COLUMNS =
-            List.of(
-                    "Event",
-                    "Outage",
-                    "Requests",
-                    "Failed",
-                    "Slow",
-                    "Longest",
-                    "Write pause",
-                    "Lost writes",
-                    "Recovery");
-
     private ReportText() {}
 
     /** Returns the report as a table and some sentences. */
     public static String of(Report report) {
         List<List<String>> rows = new ArrayList<>();
-        rows.add(COLUMNS.stream().map(each -> each.toUpperCase(Locale.ROOT)).toList());
-        report.trials().forEach(each -> rows.add(cells(each)));
+        rows.add(columns(report).stream().map(each -> each.toUpperCase(Locale.ROOT)).toList());
+        report.trials().forEach(each -> rows.add(cells(report, each)));
         return title(report)
                 + "\n\n"
                 + TextTable.of(rows)
@@ -43,30 +32,58 @@ public final class ReportText {
                                 seconds(trial.requests().outageMs()),
                                 trial.requests().failed(),
                                 trial.requests().sent())
-                + trial.writes()
-                        .map(
-                                each ->
-                                        ", %d of %d writes lost"
-                                                .formatted(each.lost(), each.acknowledged()))
+                + trial.writes().map(each -> ", %s writes lost".formatted(lost(each))).orElse("")
+                + trial.fileWrites()
+                        .map(each -> ", %s file writes lost".formatted(lost(each)))
                         .orElse("");
+    }
+
+    private static String lost(Report.Writes writes) {
+        return writes.lost() + " of " + writes.acknowledged();
     }
 
     static String title(Report report) {
         return "Drill of %s, %s".formatted(report.platform(), report.startedAt());
     }
 
-    static List<String> cells(Report.Trial trial) {
+    private static boolean hasFiles(Report report) {
+        return report.trials().stream().anyMatch(each -> each.fileWrites().isPresent());
+    }
+
+    static List<String> columns(Report report) {
+        List<String> columns =
+                new ArrayList<>(
+                        List.of("Event", "Outage", "Requests", "Failed", "Slow", "Longest"));
+        columns.addAll(List.of("Write pause", "Lost writes"));
+        if (hasFiles(report)) {
+            columns.addAll(List.of("File pause", "Lost in files"));
+        }
+        columns.add("Recovery");
+        return columns;
+    }
+
+    static List<String> cells(Report report, Report.Trial trial) {
         Report.Requests requests = trial.requests();
-        return List.of(
-                trial.event(),
-                seconds(requests.outageMs()),
-                Long.toString(requests.sent()),
-                Long.toString(requests.failed()),
-                Long.toString(requests.slow()),
-                seconds(requests.longestMs()),
-                trial.writes().map(each -> seconds(each.pauseMs())).orElse("-"),
-                trial.writes().map(each -> each.lost() + " of " + each.acknowledged()).orElse("-"),
-                trial.problem().isEmpty() ? seconds(trial.recoveryMs()) : "none");
+        List<String> cells =
+                new ArrayList<>(
+                        List.of(
+                                trial.event(),
+                                seconds(requests.outageMs()),
+                                Long.toString(requests.sent()),
+                                Long.toString(requests.failed()),
+                                Long.toString(requests.slow()),
+                                seconds(requests.longestMs())));
+        cells.addAll(cells(trial.writes()));
+        if (hasFiles(report)) {
+            cells.addAll(cells(trial.fileWrites()));
+        }
+        cells.add(trial.problem().isEmpty() ? seconds(trial.recoveryMs()) : "none");
+        return cells;
+    }
+
+    private static List<String> cells(Optional<Report.Writes> writes) {
+        return writes.map(each -> List.of(seconds(each.pauseMs()), lost(each)))
+                .orElse(List.of("-", "-"));
     }
 
     static List<String> remarks(Report report) {
@@ -80,24 +97,52 @@ public final class ReportText {
                         "First failure after '%s': %s."
                                 .formatted(each.event(), each.requests().firstFailure()));
             }
+            announcement("database", each.writes()).ifPresent(lines::add);
+            announcement("shared files", each.fileWrites()).ifPresent(lines::add);
             if (!each.problem().isEmpty()) {
                 lines.add("No recovery from '%s': %s.".formatted(each.event(), each.problem()));
             }
+        }
+        if (report.trials().stream()
+                .anyMatch(each -> each.kind().equals(Fault.Kind.SITE.label()))) {
+            lines.add(
+                    "The outage of a site includes neither the decision to take over nor the TTL of the public name.");
         }
         report.notTried().forEach(each -> lines.add("Not tried: " + each + "."));
         return lines;
     }
 
+    private static Optional<String> announcement(String storage, Optional<Report.Writes> writes) {
+        return writes.flatMap(Report.Writes::announced)
+                .map(
+                        each ->
+                                "The takeover announced that the %s may lack what was written after %s. That was %d acknowledged write(s), of which %d were lost."
+                                        .formatted(
+                                                storage, each.after(), each.writes(), each.lost()));
+    }
+
     static String verdict(Report report) {
-        if (report.lostWrites() > 0) {
-            return "FAILED: %d acknowledged write(s) were lost.".formatted(report.lostWrites());
+        if (report.unannouncedLosses() > 0) {
+            return "FAILED: %d acknowledged write(s) were lost%s."
+                    .formatted(
+                            report.unannouncedLosses(),
+                            report.lostWrites() > report.unannouncedLosses()
+                                    ? " beyond those that the takeover announced"
+                                    : "");
         }
         if (!report.passed()) {
             return "FAILED: the platform did not recover.";
         }
-        boolean wrote = report.trials().stream().anyMatch(each -> each.writes().isPresent());
-        return "Passed: the platform recovered from %d event(s)%s."
-                .formatted(report.trials().size(), wrote ? ", and lost no acknowledged write" : "");
+        boolean wrote =
+                report.trials().stream().flatMap(Report.Trial::allWrites).findAny().isPresent();
+        return "Passed: the platform recovered from %d event(s)%s%s."
+                .formatted(
+                        report.trials().size(),
+                        wrote ? ", and lost no acknowledged write" : "",
+                        report.lostWrites() > 0
+                                ? " other than %d that the takeover announced"
+                                        .formatted(report.lostWrites())
+                                : "");
     }
 
     static String seconds(long ms) {

@@ -46,9 +46,10 @@ public record Database(
         return engine == Engine.GALERA ? Engine.MARIADB.label() : engine.label();
     }
 
-    /** Returns a copy with other servers. */
+    /** Returns the copy on a recovery site's servers, which for Galera is a plain MariaDB. */
     public Database movedTo(List<String> machines) {
-        return new Database(engine, machines, name, port, dataDirectory, passwordSecret, options);
+        Engine copy = engine == Engine.GALERA ? Engine.MARIADB : engine;
+        return new Database(copy, machines, name, port, dataDirectory, passwordSecret, options);
     }
 
     Database withDataDirectory(String path) {

@@ -7,6 +7,7 @@ import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.api.platform.ProxyStatus;
 import io.aplomb.api.platform.ProxyStatus.ServerStatus;
+import io.aplomb.api.platform.SiteStatus;
 import io.aplomb.api.platform.VolumeStatus;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Instance;
@@ -16,6 +17,7 @@ import io.aplomb.platform.model.SharedFiles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The questions about a platform's state that a snapshot answers. */
 public final class Health {
@@ -68,6 +70,42 @@ public final class Health {
                 .map(ClusterOverview::site)
                 .map(site -> site.holder().equals(site.name()))
                 .orElse(true);
+    }
+
+    /** Returns whether a site has the ticket, and has started its applications. */
+    public static boolean isServingSite(PlatformSnapshot snapshot) {
+        return cluster(snapshot)
+                .map(ClusterOverview::site)
+                .filter(site -> site.step().equals("active"))
+                .isPresent();
+    }
+
+    /**
+     * Returns what keeps the standby site from following the active one; empty if nothing does.
+     *
+     * @param maxLagMs the greatest acceptable lag of a copy
+     */
+    public static Optional<String> linkProblem(PlatformSnapshot snapshot, long maxLagMs) {
+        SiteStatus site = cluster(snapshot).map(ClusterOverview::site).orElse(null);
+        if (site == null) {
+            return Optional.of("the sites are not linked");
+        }
+        if (!List.of(site.step(), site.currentPeerStep())
+                .containsAll(List.of("active", "standby"))) {
+            return Optional.of(
+                    "%s is %s, and %s is %s"
+                            .formatted(
+                                    site.name(), site.step(), site.peer(), site.currentPeerStep()));
+        }
+        Stream<String> late =
+                site.copies().stream()
+                        .filter(each -> each.lagMs() < 0 || each.lagMs() > maxLagMs)
+                        .map(
+                                each ->
+                                        "the lag of the %s %s is %s"
+                                                .formatted(
+                                                        each.kind(), each.name(), each.lagText()));
+        return Stream.concat(site.problems().stream(), late).findFirst();
     }
 
     private static Optional<ClusterOverview> cluster(PlatformSnapshot snapshot) {
@@ -130,6 +168,7 @@ public final class Health {
                                         .filter(
                                                 _ ->
                                                         !status.isPassive()
+                                                                && status.members().size() > 1
                                                                 && !status.protectedByReplica()));
     }
 

@@ -15,7 +15,8 @@ class ReportTest {
                         "application",
                         "kill <web>",
                         new Report.Requests(80, 0, 0, 0, 40, ""),
-                        Optional.of(new Report.Writes(70, 100, 0)),
+                        Optional.of(new Report.Writes(70, 100, 0, Optional.empty())),
+                        Optional.empty(),
                         1500,
                         "");
         Report.Trial outage =
@@ -23,7 +24,8 @@ class ReportTest {
                         "machine",
                         "cut n1",
                         new Report.Requests(300, 2, 40, 3000, 3100, "Connection reset"),
-                        Optional.of(new Report.Writes(200, 6000, lost)),
+                        Optional.of(new Report.Writes(200, 6000, lost, Optional.empty())),
+                        Optional.empty(),
                         20_000,
                         problem);
         return new Report(
@@ -55,6 +57,34 @@ class ReportTest {
         assertThat(ReportText.of(report(0, "n1 is off")))
                 .contains("No recovery from 'cut n1': n1 is off.", "FAILED");
         assertThat(List.of(report(3, ""), report(0, "n1 is off"))).noneMatch(Report::passed);
+    }
+
+    private static Report siteLoss(long lostInFiles) {
+        Optional<Report.Announced> announced = Optional.of(new Report.Announced("00:05Z", 30, 12));
+        Report.Trial trial =
+                new Report.Trial(
+                        "site",
+                        "cut mesrs",
+                        new Report.Requests(300, 200, 0, 10_000, 15_000, "status 503"),
+                        Optional.of(new Report.Writes(200, 6000, 0, Optional.empty())),
+                        Optional.of(new Report.Writes(90, 9000, lostInFiles, announced)),
+                        20_000,
+                        "");
+        return new Report("progres", "2026-01-01T00:00:00Z", 900, List.of(trial), List.of());
+    }
+
+    @Test
+    void lossOfASite_passesOnlyWithinItsAnnouncement() {
+        assertThat(siteLoss(12).passed()).isTrue();
+        assertThat(ReportText.of(siteLoss(12)))
+                .contains(
+                        "LOST IN FILES",
+                        "12 of 90",
+                        "the shared files may lack what was written after 00:05Z. That was 30 acknowledged write(s), of which 12 were lost.",
+                        "lost no acknowledged write other than 12 that the takeover announced.");
+        assertThat(siteLoss(13).passed()).isFalse();
+        assertThat(ReportText.of(siteLoss(13)))
+                .contains("FAILED: 1 acknowledged write(s) were lost beyond");
     }
 
     @Test

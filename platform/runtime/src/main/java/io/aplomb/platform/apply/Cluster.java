@@ -36,6 +36,9 @@ public interface Cluster {
      */
     void run(List<String> command, Map<String, String> files) throws IOException;
 
+    /** Runs a command that reads nothing, and returns the lines that it has printed. */
+    List<String> output(List<String> command) throws IOException;
+
     /** Rolls a configuration file out, and watches each machine for some seconds. */
     void configure(String file, String text, List<String> machines, int watchS) throws IOException;
 

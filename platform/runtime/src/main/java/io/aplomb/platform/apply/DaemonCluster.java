@@ -28,7 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** The cluster behind a daemon's admin socket. Not thread-safe. */
+/** The cluster behind a daemon's admin socket. Thread-safe. */
 public final class DaemonCluster implements Cluster {
     private static final long POLL_MS = 200;
 
@@ -87,15 +87,25 @@ public final class DaemonCluster implements Cluster {
 
     @Override
     public void run(List<String> command, Map<String, String> files) throws IOException {
+        run(command, files, files.isEmpty() ? progress : _ -> {});
+    }
+
+    @Override
+    public List<String> output(List<String> command) throws IOException {
+        List<String> lines = new ArrayList<>();
+        run(command, Map.of("-", ""), lines::add);
+        return lines;
+    }
+
+    private void run(List<String> command, Map<String, String> files, Consumer<String> lines)
+            throws IOException {
         List<String> arguments = new ArrayList<>(command);
         if (ClusterUsage.pcsSubcommands().contains(command.getFirst())) {
             arguments.addFirst("pcs");
         }
         StepCaller caller =
                 new StepCaller(
-                        new AdminRequest(arguments, Map.of("USER", user), 0, 0),
-                        files,
-                        files.isEmpty() ? progress : _ -> {});
+                        new AdminRequest(arguments, Map.of("USER", user), 0, 0), files, lines);
         if (AdminClient.execute(socket, caller) != 0) {
             throw new IOException(
                     "aplomb %s:\n%s".formatted(ShellQuoting.line(command), caller.errors()));
@@ -107,6 +117,12 @@ public final class DaemonCluster implements Cluster {
             throws IOException {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         PrintStream printer = new PrintStream(output, true, StandardCharsets.UTF_8);
+        List<String> command =
+                new ArrayList<>(List.of("apply", "-", file, "--on", String.join(",", machines)));
+        command.addAll(List.of("--watch", Integer.toString(watchS), "--message", "aplomb apply"));
+        if (text.isEmpty()) {
+            command.add("--force"); // removes the file
+        }
         int code =
                 new ConfigurationCommand(
                                 platform.configurations(),
@@ -114,17 +130,7 @@ public final class DaemonCluster implements Cluster {
                                 new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
                                 printer,
                                 printer)
-                        .run(
-                                List.of(
-                                        "apply",
-                                        "-",
-                                        file,
-                                        "--on",
-                                        String.join(",", machines),
-                                        "--watch",
-                                        Integer.toString(watchS),
-                                        "--message",
-                                        "aplomb apply"));
+                        .run(command);
         if (code != 0) {
             throw new IOException(output.toString(StandardCharsets.UTF_8).strip());
         }

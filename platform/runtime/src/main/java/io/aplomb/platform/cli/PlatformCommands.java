@@ -187,10 +187,14 @@ public record PlatformCommands(
             Power power =
                     labs.apply(Path.of(command.matchedOptionValue(PlatformSpec.LAB_DIRECTORY, "")));
             Platform site = source.contents().main();
+            Optional<Platform> recovery = source.contents().recovery();
             return new Drill(
                     power.cluster(site.nodes().getFirst()),
                     Optional.of(power),
                     compile(source, site),
+                    recovery.isEmpty()
+                            ? Optional.empty()
+                            : Optional.of(compile(source, recovery.get())),
                     out::println);
         }
         DaemonCluster cluster = new DaemonCluster(environment, _ -> {});

@@ -2,6 +2,7 @@ package io.aplomb.platform.node;
 
 import io.aplomb.host.control.MachineService;
 import io.aplomb.host.control.PlatformJson;
+import io.aplomb.platform.model.SharedFiles;
 import io.aplomb.platform.node.PlatformService.Request;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -132,5 +133,22 @@ public record MachineClient(MachineService transport) {
      */
     public void kill(int port) throws IOException {
         send(Request.KILL, List.of(Integer.toString(port)));
+    }
+
+    /** Appends a line to a writer's drill file in the shared directory, and flushes it to disk. */
+    public void appendDrillLog(SharedFiles files, String writer, String line) throws IOException {
+        send(
+                Request.DRILL_APPEND,
+                List.of(files.mount(), Boolean.toString(files.isVolume()), writer, line));
+    }
+
+    /** Returns the text of a writer's drill file, which is empty if there is none. */
+    public String readDrillLog(SharedFiles files, String writer) throws IOException {
+        return ask(Request.DRILL_READ, List.of(files.mount(), writer));
+    }
+
+    /** Deletes a writer's drill file if there is one, or only empties it. */
+    public void clearDrillLog(SharedFiles files, String writer, boolean delete) throws IOException {
+        send(Request.DRILL_CLEAR, List.of(files.mount(), writer, Boolean.toString(delete)));
     }
 }

@@ -34,7 +34,10 @@ public final class PlatformService implements DaemonService {
         OWN,
         CHECK,
         CONNECTIONS,
-        KILL
+        KILL,
+        DRILL_APPEND,
+        DRILL_READ,
+        DRILL_CLEAR
     }
 
     @Override
@@ -46,7 +49,10 @@ public final class PlatformService implements DaemonService {
     public MachineService open(Path state, Supplier<Optional<ClusterNode>> node) {
         Handler handler =
                 new Handler(
-                        state, new Journal(state, node), new Releases(Path.of(Artifact.RELEASES)));
+                        state,
+                        new Journal(state, node),
+                        new Releases(Path.of(Artifact.RELEASES)),
+                        new DrillLogs());
         return request -> {
             try {
                 return handler.handle(
@@ -61,7 +67,7 @@ public final class PlatformService implements DaemonService {
         };
     }
 
-    private record Handler(Path state, Journal journal, Releases releases) {
+    private record Handler(Path state, Journal journal, Releases releases, DrillLogs logs) {
         String handle(Request request, List<String> arguments)
                 throws IOException, InterruptedException {
             Object result = "";
@@ -89,6 +95,18 @@ public final class PlatformService implements DaemonService {
                 case CONNECTIONS ->
                         result = TcpSockets.connections(Integer.parseInt(arguments.getFirst()));
                 case KILL -> kill(Integer.parseInt(arguments.getFirst()));
+                case DRILL_APPEND ->
+                        logs.append(
+                                Path.of(arguments.get(0)),
+                                Boolean.parseBoolean(arguments.get(1)),
+                                arguments.get(2),
+                                arguments.get(3));
+                case DRILL_READ -> result = logs.read(Path.of(arguments.get(0)), arguments.get(1));
+                case DRILL_CLEAR ->
+                        logs.clear(
+                                Path.of(arguments.get(0)),
+                                arguments.get(1),
+                                Boolean.parseBoolean(arguments.get(2)));
             }
             return result.toString();
         }

@@ -6,11 +6,10 @@ import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.drill.Fault;
 import io.aplomb.platform.drill.Report;
 import io.aplomb.platform.drill.ReportText;
-import io.aplomb.platform.model.Application;
+import io.aplomb.platform.drill.WriteLedger;
+import io.aplomb.platform.model.Database;
 import io.aplomb.platform.plan.Health;
 import java.io.IOException;
-import java.net.URI;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -22,14 +21,25 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * A drill of one site. It causes one event at a time, and only on a platform that has its full
- * redundancy.
+ * A drill of the active site. It causes one event at a time, and only on a platform that has its
+ * full redundancy.
  *
  * @param power empty on a real platform
+ * @param recovery the recovery site, if the lab has one
  * @param out receives the lines of the progress
  */
-public record Drill(Cluster cluster, Optional<Power> power, Desired desired, Consumer<String> out) {
+public record Drill(
+        Cluster cluster,
+        Optional<Power> power,
+        Desired desired,
+        Optional<Desired> recovery,
+        Consumer<String> out) {
     private static final Duration READY_LIMIT = Duration.ofSeconds(30);
+
+    /** Creates a drill that fails no site. */
+    public Drill(Cluster cluster, Optional<Power> power, Desired desired, Consumer<String> out) {
+        this(cluster, power, desired, Optional.empty(), out);
+    }
 
     /**
      * Runs the drill. It ends early if the platform does not recover from an event.
@@ -41,16 +51,18 @@ public record Drill(Cluster cluster, Optional<Power> power, Desired desired, Con
      */
     public Report run(Set<Fault.Kind> kinds, List<String> skipped, List<String> paths)
             throws IOException, InterruptedException {
-        List<RequestLoad.Page> pages = pages(paths);
-        requireReady(pages);
+        requireReady(site().pages(paths));
         String startedAt = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
         List<String> notTried = new ArrayList<>();
         List<Fault> faults = select(kinds, skipped, notTried);
-        Optional<DrillTable> table = createTable();
+        Clients.Work work = new Clients.Work(paths, table(), files());
+        for (DrillData each : work.data()) {
+            each.create(site());
+        }
         List<Report.Trial> trials = new ArrayList<>();
         for (Fault fault : faults) {
             String number = "[%d/%d] ".formatted(trials.size() + 1, faults.size());
-            Report.Trial trial = attempt(fault, pages, table, line -> out.accept(number + line));
+            Report.Trial trial = attempt(fault, work, line -> out.accept(number + line));
             trials.add(trial);
             out.accept(Applier.INDENT + ReportText.line(trial));
             if (!trial.problem().isEmpty() && trials.size() < faults.size()) {
@@ -58,24 +70,24 @@ public record Drill(Cluster cluster, Optional<Power> power, Desired desired, Con
                 break;
             }
         }
-        table.ifPresent(this::drop);
+        work.data().forEach(this::remove);
         return new Report(
                 desired.platform().name(), startedAt, RequestLoad.SLOW_MS, trials, notTried);
     }
 
-    private List<RequestLoad.Page> pages(List<String> paths) {
-        List<RequestLoad.Page> pages = new ArrayList<>();
-        for (Application each : desired.platform().applications()) {
-            URI first = desired.url(each.routing().path() + "/");
-            String host = each.routing().host().orElse(first.getAuthority());
-            if (paths.isEmpty()) {
-                pages.add(new RequestLoad.Page(first, host));
-            }
-            paths.stream()
-                    .filter(path -> path.startsWith(each.routing().path() + "/"))
-                    .forEach(path -> pages.add(new RequestLoad.Page(desired.url(path), host)));
-        }
-        return pages;
+    private Site site() {
+        return new Site(desired, cluster, power);
+    }
+
+    private Optional<Site> recoverySite() {
+        return power.flatMap(
+                lab ->
+                        recovery.map(
+                                each ->
+                                        new Site(
+                                                each,
+                                                lab.cluster(each.platform().nodes().getFirst()),
+                                                power)));
     }
 
     private void requireReady(List<RequestLoad.Page> pages)
@@ -87,28 +99,22 @@ public record Drill(Cluster cluster, Optional<Power> power, Desired desired, Con
             throw new IOException(
                     "this site is on standby; to rehearse its takeover: aplomb site drill");
         }
-        Optional<String> problem =
-                cluster.poll(
-                        READY_LIMIT,
-                        () ->
-                                Stream.concat(
-                                                Health.problems(desired, cluster.snapshot())
-                                                        .stream(),
-                                                pages.stream()
-                                                        .flatMap(
-                                                                page ->
-                                                                        RequestLoad.fetch(page)
-                                                                                .map(
-                                                                                        text ->
-                                                                                                page
-                                                                                                                .url()
-                                                                                                        + ": "
-                                                                                                        + text)
-                                                                                .stream()))
-                                        .findFirst());
+        Optional<String> problem = cluster.poll(READY_LIMIT, () -> readinessProblem(pages));
         if (problem.isPresent()) {
             throw new IOException("the drill needs a healthy platform, but " + problem.get());
         }
+    }
+
+    private Optional<String> readinessProblem(List<RequestLoad.Page> pages) throws IOException {
+        Stream<String> failures =
+                pages.stream()
+                        .flatMap(
+                                page ->
+                                        RequestLoad.fetch(page)
+                                                .map(text -> page.url() + ": " + text)
+                                                .stream());
+        return Stream.concat(Health.problems(desired, cluster.snapshot()).stream(), failures)
+                .findFirst();
     }
 
     private List<Fault> select(Set<Fault.Kind> kinds, List<String> skipped, List<String> notTried)
@@ -121,82 +127,76 @@ public record Drill(Cluster cluster, Optional<Power> power, Desired desired, Con
             }
             notTried.add("the loss of %s, as requested".formatted(name));
         }
-        faults.stream()
-                .map(Fault::kind)
-                .distinct()
-                .filter(kind -> !kinds.contains(kind))
-                .forEach(
-                        kind ->
-                                notTried.add(
-                                        "the events of the kind '%s', as requested"
-                                                .formatted(kind.label())));
+        List<String> others =
+                faults.stream()
+                        .map(Fault::kind)
+                        .distinct()
+                        .filter(kind -> !kinds.contains(kind))
+                        .map(Fault.Kind::label)
+                        .toList();
+        if (!others.isEmpty()) {
+            notTried.add("these kinds of events, as requested: " + String.join(", ", others));
+        }
         faults.removeIf(each -> !kinds.contains(each.kind()));
         if (power.isEmpty() && faults.removeIf(each -> each.kind() == Fault.Kind.MACHINE)) {
             notTried.add("the loss of a machine, which only a lab can cause");
         }
-        desired.platform().files().ifPresent(_ -> notTried.add("writes to the shared files"));
-        desired.platform()
-                .link()
-                .ifPresent(_ -> notTried.add("the loss of the site; see aplomb site drill"));
+        if (recoverySite().isEmpty() && faults.removeIf(each -> each.kind() == Fault.Kind.SITE)) {
+            notTried.add("the loss of the site, which only a lab can cause; see aplomb site drill");
+        }
         if (faults.isEmpty()) {
             throw new IOException("no such event applies to this platform");
         }
         return faults;
     }
 
-    private Report.Trial attempt(
-            Fault fault,
-            List<RequestLoad.Page> pages,
-            Optional<DrillTable> table,
-            Consumer<String> announce)
+    private Report.Trial attempt(Fault fault, Clients.Work work, Consumer<String> announce)
             throws InterruptedException {
-        Cluster observer =
-                power.flatMap(
-                                lab ->
-                                        desired.platform().nodes().stream()
-                                                .filter(each -> !each.equals(fault.subject()))
-                                                .findFirst()
-                                                .map(lab::cluster))
-                        .orElse(cluster);
-        try (Trial trial = new Trial(observer, desired, pages, table)) {
-            return trial.run(fault, power, announce);
-        } catch (IOException | SQLException failed) {
+        try (Trial trial = new Trial(sites(fault), work)) {
+            return trial.run(fault, announce);
+        } catch (IOException failed) {
             String label = fault.kind().label();
             return new Report.Trial(
                     label,
                     (label + " " + fault.subject()).strip(),
                     new Report.Requests(0, 0, 0, 0, 0, ""),
                     Optional.empty(),
+                    Optional.empty(),
                     0,
                     "the drill could not measure it: " + failed.getMessage());
         }
     }
 
-    private Optional<DrillTable> createTable() throws IOException {
-        if (desired.platform().database().isEmpty()) {
-            return Optional.empty();
+    private List<Site> sites(Fault fault) {
+        if (fault.kind() != Fault.Kind.SITE) {
+            return List.of(site().seenWithout(fault.subject()));
         }
-        DrillTable table = new DrillTable(desired.platform(), cluster.local().databasePassword());
-        try {
-            table.create(primary());
-            return Optional.of(table);
-        } catch (SQLException failed) {
-            throw new IOException(
-                    "cannot create the table aplomb_drill: " + failed.getMessage(), failed);
-        }
+        List<Site> both = List.of(site(), recoverySite().orElseThrow());
+        return fault.subject().equals(Fault.FAILBACK) ? both.reversed() : both;
     }
 
-    private void drop(DrillTable table) {
-        try {
-            table.drop(primary());
-        } catch (IOException | SQLException failed) {
-            out.accept("Warning: the table aplomb_drill stays: " + failed.getMessage());
-        }
+    private Optional<DrillData> table() throws IOException {
+        Optional<Database> database = desired.platform().database();
+        return database.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new DrillTable(database.get(), cluster.local().databasePassword()));
     }
 
-    private String primary() throws IOException {
-        return Health.database(cluster.snapshot())
-                .orElseThrow(() -> new IOException("there is no database"))
-                .primary();
+    private Optional<DrillData> files() {
+        List<String> writers =
+                Stream.concat(Stream.of(desired), recovery.stream())
+                        .flatMap(each -> each.platform().applicationMachines().stream())
+                        .toList();
+        return desired.platform().files().map(_ -> new DrillFiles(writers, new WriteLedger()));
+    }
+
+    private void remove(DrillData data) {
+        try {
+            data.remove(site());
+        } catch (IOException failed) {
+            out.accept(
+                    "Warning: the drill's data stays in the %s: %s"
+                            .formatted(data.kind(), failed.getMessage()));
+        }
     }
 }

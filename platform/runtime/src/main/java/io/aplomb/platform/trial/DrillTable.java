@@ -1,8 +1,9 @@
 package io.aplomb.platform.trial;
 
 import io.aplomb.base.net.IpAddress;
+import io.aplomb.platform.drill.WriteLedger;
 import io.aplomb.platform.model.Database;
-import io.aplomb.platform.model.Platform;
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -12,47 +13,61 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 
-/**
- * The table {@code aplomb_drill} in the applications' database, with the rows that the servers have
- * acknowledged. Thread-safe.
- */
-final class DrillTable {
+/** The table {@code aplomb_drill} in the applications' database. */
+final class DrillTable implements DrillData {
     /** Longer than a commit waits for a silent replica. */
     private static final int TIMEOUT_S = 15;
 
     private static final int CONNECT_TIMEOUT_S = 2;
+    private static final long INTERVAL_MS = 50;
 
-    private final Platform platform;
+    private final WriteLedger ledger = new WriteLedger();
     private final Database database;
     private final String password;
-    private final AtomicInteger ids = new AtomicInteger();
-    private final Set<Integer> acknowledged = ConcurrentHashMap.newKeySet();
 
-    DrillTable(Platform platform, String password) {
-        this.platform = platform;
-        this.database = platform.database().orElseThrow();
+    DrillTable(Database database, String password) {
+        this.database = database;
         this.password = password;
     }
 
-    List<String> servers() {
-        return database.on();
+    @Override
+    public String kind() {
+        return "database";
+    }
+
+    @Override
+    public WriteLedger ledger() {
+        return ledger;
+    }
+
+    @Override
+    public long intervalMs() {
+        return INTERVAL_MS;
+    }
+
+    @Override
+    public boolean isSelfFencing() {
+        return true;
+    }
+
+    @Override
+    public List<String> machines(Site site) {
+        return site.platform().database().orElseThrow().on();
     }
 
     private boolean isPostgresql() {
         return database.scheme().equals("postgresql");
     }
 
-    Connection connect(String server) throws SQLException {
+    private Connection connect(Site site, String server) throws SQLException {
         Properties login = new Properties();
         login.setProperty("user", database.name());
         login.setProperty("password", password);
         int unit = isPostgresql() ? 1 : 1000;
         login.setProperty("connectTimeout", Integer.toString(CONNECT_TIMEOUT_S * unit));
         login.setProperty("socketTimeout", Integer.toString(TIMEOUT_S * unit));
-        IpAddress address = platform.address(server);
+        IpAddress address = site.platform().address(server);
         String place =
                 "//%s:%d/%s"
                         .formatted(
@@ -66,24 +81,27 @@ final class DrillTable {
                                 .connect("jdbc:mariadb:" + place + "?sslMode=trust", login));
     }
 
-    void create(String primary) throws SQLException {
-        drop(primary);
-        execute(primary, "CREATE TABLE aplomb_drill (id integer PRIMARY KEY)");
+    @Override
+    public Writer open(Site site, String machine) throws IOException {
+        Connection connection = sql(() -> connect(site, machine));
+        return new Writer() {
+            @Override
+            public boolean write(int number) throws IOException {
+                return sql(() -> insert(connection, number));
+            }
+
+            @Override
+            public void close() throws IOException {
+                try {
+                    connection.close();
+                } catch (SQLException failed) {
+                    throw new IOException(failed);
+                }
+            }
+        };
     }
 
-    void drop(String primary) throws SQLException {
-        execute(primary, "DROP TABLE IF EXISTS aplomb_drill");
-    }
-
-    private void execute(String server, String sql) throws SQLException {
-        try (Connection connection = connect(server);
-                Statement statement = connection.createStatement()) {
-            boolean _ = statement.execute(sql);
-        }
-    }
-
-    /** Inserts a new row unless the server is read-only, and returns whether it has. */
-    boolean write(Connection connection) throws SQLException {
+    private boolean insert(Connection connection, int number) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             try (ResultSet readOnly =
                     statement.executeQuery(
@@ -92,25 +110,60 @@ final class DrillTable {
                     return false;
                 }
             }
-            int id = ids.incrementAndGet();
-            int _ = statement.executeUpdate("INSERT INTO aplomb_drill VALUES (" + id + ")");
-            return acknowledged.add(id);
+            return statement.executeUpdate("INSERT INTO aplomb_drill VALUES (" + number + ")") == 1;
         }
     }
 
-    /**
-     * Counts the acknowledged rows that the primary lacks, and that no earlier call has counted.
-     */
-    int countLost(String primary) throws SQLException {
-        Set<Integer> lost = new HashSet<>(acknowledged);
-        try (Connection connection = connect(primary);
-                Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery("SELECT id FROM aplomb_drill")) {
-            while (rows.next()) {
-                lost.remove(rows.getInt(1));
-            }
+    @Override
+    public Set<Integer> read(Site site) throws IOException {
+        String primary = site.primary();
+        return sql(
+                () -> {
+                    Set<Integer> numbers = new HashSet<>();
+                    try (Connection connection = connect(site, primary);
+                            Statement statement = connection.createStatement();
+                            ResultSet rows =
+                                    statement.executeQuery("SELECT id FROM aplomb_drill")) {
+                        while (rows.next()) {
+                            numbers.add(rows.getInt(1));
+                        }
+                    }
+                    return numbers;
+                });
+    }
+
+    @Override
+    public void create(Site site) throws IOException {
+        remove(site);
+        execute(site, "CREATE TABLE aplomb_drill (id integer PRIMARY KEY)");
+    }
+
+    @Override
+    public void remove(Site site) throws IOException {
+        execute(site, "DROP TABLE IF EXISTS aplomb_drill");
+    }
+
+    private void execute(Site site, String text) throws IOException {
+        String primary = site.primary();
+        boolean _ =
+                sql(
+                        () -> {
+                            try (Connection connection = connect(site, primary);
+                                    Statement statement = connection.createStatement()) {
+                                return statement.execute(text);
+                            }
+                        });
+    }
+
+    private interface Access<T> {
+        T run() throws SQLException;
+    }
+
+    private static <T> T sql(Access<T> access) throws IOException {
+        try {
+            return access.run();
+        } catch (SQLException failed) {
+            throw new IOException("the table aplomb_drill: " + failed.getMessage(), failed);
         }
-        acknowledged.removeAll(lost);
-        return lost.size();
     }
 }

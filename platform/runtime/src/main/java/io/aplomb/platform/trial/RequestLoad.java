@@ -38,12 +38,12 @@ final class RequestLoad implements AutoCloseable {
     /** A URL, and the name by which clients know its host. */
     record Page(URI url, String host) {}
 
-    private final List<Page> pages;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor();
     private final ProbeSeries series = new ProbeSeries();
 
     // The following fields are guarded by this.
+    private List<Page> pages;
     private long sent;
     private long failed;
     private long slow;
@@ -56,6 +56,11 @@ final class RequestLoad implements AutoCloseable {
     RequestLoad(List<Page> pages) {
         this.pages = List.copyOf(pages);
         var _ = timer.scheduleWithFixedDelay(this::send, 0, INTERVAL_MS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Makes the next requests go to other pages. */
+    synchronized void redirect(List<Page> others) {
+        pages = List.copyOf(others);
     }
 
     private synchronized void send() {

@@ -1,17 +1,14 @@
 package io.aplomb.platform.trial;
 
-import io.aplomb.api.platform.DatabaseStatus;
+import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.platform.apply.Cluster;
-import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.drill.Fault;
 import io.aplomb.platform.drill.Report;
 import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.Entry;
-import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.plan.Health;
 import java.io.IOException;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,121 +19,117 @@ import java.util.function.Consumer;
 /** One event of a drill, with its clients, until the platform has recovered. Not thread-safe. */
 final class Trial implements AutoCloseable {
     /** The time for the clients to connect, and for the cluster to take a lost machine's work. */
-    private static final Duration SERVICE_LIMIT = Duration.ofSeconds(60);
+    static final Duration SERVICE_LIMIT = Duration.ofSeconds(60);
 
     private static final Duration RECOVERY_LIMIT = Duration.ofMinutes(5);
 
     /** A status can be a second old, and a failure takes a moment to be noticed. */
     private static final long STABLE_MS = 3_000;
 
+    private final List<Site> sites;
+    private final Site site;
     private final Cluster cluster;
-    private final Desired desired;
-    private final RequestLoad requests;
-    private final Optional<WriteLoad> writes;
+    private final Clients clients;
     private long healthySinceMs;
 
-    /** Starts the clients. */
-    Trial(
-            Cluster cluster,
-            Desired desired,
-            List<RequestLoad.Page> pages,
-            Optional<DrillTable> table) {
-        this.cluster = cluster;
-        this.desired = desired;
-        this.requests = new RequestLoad(pages);
-        this.writes = table.map(WriteLoad::new);
+    /**
+     * Starts the clients.
+     *
+     * @param sites the active site, and then the other one if the event moves the service there
+     */
+    Trial(List<Site> sites, Clients.Work work) {
+        this.sites = sites;
+        this.site = sites.getFirst();
+        this.cluster = site.cluster();
+        this.clients = new Clients(work, sites);
     }
 
-    Report.Trial run(Fault fault, Optional<Power> power, Consumer<String> announce)
-            throws IOException, SQLException, InterruptedException {
-        cluster.await(SERVICE_LIMIT, this::serviceProblem);
-        Event event = event(fault, power);
+    Report.Trial run(Fault fault, Consumer<String> announce)
+            throws IOException, InterruptedException {
+        if (sites.size() > 1) {
+            awaitFreshCopies();
+        }
+        cluster.await(SERVICE_LIMIT, clients::problem);
+        Event event = event(fault);
         announce.accept(event.description());
         long startMs = cluster.nowMs();
         Optional<String> problem = event.cause().run();
         healthySinceMs = cluster.nowMs();
         Optional<String> unrecovered = cluster.poll(RECOVERY_LIMIT, this::recoveryProblem);
-        Report.Requests measured = requests.finish();
-        Optional<Report.Writes> written = Optional.empty();
-        if (writes.isPresent()
-                && Health.database(cluster.snapshot())
-                        .filter(DatabaseStatus::hasPrimary)
-                        .isPresent()) {
-            written = Optional.of(writes.get().finish(primary()));
-        }
-        return new Report.Trial(
+        return clients.finish(
                 fault.kind().label(),
                 event.description(),
-                measured,
-                written,
                 healthySinceMs - startMs,
-                problem.or(() -> unrecovered).orElse(""));
+                problem.or(() -> unrecovered));
     }
 
-    private interface Cause {
-        /** Causes the event, and returns what went wrong before the platform could recover. */
-        Optional<String> run() throws IOException, InterruptedException;
+    /**
+     * Only if the copies have some of the clients' writes does a takeover test its announcement.
+     */
+    private void awaitFreshCopies() throws IOException, InterruptedException {
+        cluster.await(SERVICE_LIMIT, clients::problem);
+        long startMs = cluster.nowMs();
+        cluster.await(
+                RECOVERY_LIMIT,
+                () ->
+                        Health.linkProblem(
+                                sites.getLast().cluster().snapshot(),
+                                cluster.nowMs() - startMs - STABLE_MS));
     }
 
-    private record Event(String description, Cause cause) {}
-
-    private Event event(Fault fault, Optional<Power> power) throws IOException {
-        Platform platform = desired.platform();
-        String address = desired.address().id();
+    private Event event(Fault fault) throws IOException {
+        String address = site.desired().address().id();
         return switch (fault.kind()) {
             case SWITCHOVER ->
-                    command("move the primary from " + primary(), "db", "switchover", Database.SET);
+                    command(
+                            "move the primary from " + site.primary(),
+                            "db",
+                            "switchover",
+                            Database.SET);
             case ADDRESS ->
                     command(
-                            "move the address from " + location(address),
+                            "move the address from " + site.location(address),
                             "resource",
                             "move",
                             address);
             case APPLICATION -> {
                 Instance instance =
-                        desired.instances().stream()
+                        site.desired().instances().stream()
                                 .filter(each -> each.id().equals(fault.subject()))
                                 .findFirst()
                                 .orElseThrow();
-                yield kill("kill " + instance.id(), location(instance.id()), instance.port());
+                yield kill("kill " + instance.id(), site.location(instance.id()), instance.port());
             }
             case BALANCER ->
                     kill(
-                            "kill the balancer on " + location(address),
-                            location(address),
+                            "kill the balancer on " + site.location(address),
+                            site.location(address),
                             Entry.HTTP_PORT);
             case DATABASE ->
                     kill(
-                            "kill the primary on " + primary(),
-                            primary(),
-                            platform.database().orElseThrow().port());
+                            "kill the primary on " + site.primary(),
+                            site.primary(),
+                            site.platform().database().orElseThrow().port());
             case MACHINE ->
                     new Event(
                             "cut the power of " + fault.subject() + roles(fault.subject()),
-                            () -> cut(fault.subject(), power.orElseThrow()));
+                            () -> cut(fault.subject(), site.power().orElseThrow()));
+            case SITE -> {
+                SiteEvents events = new SiteEvents(site, sites.getLast(), clients);
+                yield site.platform().isRecoverySite() ? events.failback() : events.loss();
+            }
         };
     }
 
     private String roles(String machine) throws IOException {
         List<String> roles = new ArrayList<>();
-        if (location(desired.address().id()).equals(machine)) {
+        if (site.location(site.desired().address().id()).equals(machine)) {
             roles.add("address");
         }
-        if (writes.isPresent() && primary().equals(machine)) {
+        if (site.platform().database().isPresent() && site.primary().equals(machine)) {
             roles.add("primary");
         }
         return roles.isEmpty() ? "" : " (" + String.join(", ", roles) + ")";
-    }
-
-    private String primary() throws IOException {
-        return Health.database(cluster.snapshot())
-                .orElseThrow(() -> new IOException("there is no database"))
-                .primary();
-    }
-
-    private String location(String resource) throws IOException {
-        return Health.location(cluster.snapshot(), resource)
-                .orElseThrow(() -> new IOException(resource + " is not running"));
     }
 
     private Event command(String description, String... command) {
@@ -173,25 +166,19 @@ final class Trial implements AutoCloseable {
                             () ->
                                     Health.isOnline(cluster.snapshot(), machine)
                                             ? Optional.of("the cluster still counted on it")
-                                            : serviceProblem())
+                                            : clients.problem())
                     .map(problem -> "while %s was off, %s".formatted(machine, problem));
         } finally {
             power.on(machine);
         }
     }
 
-    private Optional<String> serviceProblem() {
-        if (!requests.isServed()) {
-            return Optional.of("requests failed or were slow");
-        }
-        return writes.filter(each -> !each.isServed()).map(_ -> "no write was acknowledged");
-    }
-
-    private Optional<String> recoveryProblem() throws IOException {
+    private Optional<String> recoveryProblem() {
         Optional<String> problem =
-                Health.problems(desired, cluster.snapshot()).stream()
+                sites.stream()
+                        .flatMap(each -> problem(each).stream())
                         .findFirst()
-                        .or(this::serviceProblem);
+                        .or(clients::problem);
         if (problem.isPresent()) {
             healthySinceMs = cluster.nowMs();
             return problem;
@@ -200,9 +187,23 @@ final class Trial implements AutoCloseable {
                 .filter(_ -> cluster.nowMs() - healthySinceMs < STABLE_MS);
     }
 
+    /** A daemon that has just booted may fail to answer. */
+    private Optional<String> problem(Site examined) {
+        try {
+            PlatformSnapshot snapshot = examined.cluster().snapshot();
+            Optional<String> problem =
+                    Health.problems(examined.desired(), snapshot).stream().findFirst();
+            return sites.size() == 1
+                    ? problem
+                    : problem.or(() -> Health.linkProblem(snapshot, Long.MAX_VALUE))
+                            .map(text -> "at %s, %s".formatted(examined.name(), text));
+        } catch (IOException silent) {
+            return Optional.of(String.valueOf(silent.getMessage()));
+        }
+    }
+
     @Override
     public void close() {
-        writes.ifPresent(WriteLoad::close);
-        requests.close();
+        clients.close();
     }
 }

@@ -1,26 +1,37 @@
 package io.aplomb.platform.trial;
 
+import io.aplomb.platform.drill.Announcement;
 import io.aplomb.platform.drill.Report;
-import java.sql.Connection;
-import java.sql.SQLException;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The database clients of one trial: one for each server, which writes whenever that server is
- * writable. A former primary that still accepts writes therefore gets some, and their loss is
- * found. Thread-safe.
+ * The clients of one kind of storage in one trial: one for each machine, which writes whenever it
+ * can. A former primary that still accepts writes therefore gets some, and their loss is found.
+ * Thread-safe.
  */
 final class WriteLoad implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WriteLoad.class);
-    private static final long INTERVAL_MS = 50;
+
     private static final long RECONNECT_MS = 200;
 
-    private final DrillTable table;
-    private final List<Thread> writers;
+    /** A machine's cache can hide another machine's last writes to a volume for a second. */
+    private static final Duration VISIBILITY_LIMIT = Duration.ofSeconds(3);
+
+    private final DrillData data;
+    private final Supplier<Site> active;
+    private final List<Thread> writers = new ArrayList<>();
     private final CountDownLatch ended = new CountDownLatch(1);
 
     // The following fields are guarded by this.
@@ -28,31 +39,48 @@ final class WriteLoad implements AutoCloseable {
     private long lastNs = System.nanoTime();
     private long pauseNs;
 
-    /** Starts the clients. */
-    WriteLoad(DrillTable table) {
-        this.table = table;
-        this.writers =
-                table.servers().stream()
-                        .map(server -> Thread.ofVirtual().unstarted(() -> write(server)))
-                        .toList();
+    /**
+     * Starts the clients.
+     *
+     * @param active returns the one of the sites to which the public name leads
+     */
+    WriteLoad(DrillData data, List<Site> sites, Supplier<Site> active) {
+        this.data = data;
+        this.active = active;
+        for (Site site : sites) {
+            data.machines(site)
+                    .forEach(
+                            machine ->
+                                    writers.add(
+                                            Thread.ofVirtual()
+                                                    .unstarted(() -> write(site, machine))));
+        }
         writers.forEach(Thread::start);
     }
 
-    private void write(String server) {
+    private void write(Site site, String machine) {
         try {
             do {
-                try (Connection connection = table.connect(server)) {
+                try (DrillData.Writer writer = data.open(site, machine)) {
                     do {
-                        if (table.write(connection)) {
-                            count();
+                        if (data.isSelfFencing() || active.get().name().equals(site.name())) {
+                            writeOnce(writer);
                         }
-                    } while (!ended.await(INTERVAL_MS, TimeUnit.MILLISECONDS));
-                } catch (SQLException failed) {
-                    LOG.debug("{}: {}", server, failed.getMessage());
+                    } while (!ended.await(data.intervalMs(), TimeUnit.MILLISECONDS));
+                } catch (IOException failed) {
+                    LOG.debug("{}: {}", machine, failed.getMessage());
                 }
             } while (!ended.await(RECONNECT_MS, TimeUnit.MILLISECONDS));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    private void writeOnce(DrillData.Writer writer) throws IOException {
+        int number = data.ledger().next();
+        if (writer.write(number)) {
+            data.ledger().acknowledge(number, Instant.now());
+            count();
         }
     }
 
@@ -63,31 +91,50 @@ final class WriteLoad implements AutoCloseable {
         lastNs = nowNs;
     }
 
-    /** Returns whether a write has just been acknowledged. */
-    synchronized boolean isServed() {
-        return acknowledged > 0
-                && TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastNs) < RequestLoad.SLOW_MS;
+    /** Returns the problem, unless a write has just been acknowledged. */
+    synchronized Optional<String> problem() {
+        boolean served =
+                acknowledged > 0
+                        && TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastNs)
+                                < RequestLoad.SLOW_MS;
+        return served
+                ? Optional.empty()
+                : Optional.of("the %s acknowledged no write".formatted(data.kind()));
     }
 
-    /** Ends the clients, and compares the acknowledged rows with those of the primary. */
-    Report.Writes finish(String primary) throws SQLException, InterruptedException {
-        long endNs = System.nanoTime();
+    /** Ends the clients, and compares the acknowledged writes with those of the active site. */
+    Report.Writes finish(Function<String, Optional<Announcement>> announcements)
+            throws IOException, InterruptedException {
         close();
         for (Thread each : writers) {
             each.join();
         }
-        int lost = table.countLost(primary);
+        Site site = active.get();
+        Optional<String> _ =
+                site.cluster()
+                        .poll(
+                                VISIBILITY_LIMIT,
+                                () ->
+                                        data.ledger().isComplete(data.read(site))
+                                                ? Optional.empty()
+                                                : Optional.of("writes are missing"));
+        Set<Integer> stored = data.read(site);
         synchronized (this) {
-            return new Report.Writes(
-                    acknowledged,
-                    TimeUnit.NANOSECONDS.toMillis(Math.max(pauseNs, endNs - lastNs)),
-                    lost);
+            return data.ledger()
+                    .settle(
+                            acknowledged,
+                            TimeUnit.NANOSECONDS.toMillis(pauseNs),
+                            stored,
+                            announcements.apply(data.kind()));
         }
     }
 
     /** Lets the clients end after their current write. */
     @Override
-    public void close() {
-        ended.countDown();
+    public synchronized void close() {
+        if (ended.getCount() > 0) {
+            pauseNs = Math.max(pauseNs, System.nanoTime() - lastNs);
+            ended.countDown();
+        }
     }
 }

@@ -470,6 +470,12 @@ final class FakeCluster implements Cluster {
     }
 
     @Override
+    public List<String> output(List<String> command) throws IOException {
+        run(command, Map.of());
+        return List.of();
+    }
+
+    @Override
     public void configure(String file, String text, List<String> machines, int watchS)
             throws IOException {
         for (String machine : machines) {

@@ -1,0 +1,74 @@
+package io.aplomb.platform.trial;
+
+import io.aplomb.api.platform.DatabaseStatus;
+import io.aplomb.platform.apply.Cluster;
+import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.model.Application;
+import io.aplomb.platform.model.Platform;
+import io.aplomb.platform.node.MachineClient;
+import io.aplomb.platform.plan.Health;
+import java.io.IOException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One site, as a drill reaches it. Thread-safe if its cluster is.
+ *
+ * @param power empty on a real platform
+ */
+record Site(Desired desired, Cluster cluster, Optional<Power> power) {
+    Platform platform() {
+        return desired.platform();
+    }
+
+    String name() {
+        return platform().name();
+    }
+
+    /** Returns the site as a machine other than the given one sees it, if this is a lab. */
+    Site seenWithout(String machine) {
+        return power.flatMap(
+                        lab ->
+                                platform().nodes().stream()
+                                        .filter(each -> !each.equals(machine))
+                                        .findFirst()
+                                        .map(lab::cluster))
+                .map(other -> new Site(desired, other, power))
+                .orElse(this);
+    }
+
+    /** Returns the client of a machine, which in a lab depends on no other machine. */
+    MachineClient machine(String name) {
+        return power.map(lab -> lab.cluster(name).local()).orElseGet(() -> cluster.machine(name));
+    }
+
+    String primary() throws IOException {
+        return Health.database(cluster.snapshot())
+                .filter(DatabaseStatus::hasPrimary)
+                .orElseThrow(() -> new IOException("the database has no primary"))
+                .primary();
+    }
+
+    String location(String resource) throws IOException {
+        return Health.location(cluster.snapshot(), resource)
+                .orElseThrow(() -> new IOException(resource + " is not running"));
+    }
+
+    /** Returns some pages at this site's address; by default the first page of each application. */
+    List<RequestLoad.Page> pages(List<String> paths) {
+        List<RequestLoad.Page> pages = new ArrayList<>();
+        for (Application each : platform().applications()) {
+            URI first = desired.url(each.routing().path() + "/");
+            String host = each.routing().host().orElse(first.getAuthority());
+            if (paths.isEmpty()) {
+                pages.add(new RequestLoad.Page(first, host));
+            }
+            paths.stream()
+                    .filter(path -> path.startsWith(each.routing().path() + "/"))
+                    .forEach(path -> pages.add(new RequestLoad.Page(desired.url(path), host)));
+        }
+        return pages;
+    }
+}

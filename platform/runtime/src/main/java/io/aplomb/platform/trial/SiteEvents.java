@@ -1,0 +1,99 @@
+package io.aplomb.platform.trial;
+
+import io.aplomb.platform.plan.Health;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+
+/** The events that move the service from one site of a lab to the other. Not thread-safe. */
+record SiteEvents(Site from, Site to, Clients clients) {
+    /** Longer than the commands wait for the application. */
+    private static final Duration MOVE_LIMIT = Duration.ofMinutes(15);
+
+    /** The site stays off until the clients are served at the other. */
+    Event loss() {
+        Power power = from.power().orElseThrow();
+        return new Event(
+                "cut the power of the site " + from.name(),
+                () -> {
+                    try {
+                        onAllMachines(power::off);
+                        return move("site", "failover", "--confirm-off", from.name());
+                    } finally {
+                        onAllMachines(power::on);
+                    }
+                });
+    }
+
+    Event failback() {
+        return new Event("move back to the site " + to.name(), () -> move("site", "failback"));
+    }
+
+    /** The clients move when the site becomes active, which is when it updates the public name. */
+    private Optional<String> move(String... command) throws IOException, InterruptedException {
+        Instant began = Instant.now();
+        FutureTask<List<String>> output =
+                new FutureTask<>(() -> to.cluster().output(List.of(command)));
+        Thread.ofVirtual().start(output);
+        Optional<String> inactive =
+                to.cluster()
+                        .poll(
+                                MOVE_LIMIT,
+                                () ->
+                                        output.isDone()
+                                                        || Health.isServingSite(
+                                                                to.cluster().snapshot())
+                                                ? Optional.empty()
+                                                : Optional.of(
+                                                        to.name() + " did not become active"));
+        if (inactive.isPresent()) {
+            return inactive;
+        }
+        clients.moveTo(to);
+        try {
+            clients.noteTakeover(output.get(), began);
+        } catch (ExecutionException refused) {
+            clients.moveTo(Health.isActive(to.cluster().snapshot()) ? to : from);
+            return Optional.of(reason(refused));
+        }
+        return to.cluster()
+                .poll(Trial.SERVICE_LIMIT, clients::problem)
+                .map(problem -> "at %s, %s".formatted(to.name(), problem));
+    }
+
+    private interface Switch {
+        void flip(String machine) throws IOException;
+    }
+
+    private void onAllMachines(Switch action) throws IOException, InterruptedException {
+        List<Callable<String>> calls = new ArrayList<>();
+        for (String machine : from.platform().machines().keySet()) {
+            calls.add(
+                    () -> {
+                        action.flip(machine);
+                        return machine;
+                    });
+        }
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (Future<String> each : threads.invokeAll(calls)) {
+                String _ = each.get();
+            }
+        } catch (ExecutionException failed) {
+            throw new IOException(reason(failed), failed);
+        }
+    }
+
+    private static String reason(ExecutionException failed) {
+        return String.valueOf(Objects.requireNonNullElse(failed.getCause(), failed).getMessage());
+    }
+}

@@ -1,0 +1,15 @@
+"""get.py URL STOP: requests a page until the file STOP exists, and never retries. Prints each failure, and the number of requests."""
+import os, sys, time, urllib.request
+
+url, stop = sys.argv[1:]
+opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+count = 0
+while not os.path.exists(stop):
+    count += 1
+    try:
+        opener.open(url, timeout=20).read()
+    except Exception as failure:
+        print("failed:", failure, flush=True)
+    open(stop + ".running", "w").close()
+    time.sleep(0.03)
+print("requests:", count)

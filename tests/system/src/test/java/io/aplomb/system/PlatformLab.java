@@ -1,0 +1,130 @@
+package io.aplomb.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import io.aplomb.testkit.Polling;
+import io.aplomb.testkit.ProjectDirectory;
+import io.aplomb.testkit.RequiredPrivileges;
+import io.aplomb.testkit.RequiredTool;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A directory in which shell commands build and use the lab of a platform file. It prints them with
+ * their output.
+ */
+final class PlatformLab {
+    private final Path directory;
+
+    PlatformLab(Path directory) throws Exception {
+        RequiredPrivileges.root();
+        for (String tool : List.of("ip", "nsenter", "curl", "python3")) {
+            var _ = RequiredTool.path(tool);
+        }
+        this.directory = directory;
+        Files.createSymbolicLink(directory.resolve("aplomb"), Launcher.built());
+        copy("tests/soak/platform/.", ".");
+    }
+
+    /** Copies a path of the project. */
+    void copy(String source, String target) throws Exception {
+        must("cp -r '%s/%s' '%s'".formatted(ProjectDirectory.root(), source, target));
+    }
+
+    void printLogsAndRemove() throws Exception {
+        run(
+                """
+                for machine in labs/*/*/; do aplomb lab logs "$(basename "$machine")/aplomb"; done
+                tail -n 40 labs/*/*/*/var/lib/aplomb/cluster/agent-logs/*
+                aplomb lab down
+                """);
+    }
+
+    record Outcome(int exitCode, String output) {}
+
+    private ProcessBuilder shell(String command, Path output) {
+        ProcessBuilder builder =
+                new ProcessBuilder("sh", "-c", command)
+                        .directory(directory.toFile())
+                        .redirectErrorStream(true)
+                        .redirectOutput(output.toFile());
+        builder.environment().put("PATH", directory + ":" + System.getenv("PATH"));
+        builder.environment().put("APLOMB_LABS", directory.resolve("labs").toString());
+        return builder;
+    }
+
+    Outcome run(String command) throws Exception {
+        Path output = Files.createTempFile(directory, "output", ".txt");
+        long startNs = System.nanoTime();
+        Process process = shell(command, output).start();
+        try {
+            return new Outcome(process.waitFor(), Files.readString(output));
+        } finally {
+            process.destroy();
+            System.out.printf(
+                    "$ %s   (%d s)%n%s",
+                    command,
+                    TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs),
+                    Files.readString(output));
+        }
+    }
+
+    String must(String command) throws Exception {
+        Outcome outcome = run(command);
+        assertThat(outcome.exitCode()).as("%s: %s", command, outcome.output()).isZero();
+        return outcome.output();
+    }
+
+    /** Runs some work while a client requests a page, and requires that no request fails. */
+    <T> T underLoad(String url, Callable<T> work) throws Exception {
+        Path output = Files.createTempFile(directory, "load", ".txt");
+        T result = beside("get.py " + url, output, work);
+        assertThat(output).content().startsWith("requests:");
+        return result;
+    }
+
+    /**
+     * Runs some work while a script runs on the client. The script's last argument is a path: it
+     * creates PATH.running once it has begun, and ends when PATH exists.
+     */
+    <T> T beside(String script, Path output, Callable<T> work) throws Exception {
+        Path stop = Path.of(output + ".stop");
+        Process client =
+                shell(
+                                "exec aplomb lab exec client python3 %s/%s %s"
+                                        .formatted(directory, script, stop),
+                                output)
+                        .start();
+        try {
+            Polling.await(
+                    "the first request", () -> Files.exists(Path.of(stop + ".running")), () -> "");
+            return work.call();
+        } finally {
+            Files.writeString(stop, "");
+            int _ = client.waitFor();
+        }
+    }
+
+    /** Drills the platform of a file, requires that it passes, and returns the trials. */
+    List<JsonObject> drill(String arguments) throws Exception {
+        must("aplomb drill --lab --json drill.json " + arguments);
+        return trials();
+    }
+
+    /** Returns the trials in drill.json. */
+    List<JsonObject> trials() throws Exception {
+        return JsonParser.parseString(Files.readString(directory.resolve("drill.json")))
+                .getAsJsonObject()
+                .getAsJsonArray("trials")
+                .asList()
+                .stream()
+                .map(JsonElement::getAsJsonObject)
+                .toList();
+    }
+}
