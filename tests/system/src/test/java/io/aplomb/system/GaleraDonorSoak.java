@@ -27,7 +27,7 @@ class GaleraDonorSoak {
 
             for (LabMachine joiner : replicas) {
                 LabMachine donor = replicas.get(1 - replicas.indexOf(joiner));
-                lab.db("clone main " + joiner.name());
+                lab.db("clone main %1$s --overwrite %1$s:/var/lib/mysql".formatted(joiner.name()));
 
                 assertThat(lab.awaitHealthy().epoch()).isEqualTo(epoch);
                 assertThat(lastTransfer(joiner))
