@@ -5,9 +5,9 @@ a failure. Prints "TIME ADDRESS NUMBER EMAIL" for each registration that was ack
 
 students.py check ADDRESS FILE: looks those up, and prints "TIME ADDRESS RESULT". The result is kept, no-row or no-document.
 """
-import datetime, http.client, itertools, os, sys, time, urllib.parse, uuid
+import concurrent.futures, datetime, http.client, itertools, os, sys, time, urllib.parse, uuid
 
-INTERVAL_S = 0.7
+INTERVAL_S = 1
 
 
 def request(address, method, path, body, headers, timeout_s):
@@ -59,5 +59,7 @@ def look_up(address, number, email):
 if sys.argv[1] == "register":
     register(sys.argv[2:-1], sys.argv[-1])
 else:
-    for at, site, number, email in map(str.split, open(sys.argv[3])):
-        print(at, site, look_up(sys.argv[2], number, email))
+    rows = [line.split() for line in open(sys.argv[3])]
+    results = concurrent.futures.ThreadPoolExecutor(6).map(lambda row: look_up(sys.argv[2], row[2], row[3]), rows)
+    for (at, site, _, _), result in zip(rows, results):
+        print(at, site, result)

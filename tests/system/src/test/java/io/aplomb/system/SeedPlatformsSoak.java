@@ -24,8 +24,11 @@ class SeedPlatformsSoak {
     /** The timing profile of PROGRES. Twelve machines can starve each other on a small computer. */
     private static final String TIMING = System.getProperty("aplomb.platform.timing", "default");
 
-    /** The kinds of events in the drill of PROGRES, separated by commas; by default all. */
-    private static final String ONLY = System.getProperty("aplomb.platform.only", "");
+    /** The instances and machines of PROGRES that its drill leaves alone, separated by commas. */
+    private static final String SKIP = System.getProperty("aplomb.platform.skip", "");
+
+    private static final String MAIN = "192.168.112.180";
+    private static final String RECOVERY = "198.51.100.100";
 
     @TempDir private Path directory;
     private PlatformLab lab;
@@ -124,48 +127,75 @@ class SeedPlatformsSoak {
                         .formatted(TIMING, file));
         assertThat(lab.must("aplomb lab up " + file)).doesNotContain("Warning");
 
-        Path acknowledged = directory.resolve("acknowledged.txt");
-        List<JsonObject> trials =
-                lab.beside(
-                        "students.py register 192.168.112.180 198.51.100.100",
-                        acknowledged,
-                        () -> lab.drill(file + (ONLY.isEmpty() ? "" : " --only site," + ONLY)));
+        Drilled site = drillWithStudents(file + " --only site");
+        assertThat(site.trials()).hasSize(2);
+        assertOnlyAnnouncedLosses(site.registrations(), site.trials().getFirst());
 
-        JsonObject loss = trials.get(trials.size() - 2);
-        assertThat(loss.get("event").getAsString()).isEqualTo("cut the power of the site progres");
-        assertOnlyAnnouncedLosses(acknowledged, loss);
+        Drilled parts =
+                drillWithStudents(
+                        file
+                                + " --only switchover,address,application,balancer,database,machine"
+                                + (SKIP.isEmpty() ? "" : " --skip " + SKIP));
+        assertThat(parts.registrations()).allMatch(Registration::isKept);
         assertThat(lab.must("aplomb apply --lab " + file)).doesNotContain("Applied", "Warning");
     }
 
     /**
-     * Checks the registrations through the application, independently of the drill's own writes.
+     * A registration that the application has acknowledged.
+     *
+     * @param result kept, no-row or no-document
      */
-    private void assertOnlyAnnouncedLosses(Path acknowledged, JsonObject loss) throws Exception {
-        List<String[]> results =
+    private record Registration(Instant at, String site, String result) {
+        static Registration parse(String line) {
+            String[] words = line.split(" ", -1);
+            return new Registration(Instant.parse(words[0]), words[1], words[2]);
+        }
+
+        boolean isKept() {
+            return result.equals("kept");
+        }
+    }
+
+    private record Drilled(List<JsonObject> trials, List<Registration> registrations) {}
+
+    /**
+     * The registrations go through the application, and are independent of the drill's own writes.
+     */
+    private Drilled drillWithStudents(String arguments) throws Exception {
+        Path acknowledged = Files.createTempFile(directory, "acknowledged", ".txt");
+        List<JsonObject> trials =
+                lab.beside(
+                        "students.py register %s %s".formatted(MAIN, RECOVERY),
+                        acknowledged,
+                        () -> lab.drill(arguments));
+        List<Registration> registrations =
                 lab.must(
-                                "aplomb lab exec client python3 %s/students.py check 192.168.112.180 %s"
-                                        .formatted(directory, acknowledged))
+                                "aplomb lab exec client python3 %s/students.py check %s %s"
+                                        .formatted(directory, MAIN, acknowledged))
                         .lines()
-                        .map(line -> line.split(" "))
+                        .map(Registration::parse)
                         .toList();
+        assertThat(registrations).isNotEmpty().hasSameSizeAs(Files.readAllLines(acknowledged));
+        return new Drilled(trials, registrations);
+    }
+
+    private static void assertOnlyAnnouncedLosses(
+            List<Registration> registrations, JsonObject loss) {
         Instant takeover =
-                results.stream()
-                        .filter(each -> each[1].equals("198.51.100.100"))
-                        .map(each -> Instant.parse(each[0]))
+                registrations.stream()
+                        .filter(each -> each.site().equals(RECOVERY))
                         .findFirst()
-                        .orElseThrow();
-        assertThat(results).hasSameSizeAs(Files.readAllLines(acknowledged));
-        for (String[] each : results) {
-            if (!each[2].equals("kept")) {
+                        .orElseThrow()
+                        .at();
+        for (Registration each : registrations) {
+            if (!each.isKept()) {
                 JsonObject writes =
-                        loss.getAsJsonObject(each[2].equals("no-row") ? "writes" : "fileWrites");
+                        loss.getAsJsonObject(
+                                each.result().equals("no-row") ? "writes" : "fileWrites");
                 Instant after =
                         Instant.parse(
                                 writes.getAsJsonObject("announced").get("after").getAsString());
-                assertThat(Instant.parse(each[0]))
-                        .as(String.join(" ", each))
-                        .isAfter(after)
-                        .isBefore(takeover);
+                assertThat(each.at()).as("%s", each).isAfter(after).isBefore(takeover);
             }
         }
     }

@@ -71,6 +71,9 @@ record MachineSteps(Draft draft) {
     private Step setup(List<String> founders) {
         List<String> command = new ArrayList<>(List.of("cluster", "setup", platform().name()));
         founders.forEach(name -> command.addAll(List.of(name, address(name))));
+        if (!platform().timing().equals(draft.observed.timing())) {
+            command.addAll(List.of("--timing", platform().timing()));
+        }
         command.addAll(List.of("--start", "--enable", WAIT));
         return new Step.Run(
                 "form the cluster %s of %s"

@@ -126,8 +126,9 @@ final class Planner {
                         .formatted(platform.link().orElseThrow().peer()));
     }
 
+    /** A new cluster gets its profile when it is formed. */
     private void timing() {
-        if (!observed.timing().equals(platform.timing())) {
+        if (observed.cluster().isPresent() && !observed.timing().equals(platform.timing())) {
             draft.changes.add(
                     new Step.Run(
                             "set the timing profile " + platform.timing(),
