@@ -43,6 +43,17 @@ record DataSteps(Draft draft) {
                                         platform().applicationMachines().getFirst(),
                                         files.mount(),
                                         List.of(files.owner())));
+        platform().backups().flatMap(_ -> platform().files()).ifPresent(this::firstFile);
+    }
+
+    /** The first backup would fail on a new volume, because restic stores no empty directory. */
+    private void firstFile(SharedFiles files) {
+        String key = "files-first";
+        String path = files.mount() + "/.aplomb-platform";
+        if (!draft.observed.entry(key).equals(path)) {
+            draft.changes.add(
+                    new Step.CreateFile(key, platform().applicationMachines().getFirst(), path));
+        }
     }
 
     /** Returns whether it has added the step. What has been deleted by hand is created again. */

@@ -94,6 +94,14 @@ public sealed interface Step {
         }
     }
 
+    /** Creates an empty file unless it exists, and records that in the journal. */
+    record CreateFile(String key, String machine, String path) implements Step {
+        @Override
+        public String description() {
+            return "create the empty file %s:%s".formatted(machine, path);
+        }
+    }
+
     /**
      * Rolls out a configuration file. An empty text stands for no file.
      *

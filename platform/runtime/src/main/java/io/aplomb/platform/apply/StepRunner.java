@@ -50,6 +50,10 @@ record StepRunner(
                 cluster.machine(it.machine()).own(it.path(), it.owners());
                 cluster.local().record(it.key(), it.path());
             }
+            case Step.CreateFile it -> {
+                cluster.machine(it.machine()).createFile(it.path());
+                cluster.local().record(it.key(), it.path());
+            }
             case Step.Configure it -> configure(it);
             case Step.Define it -> new Definitions(cluster).install(it.definition(), 0);
             case Step.Delete it -> new Definitions(cluster).delete(it.definition().id());

@@ -73,6 +73,12 @@ final class LocalSystem {
         Files.setAttribute(directory, "unix:gid", owner.group(), LinkOption.NOFOLLOW_LINKS);
     }
 
+    static void createFile(Path file) throws IOException {
+        if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+            Files.createFile(file);
+        }
+    }
+
     /** Makes the same request as the balancers' health check. */
     static Optional<String> check(URI page, String host) {
         String request =

@@ -117,6 +117,11 @@ public record MachineClient(MachineService transport) {
         send(Request.OWN, Stream.concat(Stream.of(directory), accounts.stream()).toList());
     }
 
+    /** Creates an empty file, unless something of that name exists. */
+    public void createFile(String path) throws IOException {
+        send(Request.CREATE_FILE, List.of(path));
+    }
+
     /** Requests a page from the machine, and returns the problem unless its status is below 400. */
     public Optional<String> check(URI page, String host) throws IOException {
         return Optional.of(ask(Request.CHECK, List.of(page.toString(), host)))

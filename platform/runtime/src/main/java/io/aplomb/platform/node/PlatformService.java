@@ -32,6 +32,7 @@ public final class PlatformService implements DaemonService {
         UNPACK,
         PRUNE,
         OWN,
+        CREATE_FILE,
         CHECK,
         CONNECTIONS,
         KILL,
@@ -88,6 +89,7 @@ public final class PlatformService implements DaemonService {
                         LocalSystem.own(
                                 Path.of(arguments.getFirst()),
                                 arguments.subList(1, arguments.size()));
+                case CREATE_FILE -> LocalSystem.createFile(Path.of(arguments.getFirst()));
                 case CHECK ->
                         result =
                                 LocalSystem.check(URI.create(arguments.get(0)), arguments.get(1))

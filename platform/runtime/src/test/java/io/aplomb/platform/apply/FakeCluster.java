@@ -353,6 +353,7 @@ final class FakeCluster implements Cluster {
                                     each.startsWith(machine + " ")
                                             && !arguments.contains(
                                                     each.substring(machine.length() + 1)));
+            case "CREATE_FILE" -> change("create " + arguments, () -> {});
             case "OWN" -> change("own " + arguments, () -> {});
             default -> assertThat(request).isIn("APPEND", "CONNECTIONS");
         }
