@@ -2,6 +2,8 @@ package io.aplomb.lab.cli;
 
 import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.process.StateDirectory;
+import io.aplomb.lab.IsolationMode;
+import io.aplomb.lab.Lab;
 import io.aplomb.lab.cli.LabControlProtocol.LabReply;
 import io.aplomb.platform.apply.Cluster;
 import io.aplomb.platform.apply.DaemonCluster;
@@ -11,6 +13,7 @@ import io.aplomb.platform.cli.PlatformSpec;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.PlatformFile;
 import io.aplomb.platform.trial.Power;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -19,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.ParseResult;
 
 /** The platform commands, which run on the machines of a lab if they have the option for that. */
@@ -102,6 +106,27 @@ public record LabPlatforms(Map<String, String> environment, PrintStream out, Pri
             Thread.currentThread().interrupt();
             return FAILED;
         }
+    }
+
+    /** Returns the cluster as a machine of the lab in a directory sees it, once its daemon runs. */
+    public static Cluster cluster(Path lab, String machine) throws InterruptedException {
+        LabPower power = new LabPower(lab);
+        awaitDaemon(power.state(machine).socket());
+        return power.cluster(machine);
+    }
+
+    /**
+     * Serves the requests with which a drill controls a lab of this process, until it is closed.
+     */
+    public static Closeable serveDrill(
+            Lab lab, Path directory, PublishedPorts ports, LabConsole console, EventJournal journal)
+            throws IOException {
+        LabStatusFormatter status =
+                new LabStatusFormatter(lab.topology().name(), lab, ports, console);
+        LabRequestHandler handler =
+                new LabRequestHandler(
+                        lab, IsolationMode.HERE, status, journal, new CountDownLatch(1));
+        return LabControlProtocol.serve(LabDirectories.socket(directory), handler::handle);
     }
 
     /** A daemon opens this socket a moment after the port that the lab waits for. */

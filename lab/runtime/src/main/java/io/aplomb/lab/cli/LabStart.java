@@ -4,7 +4,6 @@ import io.aplomb.host.events.EventDirectory;
 import io.aplomb.host.process.SelfCommand;
 import io.aplomb.lab.IsolationMode;
 import io.aplomb.lab.topology.Topology;
-import io.aplomb.linux.Processes;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -43,12 +42,21 @@ final class LabStart {
      * @param loopback whether to use loopback addresses even if networks are available
      * @return the exit code
      */
-    int start(String topologyName, String name, boolean loopback) throws IOException {
+    int start(String argument, String name, boolean loopback) throws IOException {
+        IsolationMode mode = loopback ? IsolationMode.LOOPBACK : IsolationMode.best();
+        // The bundled topology of that name is only for loopback addresses.
+        String topologyName =
+                argument.equals(DemoFiles.TOPOLOGY) && mode != IsolationMode.LOOPBACK
+                        ? DemoFiles.platform().toString()
+                        : argument;
         Topology topology = PlatformTopology.load(topologyName);
         boolean platform = PlatformTopology.isPlatformFile(topologyName);
-        if (platform && (loopback || Processes.getuid() != 0)) {
+        if (platform && mode == IsolationMode.LOOPBACK) {
             throw new IOException(
-                    "the lab of a platform file needs root and networks, because its servers run under their own accounts");
+                    "the lab of a platform file needs networks"
+                            + IsolationMode.whyNoNetworks()
+                                    .map(reason -> ", but " + reason)
+                                    .orElse(""));
         }
         String lab = name.isEmpty() ? topology.name() : name;
         if (!Topology.isName(lab)) {
@@ -62,11 +70,7 @@ final class LabStart {
                             .formatted(lab, lab));
         }
         Path directory = labs.create().directory(lab);
-        Process supervisor =
-                startSupervisor(
-                        directory,
-                        loopback ? IsolationMode.LOOPBACK : IsolationMode.best(),
-                        topologyName);
+        Process supervisor = startSupervisor(directory, mode, topologyName);
         try (BufferedReader lines = supervisor.inputReader()) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (line.equals(LabSupervisor.READY)) {

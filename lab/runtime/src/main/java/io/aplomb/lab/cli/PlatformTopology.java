@@ -29,12 +29,13 @@ import java.util.stream.IntStream;
  * The lab for a platform file: its machines, each with only a running daemon, and a client. All are
  * on one network, even if there are two sites.
  */
-final class PlatformTopology {
+public final class PlatformTopology {
     /** The machine from which the entry address is published, and on which a drill runs. */
-    static final String CLIENT = "client";
+    public static final String CLIENT = "client";
 
     private static final String NETWORK = "lan";
     private static final Pattern APPLICATIONS = Pattern.compile("(?m)^applications\\s*:");
+    private static final String POSTGRESQL = "/etc/lab/postgresql.sh";
     private static final int DAEMON_PORT = 2224;
 
     private PlatformTopology() {}
@@ -51,7 +52,8 @@ final class PlatformTopology {
         return isPlatformFile(name) ? of(Source.read(name).contents()) : Topologies.load(name);
     }
 
-    static Topology of(PlatformFile file) throws IOException {
+    /** Returns the lab for a platform file. */
+    public static Topology of(PlatformFile file) throws IOException {
         Platform main = file.main();
         int prefixBits =
                 file.sites().stream().mapToInt(PlatformTopology::prefixBits).min().orElseThrow();
@@ -100,19 +102,28 @@ final class PlatformTopology {
         if (site.entry().tls().orElse(null) instanceof Entry.Certificate(String path)) {
             files.add(new PlacedFile(path, new FileSource.Resource("module16/site.pem")));
         }
+        List<ServicePlan> services = new ArrayList<>(List.of(boot(site)));
+        if (site.database()
+                .filter(each -> each.scheme().equals("postgresql") && each.on().contains(name))
+                .isPresent()) {
+            files.add(new PlacedFile(POSTGRESQL, new FileSource.Resource("common/postgresql.sh")));
+            services.add(
+                    new ServicePlan("postgresql", "exec sh " + POSTGRESQL, true, Optional.empty()));
+        }
         ServicePlan daemon =
                 new ServicePlan(
                         "aplomb",
                         "exec aplomb daemon",
                         false,
                         Optional.of(new Endpoint(Optional.empty(), DAEMON_PORT)));
+        services.add(daemon);
         return new MachinePlan(
                 name,
                 roles(site, name),
                 Map.of(NETWORK, site.address(name)),
                 files,
                 List.of(),
-                List.of(boot(site), daemon),
+                services,
                 List.of(),
                 true);
     }

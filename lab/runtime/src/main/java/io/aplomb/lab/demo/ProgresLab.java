@@ -1,4 +1,4 @@
-package io.aplomb.lab.progres;
+package io.aplomb.lab.demo;
 
 import io.aplomb.lab.Lab;
 import io.aplomb.lab.machine.LabMachine;
@@ -17,66 +17,8 @@ record ProgresLab(Lab lab) {
 
     private static final int FIRST_TOMCAT = 8081;
 
-    /** The file in which the process agent records a resource's PID and start time. */
-    private static final String PROCESS = "/run/aplomb-process/%s.pid";
-
-    private static final String DATABASE_PROCESS = "/srv/database/data/postmaster.pid";
-
-    /** The port on which a database node reports its role and its metrics. */
-    private static final int ROLE_PORT = 8008;
-
-    private static final String PROTECTED = "aplomb_database_protected{database=\"database\"} 1";
-
-    /** Prints the PID of the process named {@code haproxy}. A lab does not require pgrep. */
-    private static final String FIND_BALANCER = "grep -lsx haproxy /proc/[0-9]*/comm | cut -d/ -f3";
-
     LabMachine machine(String name) {
         return lab.machine(name);
-    }
-
-    /** Kills the process of a cluster resource on a machine. */
-    void kill(String machine, String resource) throws IOException {
-        String _ =
-                machine(machine)
-                        .runChecked(
-                                "sh",
-                                "-c",
-                                "kill -9 $(head -n 1 %s)".formatted(PROCESS.formatted(resource)));
-    }
-
-    /** Kills the main process of a machine's database server. */
-    void killDatabase(String machine) throws IOException {
-        String _ =
-                machine(machine)
-                        .runChecked(
-                                "sh", "-c", "kill -9 $(head -n 1 %s)".formatted(DATABASE_PROCESS));
-    }
-
-    /** Returns whether tomcat1's daemon reports that the database could fail over. */
-    boolean isReplicated() {
-        return LocalHttp.fetch(machine("tomcat1"), ROLE_PORT, "/metrics")
-                .filter(page -> page.contains(PROTECTED))
-                .isPresent();
-    }
-
-    /** Returns an identifier of a resource's current process, which changes with each start. */
-    String process(String machine, String resource) throws IOException {
-        return machine(machine).run("cat", PROCESS.formatted(resource)).output();
-    }
-
-    /** Returns the PID of the machine's balancer, or an empty string. */
-    String balancerProcess(String machine) throws IOException {
-        return machine(machine).run("sh", "-c", FIND_BALANCER).output().strip();
-    }
-
-    /** Kills the machine's balancer, and not the daemon that supervises it. */
-    void killBalancer(String machine) throws IOException {
-        String _ = machine(machine).runChecked("sh", "-c", "kill -9 " + balancerProcess(machine));
-    }
-
-    /** Returns whether the machine's daemon reports its balancer and its virtual IP as running. */
-    boolean isSupervised(String machine) throws IOException {
-        return machine(machine).run("aplomb", "status").output().contains("balancer, virtual-ip\n");
     }
 
     /** Kills one of the services that a machine starts at boot, and waits until it has exited. */
@@ -118,12 +60,6 @@ record ProgresLab(Lab lab) {
     boolean hasDatabase(String machine) throws IOException {
         return holders(DATABASE).contains(machine)
                 && LocalHttp.fetch(machine(machine), FIRST_TOMCAT, "/health").isPresent();
-    }
-
-    /** Returns whether the machine's first Tomcat has been restarted and responds. */
-    boolean hasNewTomcat(String machine, String before) throws IOException {
-        return !process(machine, "app1").equals(before)
-                && LocalHttp.fetch(machine(machine), FIRST_TOMCAT, "/alive").isPresent();
     }
 
     /** Returns whether the active load balancer sees every Tomcat as up. */

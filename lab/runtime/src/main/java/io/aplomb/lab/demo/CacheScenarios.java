@@ -1,4 +1,4 @@
-package io.aplomb.lab.progres;
+package io.aplomb.lab.demo;
 
 import io.aplomb.lab.machine.LabMachine;
 import java.io.IOException;
@@ -58,17 +58,6 @@ final class CacheScenarios {
     }
 
     private static void runTomcats(ProgresLab stage, boolean run) throws IOException {
-        if (stage.lab().hasNetworks()) {
-            String _ =
-                    stage.machine("tomcat2")
-                            .runChecked(
-                                    "pcs",
-                                    "resource",
-                                    run ? "enable" : "disable",
-                                    "app1-clone",
-                                    "app2-clone");
-            return;
-        }
         for (String machine : List.of("tomcat1", "tomcat2")) {
             for (String tomcat : List.of("app1", "app2")) {
                 if (run) {

@@ -1,4 +1,4 @@
-package io.aplomb.lab.progres;
+package io.aplomb.lab.demo;
 
 import io.aplomb.lab.machine.LabMachine;
 import java.io.IOException;

@@ -1,5 +1,6 @@
-package io.aplomb.lab.progres;
+package io.aplomb.lab.demo;
 
+import io.aplomb.lab.cli.DemoFiles;
 import io.aplomb.lab.machine.LabMachine;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -18,10 +20,6 @@ import java.util.Optional;
  * exactly once. Not thread-safe.
  */
 final class StudentLoad implements AutoCloseable {
-
-    private static final String SITE = "http://192.168.112.180/";
-    private static final String DATABASE =
-            "jdbc:postgresql://192.168.112.175/progres?user=progres&password=progres";
 
     private final Process process;
     private final BufferedReader replies;
@@ -42,19 +40,23 @@ final class StudentLoad implements AutoCloseable {
      * @param registered acknowledged registrations
      */
     record LoadStatistics(
-            long requests, long failures, long longestWaitMs, long waiting, long registered) {}
+            long requests, long failures, long longestWaitMs, long waiting, long registered) {
+        String text() {
+            return String.format(
+                    Locale.ROOT,
+                    "Students waited %.2f s at most; %d of %d requests were made again; %d registered.",
+                    longestWaitMs / 1000.0,
+                    failures,
+                    requests,
+                    registered);
+        }
+    }
 
-    /**
-     * The result of the final database check.
-     *
-     * @param text the load generator's output
-     */
-    record Verification(boolean isGood, String text) {}
-
-    static StudentLoad start(LabMachine machine, Path example) throws IOException {
+    /** Starts students, given the URLs of the site and of its database. */
+    static StudentLoad start(LabMachine machine, String site, String database) throws IOException {
         List<String> command = new ArrayList<>(machine.enterCommand(List.of()));
-        command.add(example.resolve("load").toString());
-        command.addAll(machine.adaptArguments(List.of(SITE, DATABASE)));
+        command.add(DemoFiles.example().resolve("load").toString());
+        command.addAll(machine.adaptArguments(List.of(site, database)));
         Path errorLog = machine.directory().resolve("students.log");
         return new StudentLoad(
                 new ProcessBuilder(command).redirectError(errorLog.toFile()).start());
@@ -97,10 +99,13 @@ final class StudentLoad implements AutoCloseable {
     }
 
     /** Stops new arrivals, waits for the current students to finish, and verifies the database. */
-    Verification finish() throws IOException, InterruptedException {
+    boolean verify(DemoOutput output) throws IOException, InterruptedException {
+        output.heading("Is every student who was given a number in the database, once?");
         commands.close();
         List<String> last = replies.lines().toList();
-        return new Verification(process.waitFor() == 0, String.join("; ", last));
+        boolean isGood = process.waitFor() == 0;
+        output.event((isGood ? "Yes: " : "WRONG: ") + String.join("; ", last));
+        return isGood;
     }
 
     @Override
