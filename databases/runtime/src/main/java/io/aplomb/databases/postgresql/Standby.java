@@ -95,8 +95,9 @@ final class Standby {
                                 + " 'client backend' AND xact_start IS NOT NULL AND pid <> pg_backend_pid()");
             }
             if (!finished || hasMore(state)) {
-                environment.progress(
-                        "replaying WAL: at %s of %s".formatted(state.get(0), state.get(1)));
+                // A server that has received nothing since its start does not know the end.
+                String end = state.get(1).isEmpty() ? "" : " of " + state.get(1);
+                environment.progress("replaying WAL: at " + state.getFirst() + end);
                 poll.pauseOrFail("the replay has not finished");
             }
         }

@@ -139,7 +139,7 @@ public record CommonScenarios(DatabaseLab lab) {
 
     private static boolean isRecovering(SetStatus status, LabMachine server) {
         return !member(status, server).voter()
-                && member(status, server).progress().contains("recovering");
+                && member(status, server).progress().matches(".*(recovering|replaying).*");
     }
 
     /** All machines lose power at once. */
