@@ -217,7 +217,7 @@ public final class DatabaseLab implements AutoCloseable {
     String killAndSuspendRecovery(LabMachine machine, String findRecovery) throws IOException {
         String script =
                 """
-                old=$(cat $0); size=$(stat -c %%s $1 || echo 0); kill -KILL $old
+                old=$(cat $0); size=$(stat -c %%s $1 2>/dev/null || echo 0); kill -KILL $old
                 for i in $(seq 4000); do
                   server=$(cat $0)
                   if [ "${server:-$old}" != $old ] && pid=$(tail -c +$size $1 | { %s; }); then
