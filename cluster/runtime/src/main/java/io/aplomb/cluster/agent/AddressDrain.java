@@ -59,10 +59,10 @@ final class AddressDrain implements AutoCloseable {
                                 Expression.Base.NETWORK, offset, address.length, VALUE),
                         is(Bytes.of(address)),
                         new Expression.Meta(Expression.MetaKey.TRANSPORT_PROTOCOL, VALUE),
-                        is(octet(TCP)),
+                        is(oneByte(TCP)),
                         new Expression.Payload(Expression.Base.TRANSPORT, FLAGS_OFFSET, 1, VALUE),
-                        new Expression.Mask(VALUE, VALUE, octet(SYN | ACK)),
-                        is(octet(SYN)),
+                        new Expression.Mask(VALUE, VALUE, oneByte(SYN | ACK)),
+                        is(oneByte(SYN)),
                         new Expression.Decide(new Verdict.Drop()));
         return new Batch()
                 .addOwnedTable(family, table)
@@ -75,7 +75,7 @@ final class AddressDrain implements AutoCloseable {
         return new Expression.Compare(VALUE, Expression.Relation.EQUAL, value);
     }
 
-    private static Bytes octet(int value) {
+    private static Bytes oneByte(int value) {
         return Bytes.of(new byte[] {(byte) value});
     }
 
