@@ -51,7 +51,7 @@ public final class SinglePoints {
         }
         if (platform.alerts().mail().isEmpty() && platform.alerts().webhooks().isEmpty()) {
             found.add(
-                    "an unnoticed failure: nobody is told that the redundancy is gone; add 'alerts'");
+                    "an unnoticed failure: no alert reports that the redundancy is gone; add 'alerts'");
         }
         return found;
     }

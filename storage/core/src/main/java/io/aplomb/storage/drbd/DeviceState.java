@@ -61,10 +61,10 @@ public record DeviceState(
     public static DeviceState parse(String events) {
         Map<String, String> fields = new HashMap<>();
         for (String line : events.lines().toList()) {
-            String[] words = line.split(" ", -1);
-            for (int i = 2; i < words.length; i++) {
-                String[] pair = words[i].split(":", 2);
-                fields.put(words[1] + " " + pair[0], pair[pair.length - 1]);
+            String[] tokens = line.split(" ", -1);
+            for (int i = 2; i < tokens.length; i++) {
+                String[] pair = tokens[i].split(":", 2);
+                fields.put(tokens[1] + " " + pair[0], pair[pair.length - 1]);
             }
         }
         if (!fields.containsKey("resource role")) {
