@@ -31,6 +31,7 @@ final class SupervisedNode implements ClusterNode {
 
     private final Path state;
     private final NodeSettings settings;
+    private final Starter starter;
     private final ReentrantLock lock = new ReentrantLock();
 
     /** Keeps the subscriptions when the node is replaced. */
@@ -39,14 +40,33 @@ final class SupervisedNode implements ClusterNode {
     private volatile LiveNode node;
     private boolean stopped;
 
+    /** A function that starts a node, as {@link LiveNode#start} does. */
+    interface Starter {
+        LiveNode start(Path state, NodeSettings settings, Consumer<Long> superseded)
+                throws IOException;
+    }
+
     SupervisedNode(Path state, NodeSettings settings) throws IOException {
+        this(state, settings, LiveNode::start);
+    }
+
+    SupervisedNode(Path state, NodeSettings settings, Starter starter) throws IOException {
         this.state = state;
         this.settings = settings;
-        this.node = start();
+        this.starter = starter;
+        // The node can learn that it is superseded before it has been assigned.
+        lock.lock();
+        try {
+            this.stopped = true; // remains so if the start fails
+            this.node = start();
+            this.stopped = false;
+        } finally {
+            lock.unlock();
+        }
     }
 
     private LiveNode start() throws IOException {
-        LiveNode started = LiveNode.start(state, settings, this::reinitialize);
+        LiveNode started = starter.start(state, settings, this::reinitialize);
         Subscription _ = started.subscribeState(feed::publish);
         return started;
     }

@@ -33,6 +33,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -407,13 +408,33 @@ class LiveNodeTest {
         assertThat(nodes.getLast().stop(Duration.ofSeconds(60))).isTrue();
         await(survivor, now -> now.membership().voters() == 1);
 
-        ClusterNode returned = start("node2");
+        ClusterNode returned =
+                new SupervisedNode(
+                        directory.resolve("node2"),
+                        NodeSettings.defaults(Path.of("aplomb")),
+                        supersededDuringTheFirstStart());
         await(survivor, now -> now.membership().voters() == 2 && now.isUp("node2"));
 
         Element after = currentState(survivor).configuration().childOrEmpty("nodes");
         boolean _ = returned.stop(Duration.ofSeconds(60));
         boolean _ = survivor.stop(Duration.ofSeconds(60));
         assertThat(after.children("node").getLast().children("instance_attributes")).hasSize(1);
+    }
+
+    /** Delays the end of the first start until the node has begun to reinitialize. */
+    private static SupervisedNode.Starter supersededDuringTheFirstStart() {
+        CompletableFuture<Long> begun = new CompletableFuture<>();
+        CompletableFuture<Long> ended = new CompletableFuture<>();
+        return (state, settings, superseded) -> {
+            Consumer<Long> first = begun::complete;
+            LiveNode node =
+                    LiveNode.start(
+                            state, settings, first.andThen(superseded).andThen(ended::complete));
+            long _ = begun.orTimeout(60, TimeUnit.SECONDS).join();
+            // This gives it the time to go wrong. It should not end before this start does.
+            long _ = ended.completeOnTimeout(0L, 200, TimeUnit.MILLISECONDS).join();
+            return node;
+        };
     }
 
     @Test
