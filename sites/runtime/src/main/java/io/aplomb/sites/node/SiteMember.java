@@ -211,13 +211,17 @@ public final class SiteMember {
                 renewed);
     }
 
-    /** A site without a quorum could not act on an answer, so it must not seem to be alive. */
     private void exchange() throws IOException, InterruptedException {
-        Pairing site = store.current();
+        Pairing site = store.pairing();
+        Report own = ownReport(site, false);
+        // A site without a quorum could not act on an answer, so it must neither seem to be alive
+        // nor renew a lease. Other reports do neither, and need not cost a commit each.
+        if (own.isAuthoritative() || site.ticket().lease().isPresent()) {
+            site = store.current();
+            own = ownReport(site, false);
+        }
         long sentAtMs = nowMs();
-        Report theirs =
-                toPeer.call(
-                        peerMachines(site), Sites.EXCHANGE, ownReport(site, false), Report.class);
+        Report theirs = toPeer.call(peerMachines(site), Sites.EXCHANGE, own, Report.class);
         if (theirs.renewed()) {
             renewed(site.ticket(), sentAtMs);
         }
