@@ -1,5 +1,6 @@
 package io.aplomb.platform.trial;
 
+import io.aplomb.platform.apply.Cluster;
 import io.aplomb.platform.plan.Health;
 import java.io.IOException;
 import java.time.Duration;
@@ -20,6 +21,8 @@ record SiteEvents(Site from, Site to, Clients clients) {
     /** Longer than the commands wait for the application. */
     private static final Duration MOVE_LIMIT = Duration.ofMinutes(15);
 
+    private static final Duration BOOT_LIMIT = Duration.ofSeconds(30);
+
     /** The site stays off until the clients are served at the other. */
     Event loss() {
         Power power = from.power().orElseThrow();
@@ -27,12 +30,31 @@ record SiteEvents(Site from, Site to, Clients clients) {
                 "cut the power of the site " + from.name(),
                 () -> {
                     try {
-                        onAllMachines(power::off);
+                        cutAll(power);
                         return move("site", "failover", "--confirm-off", from.name());
                     } finally {
-                        onAllMachines(power::on);
+                        bootAll(power);
                     }
                 });
+    }
+
+    /** The machines of a lab share its processors, so they boot one at a time. */
+    private void bootAll(Power power) throws IOException, InterruptedException {
+        for (String machine : from.platform().machines().keySet()) {
+            power.on(machine);
+            Cluster booting = power.cluster(machine);
+            // The trial reports a machine that does not return.
+            Optional<String> _ = booting.poll(BOOT_LIMIT, () -> daemonProblem(booting));
+        }
+    }
+
+    private static Optional<String> daemonProblem(Cluster booting) {
+        try {
+            var _ = booting.local().present(List.of());
+            return Optional.empty();
+        } catch (IOException silent) {
+            return Optional.of(String.valueOf(silent.getMessage()));
+        }
     }
 
     Event failback() {
@@ -71,16 +93,12 @@ record SiteEvents(Site from, Site to, Clients clients) {
                 .map(problem -> "at %s, %s".formatted(to.name(), problem));
     }
 
-    private interface Switch {
-        void flip(String machine) throws IOException;
-    }
-
-    private void onAllMachines(Switch action) throws IOException, InterruptedException {
+    private void cutAll(Power power) throws IOException, InterruptedException {
         List<Callable<String>> calls = new ArrayList<>();
         for (String machine : from.platform().machines().keySet()) {
             calls.add(
                     () -> {
-                        action.flip(machine);
+                        power.off(machine);
                         return machine;
                     });
         }

@@ -23,14 +23,22 @@ final class Trial implements AutoCloseable {
 
     private static final Duration RECOVERY_LIMIT = Duration.ofMinutes(5);
 
+    /** A site that returns may have to copy all its data. */
+    private static final Duration SITE_RECOVERY_LIMIT = Duration.ofMinutes(15);
+
     /** A status can be a second old, and a failure takes a moment to be noticed. */
     private static final long STABLE_MS = 3_000;
+
+    /** Every machine works for a status, which would slow down the recovery of a large lab. */
+    private static final long STATUS_PAUSE_MS = 800;
 
     private final List<Site> sites;
     private final Site site;
     private final Cluster cluster;
     private final Clients clients;
     private long healthySinceMs;
+    private long nextStatusMs = Long.MIN_VALUE;
+    private Optional<String> statusProblem = Optional.empty();
 
     /**
      * Starts the clients.
@@ -55,7 +63,10 @@ final class Trial implements AutoCloseable {
         long startMs = cluster.nowMs();
         Optional<String> problem = event.cause().run();
         healthySinceMs = cluster.nowMs();
-        Optional<String> unrecovered = cluster.poll(RECOVERY_LIMIT, this::recoveryProblem);
+        Optional<String> unrecovered =
+                cluster.poll(
+                        sites.size() > 1 ? SITE_RECOVERY_LIMIT : RECOVERY_LIMIT,
+                        this::recoveryProblem);
         return clients.finish(
                 fault.kind().label(),
                 event.description(),
@@ -174,11 +185,11 @@ final class Trial implements AutoCloseable {
     }
 
     private Optional<String> recoveryProblem() {
-        Optional<String> problem =
-                sites.stream()
-                        .flatMap(each -> problem(each).stream())
-                        .findFirst()
-                        .or(clients::problem);
+        if (cluster.nowMs() >= nextStatusMs) {
+            statusProblem = sites.stream().flatMap(each -> problem(each).stream()).findFirst();
+            nextStatusMs = cluster.nowMs() + STATUS_PAUSE_MS;
+        }
+        Optional<String> problem = statusProblem.or(clients::problem);
         if (problem.isPresent()) {
             healthySinceMs = cluster.nowMs();
             return problem;
