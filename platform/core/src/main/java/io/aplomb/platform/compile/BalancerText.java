@@ -129,7 +129,8 @@ record BalancerText(Platform platform) {
         return section(
                         "backend cache",
                         List.of(
-                                "server vcl 127.0.0.1:%d check inter 1s".formatted(Entry.VCL_PORT),
+                                CHECKS,
+                                "server vcl 127.0.0.1:%d".formatted(Entry.VCL_PORT),
                                 "server direct 127.0.0.1:%d backup".formatted(Entry.ORIGIN_PORT)))
                 + section("frontend origin", origin);
     }

@@ -100,8 +100,10 @@ public record Definition(String id, List<Element> elements) {
                                         !each.is("nvpair")
                                                 || !STATES.contains(each.attribute("name", "")))
                         .map(Definition::normalized)
-                        // The cluster appends a new pair, wherever the definition has it.
-                        .sorted(Comparator.comparing(each -> each.is("nvpair") ? each.id() : ""))
+                        // The cluster appends a new element, wherever the definition has it.
+                        .sorted(
+                                Comparator.comparing(
+                                        each -> each.is("nvpair") ? each.id() : each.name()))
                         .toList();
         return new Element(element.name(), element.attributes(), children, 0);
     }

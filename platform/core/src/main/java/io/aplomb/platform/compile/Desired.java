@@ -80,7 +80,8 @@ public record Desired(
                         entry.haproxy()
                                 .map(path -> marked(local.text(path)))
                                 .orElseGet(() -> MARKER + new BalancerText(platform).entry());
-                own.put(HAPROXY, text + route);
+                // The user's file can be an edited copy of the generated one.
+                own.put(HAPROXY, text.contains(route) ? text : text + route);
                 entry.vcl().ifPresent(path -> own.put(VCL, marked(local.text(path))));
             } else if (!route.isEmpty()) {
                 own.put(HAPROXY, MARKER + route);

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The commands for a platform's database, shared files, backups and second site. */
@@ -21,6 +22,7 @@ public record Operations(Platform platform) {
     public static final String VOLUME = "volume";
 
     private static final String BACKUP_JOB = "backup-job:";
+    private static final String BACKUP_SCHEDULE = "backup-schedule:";
     private static final String SITE_RESOURCE = "site-resource:";
     private static final String MIRROR = "documents";
     private static final String IN_USE = "is in use";
@@ -36,6 +38,28 @@ public record Operations(Platform platform) {
         return key.startsWith(SITE_RESOURCE)
                 ? Optional.of(List.of("site", "remove", "resource", name))
                 : Optional.empty();
+    }
+
+    /**
+     * Returns the operation that undoes a {@link #removal}.
+     *
+     * @param journal the entries before the removal, in which the key's operation is done
+     */
+    public static Operation restoration(String key, Map<String, String> journal) {
+        String name = key.substring(key.indexOf(':') + 1);
+        if (key.startsWith(SITE_RESOURCE)) {
+            return siteResource(name);
+        }
+        String schedule = journal.getOrDefault(BACKUP_SCHEDULE + name, "");
+        return newJob(
+                name,
+                journal.getOrDefault(key, ""),
+                schedule.contains(" --") ? schedule.substring(schedule.indexOf(" --")) : "");
+    }
+
+    /** Returns whether the operation with a key creates a backup job. */
+    public static boolean isBackupJob(String key) {
+        return key.startsWith(BACKUP_JOB);
     }
 
     /** Returns the operation that creates the replica set, or at the recovery site its copy. */
@@ -141,7 +165,7 @@ public record Operations(Platform platform) {
                         create,
                         "create the backup destination " + backups.location(),
                         List.of(Script.split(create)),
-                        EXISTS,
+                        "the destination '%s' exists".formatted(name),
                         true));
         platform.database()
                 .ifPresent(
@@ -178,17 +202,21 @@ public record Operations(Platform platform) {
         String create =
                 "backup schedule %s %s --to %s%s".formatted(job, source, destination, extra);
         return List.of(
-                new Operation(
-                        BACKUP_JOB + job,
-                        create,
-                        "make the first backup of the " + job,
-                        List.of(Script.split(create + options)),
-                        EXISTS,
-                        false),
+                newJob(job, create, options),
                 Operation.repeatable(
-                        "backup-schedule:" + job,
+                        BACKUP_SCHEDULE + job,
                         "back up the %s every %s".formatted(job, backups.every()),
                         Script.split("backup schedule " + job + options)));
+    }
+
+    private static Operation newJob(String job, String create, String options) {
+        return new Operation(
+                BACKUP_JOB + job,
+                create,
+                "make the first backup of the " + job,
+                List.of(Script.split(create + options)),
+                "the job '%s' exists".formatted(job),
+                false);
     }
 
     /**
@@ -241,18 +269,7 @@ public record Operations(Platform platform) {
      */
     public List<Operation> siteService(List<Instance> instances) {
         List<Operation> operations = new ArrayList<>();
-        for (Instance each : instances) {
-            operations.add(
-                    new Operation(
-                            SITE_RESOURCE + each.id(),
-                            "added",
-                            "run %s only while this site is active".formatted(each.id()),
-                            List.of(
-                                    List.of("site", "add", "resource", each.id()),
-                                    List.of("resource", "enable", each.id())),
-                            ADDED,
-                            false));
-        }
+        instances.forEach(each -> operations.add(siteResource(each.id())));
         List<String> set =
                 new ArrayList<>(
                         List.of("site", "set", "entry-address=" + platform.entry().address()));
@@ -262,5 +279,15 @@ public record Operations(Platform platform) {
                 .forEach((name, value) -> set.add(name + "=" + value));
         operations.add(Operation.repeatable("site-options", "set the options of the site", set));
         return operations;
+    }
+
+    private static Operation siteResource(String id) {
+        return new Operation(
+                SITE_RESOURCE + id,
+                "added",
+                "run %s only while this site is active".formatted(id),
+                List.of(List.of("site", "add", "resource", id), List.of("resource", "enable", id)),
+                ADDED,
+                false);
     }
 }

@@ -67,7 +67,7 @@ record DataReader(YamlReader yaml, SiteMachines machines) {
         return on;
     }
 
-    Backups backups(Value value, Optional<Database> database) {
+    Backups backups(Value value) {
         String location = value.text("to").orElse("/");
         if (!location.startsWith("/") && !value.has("credentials")) {
             yaml.error(
@@ -75,11 +75,9 @@ record DataReader(YamlReader yaml, SiteMachines machines) {
                     "this destination needs credentials",
                     "add 'credentials' with the name of a secret");
         }
-        if (database.filter(each -> each.engine() == Engine.MYSQL).isPresent()) {
-            yaml.error(
-                    value.at(),
-                    "a MySQL database cannot be backed up",
-                    "use mariadb, or remove 'backups'");
+        if (value.text("to").filter(to -> to.startsWith("/")).isPresent()
+                && value.has("credentials")) {
+            yaml.error(value.at("credentials"), "a directory needs no credentials", "remove them");
         }
         return new Backups(
                 location,

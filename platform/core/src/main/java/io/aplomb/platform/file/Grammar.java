@@ -215,16 +215,15 @@ final class Grammar {
                     required(
                             "to",
                             new Text(
-                                    "(/|sftp:|s3:)\\S+",
-                                    "/DIRECTORY, sftp:USER@HOST:/DIRECTORY or s3:URL"),
+                                    "/\\S+|sftp:\\w[\\w.-]*@[\\w.:\\[\\]-]+:/\\S+|s3:https?://[\\w.:\\[\\]-]+/[\\w./-]+",
+                                    "/DIRECTORY, sftp:USER@HOST:/DIRECTORY or s3:https://HOST/BUCKET"),
                             "The destination."),
                     optional("credentials", WORD, "Your secret with the SSH key or the S3 keys."),
                     optional(
                             "every",
                             new Text("[1-9][0-9]{0,3}[mhd]", "an interval, such as 30m, 6h or 1d"),
                             "The interval. Default: 1d."),
-                    optional(
-                            "keep", new Count(1, 1000), "The newest backups to keep. Default: 7."));
+                    optional("keep", new Count(1, 99), "The newest backups to keep. Default: 7."));
 
     private static final Section ALERTS =
             new Section(

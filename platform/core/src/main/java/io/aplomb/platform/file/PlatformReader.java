@@ -91,7 +91,7 @@ public final class PlatformReader {
                         applications,
                         database,
                         root.get("files").map(data::files),
-                        root.get("backups").map(value -> data.backups(value, database)),
+                        root.get("backups").map(data::backups),
                         root.get("alerts").map(PlatformReader::alerts).orElse(Alerts.NONE),
                         link);
         checkPorts(platform, machines);

@@ -31,7 +31,7 @@ record DataSteps(Draft draft) {
             operations
                     .databaseOptions(
                             !draft.observed.entry(Operations.DATABASE + "-options").isEmpty())
-                    .ifPresent(draft::perform);
+                    .ifPresent(this::options);
         }
         operations.volume().ifPresent(this::volume);
         platform()
@@ -44,6 +44,13 @@ record DataSteps(Draft draft) {
                                         files.mount(),
                                         List.of(files.owner())));
         platform().backups().flatMap(_ -> platform().files()).ifPresent(this::firstFile);
+    }
+
+    /** For a new database, the journal has at most the options of an earlier one. */
+    private void options(Operation options) {
+        if (!draft.perform(options) && draft.observed.database().isEmpty()) {
+            draft.changes.add(new Step.Perform(options));
+        }
     }
 
     /** The first backup would fail on a new volume, because restic stores no empty directory. */
@@ -191,7 +198,11 @@ record DataSteps(Draft draft) {
         if (!draft.observed.entry(key).isEmpty()) {
             draft.confirmations.add(confirmation);
             draft.changes.add(
-                    new Step.Forget("remove the %s from the cluster".formatted(key), key, command));
+                    new Step.Forget(
+                            "remove the %s from the cluster".formatted(key),
+                            key,
+                            command,
+                            Optional.empty()));
         }
     }
 }

@@ -12,6 +12,11 @@ import java.util.Set;
 
 /** A plan in the making. Not thread-safe. */
 final class Draft {
+    private static final Plan.Confirmation FORMER_BACKUPS =
+            new Plan.Confirmation(
+                    "backups",
+                    "backup jobs are removed, and this cluster can no longer restore their backups; they stay in the repository");
+
     final Desired desired;
     final Observed observed;
     final List<Step> changes = new ArrayList<>();
@@ -39,7 +44,8 @@ final class Draft {
                             .formatted(operation.key(), entry, operation.value()));
             return false;
         }
-        if (changed) {
+        // A job that an interrupted run has left may have another destination, and no backup.
+        if (changed || (!entry.isEmpty() && Operations.isBackupJob(operation.key()))) {
             forget(operation.key());
         }
         changes.add(new Step.Perform(operation));
@@ -55,6 +61,11 @@ final class Draft {
     }
 
     private void forget(String key) {
+        if (Operations.isBackupJob(key)
+                && !observed.entry(key).equals(Observed.STARTED)
+                && !confirmations.contains(FORMER_BACKUPS)) {
+            confirmations.add(FORMER_BACKUPS);
+        }
         Operations.removal(key)
                 .ifPresent(
                         command ->
@@ -62,7 +73,14 @@ final class Draft {
                                         new Step.Forget(
                                                 "run: aplomb " + String.join(" ", command),
                                                 key,
-                                                command)));
+                                                command,
+                                                restoration(key))));
+    }
+
+    private Optional<Operation> restoration(String key) {
+        return observed.entry(key).equals(Observed.STARTED)
+                ? Optional.empty()
+                : Optional.of(Operations.restoration(key, observed.journal()));
     }
 
     /** Adds the step that installs a definition, unless the cluster has it. */

@@ -17,10 +17,17 @@ import io.aplomb.platform.model.SharedFiles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The questions about a platform's state that a snapshot answers. */
 public final class Health {
+    /** The OCF exit codes 2 to 6, and the like, in the words of a resource's status. */
+    private static final Pattern HARD_ERROR =
+            Pattern.compile(
+                    " returned '(invalid parameter|unimplemented feature|insufficient privileges|not installed|not configured)'"
+                            + "| could not be executed \\((NOT SUPPORTED|Hard error|Fatal error|Not installed)");
+
     private Health() {}
 
     /** An instance as one load balancer sees it. */
@@ -126,6 +133,14 @@ public final class Health {
         return resource(snapshot, id)
                 .filter(each -> each.role().equals("Started"))
                 .flatMap(each -> each.nodes().stream().findFirst());
+    }
+
+    /** Returns whether a resource is not running, after an error that a retry does not correct. */
+    public static boolean hasHardError(PlatformSnapshot snapshot, String id) {
+        return location(snapshot, id).isEmpty()
+                && resource(snapshot, id)
+                        .filter(each -> HARD_ERROR.matcher(each.trouble()).find())
+                        .isPresent();
     }
 
     /** Returns the status of the platform's replica set. */

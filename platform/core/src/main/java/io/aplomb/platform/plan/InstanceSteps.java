@@ -29,19 +29,22 @@ final class InstanceSteps {
         this.former = known.values().stream().filter(each -> !wanted.contains(each.id())).toList();
     }
 
-    /** Those that do not serve are replaced first, because that takes no capacity away. */
+    /**
+     * An interrupted change is finished first, because the journal names only one instance. Of the
+     * others, those that do not serve are replaced first, because that takes no capacity away.
+     */
     void startAndReplace() {
         List<Instance> instances = draft.desired.instances();
+        List<Instance> kept =
+                instances.stream().filter(each -> known.containsKey(each.id())).toList();
+        kept.stream().filter(this::isPending).forEach(this::replace);
         instances.stream().filter(each -> !known.containsKey(each.id())).forEach(this::start);
-        instances.stream()
-                .filter(each -> known.containsKey(each.id()))
+        kept.stream()
+                .filter(each -> !isPending(each))
                 .sorted(
                         Comparator.comparing(
-                                each ->
-                                        !isPending(each)
-                                                && Health.isServing(
-                                                        draft.observed.snapshot(), each)))
-                .forEach(each -> replace(Objects.requireNonNull(known.get(each.id())), each));
+                                each -> Health.isServing(draft.observed.snapshot(), each)))
+                .forEach(this::replace);
     }
 
     private boolean isPending(Instance instance) {
@@ -71,7 +74,8 @@ final class InstanceSteps {
                                 instance.id(), Optional.empty(), instance.definition().disabled()));
     }
 
-    private void replace(Instance old, Instance instance) {
+    private void replace(Instance instance) {
+        Instance old = Objects.requireNonNull(known.get(instance.id()));
         if (old.equals(instance) && !isPending(instance)) {
             return;
         }

@@ -50,12 +50,29 @@ public sealed interface Step {
         @Override
         public Optional<Step> inverse() {
             return Operations.removal(operation.key())
-                    .map(command -> new Forget("undo: " + description(), operation.key(), command));
+                    .map(
+                            command ->
+                                    new Forget(
+                                            "undo: " + description(),
+                                            operation.key(),
+                                            command,
+                                            Optional.empty()));
         }
     }
 
-    /** Runs a command that ends what an operation has set up, and removes that from the journal. */
-    record Forget(String description, String key, List<String> command) implements Step {}
+    /**
+     * Runs a command that ends what an operation has set up, and removes that from the journal.
+     *
+     * @param restoration the operation that sets it up again
+     */
+    record Forget(
+            String description, String key, List<String> command, Optional<Operation> restoration)
+            implements Step {
+        @Override
+        public Optional<Step> inverse() {
+            return restoration.map(Perform::new);
+        }
+    }
 
     /** Creates a secret with a random value. */
     record GenerateSecret(String name) implements Step {
@@ -179,7 +196,8 @@ public sealed interface Step {
             if (previous.equals(instance)) {
                 return "finish the interrupted change of " + instance.id();
             }
-            return instance.machine().isEmpty()
+            // On another port, the balancers reach it only after their own change.
+            return instance.machine().isEmpty() || instance.port() != previous.port()
                     ? "restart %s, which interrupts the service".formatted(instance.id())
                     : "drain, update and check " + instance.id();
         }

@@ -89,7 +89,10 @@ class PlatformReaderTest {
                     100} | 100, haproxy: own, cache: true} | 'cache' has no effect with your own 'haproxy'
                     100} | 100, tls: {acme: a@example.org}} | 'tls' needs either 'certificate', or 'acme' and 'domains'
                     witness: w | files: {on: [n1, n2], disk: /d, mount: /m} | two file servers need a third vote
-                    witness: w | backups: {to: "s3:x"} | this destination needs credentials
+                    witness: w | backups: {to: "s3:https://x/y"} | this destination needs credentials
+                    witness: w | backups: {to: "sftp:host:dir", credentials: key} | 'sftp:host:dir' is not valid for 'to'
+                    witness: w | backups: {to: /backups, credentials: key} | a directory needs no credentials
+                    witness: w | backups: {to: /backups, keep: 100} | '100' is not valid for 'keep'
                     witness: w | recovery-site: {name: b, machines: {r: 192.0.2.9}, address: 192.0.2.8, applications: r} | only one of the sites has a database
                     witness: w | witness: [w] | 'witness' must be a single value
                     witness: w | witness: [w | not YAML

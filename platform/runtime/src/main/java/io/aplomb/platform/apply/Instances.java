@@ -30,6 +30,9 @@ record Instances(Cluster cluster, Desired desired, Consumer<String> progress) {
     /** The balancers' next checks, which an instance that has just been returned may still fail. */
     private static final Duration PEER_LIMIT = Duration.ofSeconds(10);
 
+    /** A snapshot can show a failure for a moment after it has been cleaned up. */
+    private static final Duration CLEANUP_DELAY = Duration.ofSeconds(3);
+
     void start(Instance instance) throws IOException, InterruptedException {
         cluster.local().record(Observed.PENDING, instance.id());
         run(instance);
@@ -110,9 +113,17 @@ record Instances(Cluster cluster, Desired desired, Consumer<String> progress) {
             // The failure of another version would delay the start of this one.
             cluster.run(List.of("resource", "cleanup", instance.id()), Map.of("-", ""));
         }
+        long currentFromMs = cluster.nowMs() + CLEANUP_DELAY.toMillis();
         try {
             cluster.await(
-                    Duration.ofSeconds(instance.startTimeoutS()), () -> healthProblem(instance));
+                    Duration.ofSeconds(instance.startTimeoutS()),
+                    () -> {
+                        if (cluster.nowMs() >= currentFromMs
+                                && Health.hasHardError(cluster.snapshot(), instance.id())) {
+                            throw new IOException(instance.id() + " cannot start");
+                        }
+                        return healthProblem(instance);
+                    });
         } catch (IOException unhealthy) {
             throw new IOException(
                     unhealthy.getMessage()

@@ -33,6 +33,9 @@ record StepRunner(
 
     private static final int SECRET_BYTES = 16;
 
+    /** The refusal to remove a backup job that the administrator has removed already. */
+    private static final String NO_JOB = "there is no job '";
+
     void run(Step step) throws IOException, InterruptedException {
         Instances instances = new Instances(cluster, desired, progress);
         switch (step) {
@@ -97,7 +100,8 @@ record StepRunner(
                         !operation.repeated().isEmpty()
                                 && String.valueOf(refused.getMessage())
                                         .contains(operation.repeated());
-                if (repeated && before.equals(Observed.STARTED)) {
+                if (repeated
+                        && (before.equals(Observed.STARTED) || before.equals(operation.value()))) {
                     continue;
                 }
                 if (repeated) {
@@ -130,7 +134,8 @@ record StepRunner(
             cluster.run(step.command(), Map.of());
         } catch (IOException refused) {
             // After an interruption or a failure, there may be nothing to remove.
-            if (!entry.equals(Observed.STARTED)) {
+            if (!entry.equals(Observed.STARTED)
+                    && !String.valueOf(refused.getMessage()).contains(NO_JOB)) {
                 cluster.local().record(step.key(), entry);
                 throw refused;
             }

@@ -3,6 +3,7 @@ package io.aplomb.platform.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.plan.Observed;
 import io.aplomb.platform.plan.Plan;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,6 +34,7 @@ class ApplierTest {
               web: {on: [n1, n2], files: web, command: ./server}
             database: {engine: postgresql, on: [n1, n2]}
             """;
+    private static final String BACKUPS = SMALL + "backups: {to: /backups, keep: 3}\n";
     private static final String TWO_SITES =
             SMALL
                     + """
@@ -131,6 +134,136 @@ class ApplierTest {
     }
 
     @Test
+    void hardErrorOfTheAgent_endsTheWait() throws Exception {
+        apply(SMALL);
+        long beforeMs = cluster.nowMs();
+
+        assertThatThrownBy(() -> apply(SMALL.replace("./server", "./absent")))
+                .hasMessageContainingAll(
+                        "web-n1-8080 cannot start", "no such program", "have been rolled back");
+
+        assertThat(cluster.nowMs() - beforeMs).isLessThan(120_000);
+        assertConverged(SMALL);
+    }
+
+    @Test
+    void failedChangeOfTheDestination_restoresTheJobs() throws Exception {
+        apply(BACKUPS);
+        Map<String, String> before = Map.copyOf(cluster.jobs);
+        confirmed.add("backups");
+        for (String refused :
+                List.of(
+                        "backup remove state",
+                        "backup schedule state cluster --to platform-"
+                                + HexFormat.of().toHexDigits("/other".hashCode()))) {
+            cluster.refused = refused;
+
+            assertThatThrownBy(() -> apply(BACKUPS.replace("/backups", "/other")))
+                    .hasMessageContaining("have been rolled back");
+
+            assertThat(cluster.jobs).isEqualTo(before);
+            assertConverged(BACKUPS);
+        }
+    }
+
+    @Test
+    void backups_killedAfterAnyChange_getTheDestinationOfTheNextFile() throws Exception {
+        String other = BACKUPS.replace("/backups", "/other");
+        apply(SMALL);
+        apply(other);
+        Map<String, String> expected = cluster.jobs;
+        int changes = cluster.log.size();
+        confirmed.add("backups");
+        for (int i = 0; i < changes; i++) {
+            cluster = new FakeCluster("n1");
+            apply(SMALL);
+            kill(i, BACKUPS);
+            apply(other);
+            assertThat(cluster.jobs).isEqualTo(expected);
+        }
+    }
+
+    @Test
+    void refusedDestination_isCreatedOnceItsCauseIsRemoved() throws Exception {
+        cluster.foreignRepositories.add("/backups");
+        apply(SMALL);
+        for (int i = 0; i < 2; i++) {
+            assertThatThrownBy(() -> apply(BACKUPS))
+                    .hasMessageContaining("config file already exists");
+        }
+        cluster.foreignRepositories.clear();
+
+        apply(BACKUPS);
+
+        assertThat(cluster.jobs).containsOnlyKeys("database", "state");
+    }
+
+    @Test
+    void removedBackups_needTheirName_andAJobMayBeGoneAlready() throws Exception {
+        apply(BACKUPS);
+        cluster.jobs.remove("state");
+
+        assertThatThrownBy(() -> apply(SMALL)).hasMessageContaining("--confirm backups");
+        assertThat(cluster.log).isEmpty();
+
+        confirmed.add("backups");
+        apply(SMALL);
+
+        assertThat(cluster.jobs).isEmpty();
+        assertConverged(SMALL);
+    }
+
+    @Test
+    void mysql_isBackedUp() throws Exception {
+        apply(BACKUPS.replace("postgresql", "mysql"));
+
+        assertThat(cluster.jobs).containsOnlyKeys("database", "state");
+    }
+
+    @Test
+    void changedAlertsAndTiming_areAppliedOnce() throws Exception {
+        apply(SMALL);
+        for (String keys :
+                List.of(
+                        "alerts: {mail: a@example.org, webhook: 'https://example.org/{secret:hook}'}",
+                        "alerts: {mail: [b@example.org, a@example.org], mail-server: 'mail:25'}",
+                        "alerts: {mail: a@example.org}",
+                        "timing: fast",
+                        "")) {
+            assertThat(apply(SMALL + keys)).isNotEmpty();
+            assertConverged(SMALL + keys);
+        }
+    }
+
+    @Test
+    void serviceOnAnotherPort_isPlannedAsAnInterruption() throws Exception {
+        String service = SMALL.replace("files: web, command: ./server", "service: 'web@main'");
+        apply(service);
+        assertConverged(service);
+        Source source =
+                Source.read(
+                        Files.writeString(
+                                        directory.resolve("platform.yaml"),
+                                        service.replace("service:", "port: 81, service:"))
+                                .toString());
+        Desired desired = source.compile(source.contents().main());
+
+        assertThat(Plan.of(desired, new Observer(cluster).observe(desired), false).changes())
+                .map(Step::description)
+                .contains("restart web-n1, which interrupts the service");
+    }
+
+    @Test
+    void databaseAddedAgain_getsItsOptions() throws Exception {
+        String options = SMALL.replace("postgresql,", "postgresql, options: {max-lag: 3},");
+        apply(options);
+        confirmed.add("db:database");
+        apply(SMALL.replaceFirst("database: .*\n", ""));
+
+        assertThat(apply(options)).contains("set the options of the database");
+    }
+
+    @Test
     void lateFailure_undoesTheEarlierSteps() throws Exception {
         apply(SMALL);
         String before = cluster.configuration();
@@ -178,10 +311,29 @@ class ApplierTest {
         }
     }
 
-    private void killAndResume(int change, String yaml) throws Exception {
+    @Test
+    void interruptedRollout_isFinishedAlsoIfTheNextFileAddsAnInstance() throws Exception {
+        apply(SMALL);
+        release("two");
+        apply(SMALL);
+        int returned = cluster.log.indexOf("READY n1 n1-8080");
+        release("three");
+        kill(returned - 1, SMALL);
+        String grown = SMALL.replace("[n1, n2], files", "[n1, n2, n3], files");
+
+        apply(grown);
+
+        assertConverged(grown);
+    }
+
+    private void kill(int change, String yaml) {
         cluster.killedAfter = change;
         assertThatThrownBy(() -> apply(yaml)).isInstanceOf(FakeCluster.Killed.class);
         cluster.killedAfter = -1;
+    }
+
+    private void killAndResume(int change, String yaml) throws Exception {
+        kill(change, yaml);
         apply(yaml);
         assertConverged(yaml);
     }

@@ -51,7 +51,8 @@ import java.util.stream.Collectors;
 /**
  * A cluster in memory, on a virtual clock. Its configuration is changed by the real pcs code. An
  * instance is healthy if its machine has its files and a route to the database, and its definition
- * does not contain the word "broken". Every change is checked for what would make a request fail.
+ * does not contain the word "broken". With the word "absent", its agent is not installed. Every
+ * change is checked for what would make a request fail.
  */
 final class FakeCluster implements Cluster {
     private static final Pattern SERVER =
@@ -78,6 +79,12 @@ final class FakeCluster implements Cluster {
     /** The beginning of the changes that are refused. */
     String refused = "nothing";
 
+    /** The arguments with which each backup job was created, by its name. */
+    final Map<String, String> jobs = new HashMap<>();
+
+    /** The locations that have a repository of which the cluster has no record. */
+    final Set<String> foreignRepositories = new HashSet<>();
+
     String applying = "";
     boolean linked;
     boolean active = true;
@@ -88,6 +95,7 @@ final class FakeCluster implements Cluster {
     private final Set<String> witnesses = new HashSet<>();
     private final Set<String> secrets = new HashSet<>();
     private final List<String> databaseNodes = new ArrayList<>();
+    private final Set<String> destinations = new HashSet<>();
     private boolean hasVolume;
 
     /** The time at which the last request ends, for each server in maintenance. */
@@ -167,6 +175,7 @@ final class FakeCluster implements Cluster {
         String xml = xml(instance.definition());
         return active
                 && !xml.contains("broken")
+                && !xml.contains("absent")
                 && !sick.contains(instance.id())
                 && RELEASE.matcher(xml)
                         .results()
@@ -210,12 +219,7 @@ final class FakeCluster implements Cluster {
             return new PlatformSnapshot(nowMs, self, self, null, List.of());
         }
         List<ResourceStatus> resources = new ArrayList<>();
-        instances.forEach(
-                each ->
-                        resources.add(
-                                started(
-                                        each.id(),
-                                        each.machine().isEmpty() ? holder() : each.machine())));
+        instances.forEach(each -> resources.add(status(each)));
         resources.add(started("entry-address", holder()));
         List<NodeStatus> nodes =
                 addresses.keySet().stream()
@@ -255,6 +259,15 @@ final class FakeCluster implements Cluster {
                                         : null);
         return new PlatformSnapshot(
                 nowMs, name, self, cluster, addresses.keySet().stream().map(this::status).toList());
+    }
+
+    private ResourceStatus status(Instance instance) {
+        String id = instance.id();
+        if (xml(instance.definition()).contains("absent")) {
+            String trouble = id + " start on n1 returned 'not installed' (no such program)";
+            return new ResourceStatus(id, "", "", "Stopped", List.of(), true, trouble);
+        }
+        return started(id, instance.machine().isEmpty() ? holder() : instance.machine());
     }
 
     private static ResourceStatus started(String id, String machine) {
@@ -407,12 +420,37 @@ final class FakeCluster implements Cluster {
                         Desired.mounts(List.of(option(command, "--on").split(",", -1)))
                                 .installedIn(cib);
             }
+            case "backup destination", "backup schedule", "backup remove" -> backup(command);
             case "site link" -> linked = true;
             case "resource delete" -> delete(command);
             case "property set", "alert delete", "resource enable" -> pcs(command);
             default ->
                     assertThat(command.getFirst())
-                            .isIn("cluster", "db", "backup", "site", "constraint");
+                            .isIn("cluster", "db", "resource", "site", "constraint");
+        }
+    }
+
+    /** Refuses commands with the messages of {@code aplomb backup}. */
+    private void backup(List<String> command) throws IOException {
+        String subject = command.get(2);
+        if (command.get(1).equals("destination")) {
+            require(!foreignRepositories.contains(command.get(3)), "config file already exists");
+            require(destinations.add(subject), "the destination '%s' exists".formatted(subject));
+        } else if (command.contains("--to")) {
+            require(!jobs.containsKey(subject), "the job '%s' exists".formatted(subject));
+            require(destinations.contains(option(command, "--to")), "there is no destination");
+            jobs.put(subject, String.join(" ", command.subList(3, command.size())));
+        } else {
+            require(jobs.containsKey(subject), "there is no job '%s'".formatted(subject));
+            if (command.get(1).equals("remove")) {
+                jobs.remove(subject);
+            }
+        }
+    }
+
+    private static void require(boolean condition, String refusal) throws IOException {
+        if (!condition) {
+            throw new IOException(refusal);
         }
     }
 

@@ -96,6 +96,17 @@ class ExamplesTest {
     }
 
     @Test
+    void copyOfTheGeneratedHaproxy_getsNoSecondRoute() throws IOException {
+        String small = InitCommand.template("small");
+        Desired generated = compile(read(small).main());
+        Platform site = read(small.replace("100}", "100, haproxy: own.cfg}")).main();
+
+        Desired own = compile(site, generated.file("node1", Desired.HAPROXY));
+
+        parseBalancer(own.file("node1", Desired.HAPROXY));
+    }
+
+    @Test
     void examples_areAsShortAsPromised() throws IOException {
         assertThat(Files.readAllLines(EXAMPLES.resolve("portal/platform.yaml")))
                 .hasSizeLessThanOrEqualTo(12);
@@ -126,6 +137,10 @@ class ExamplesTest {
     }
 
     private static Desired compile(Platform site) {
+        return compile(site, "# own.cfg");
+    }
+
+    private static Desired compile(Platform site, String haproxy) {
         Map<String, Artifact> artifacts = new HashMap<>();
         site.applications().stream()
                 .flatMap(each -> each.program().localPaths().stream())
@@ -139,8 +154,7 @@ class ExamplesTest {
                                                 path.replaceFirst(".*/", ""),
                                                 !path.endsWith(".war"))));
         return Desired.of(
-                site,
-                new LocalFiles(artifacts, Map.of("own.vcl", "vcl 4.1;", "own.cfg", "# own.cfg")));
+                site, new LocalFiles(artifacts, Map.of("own.vcl", "vcl 4.1;", "own.cfg", haproxy)));
     }
 
     private static void check(String name, String yaml) throws IOException {
