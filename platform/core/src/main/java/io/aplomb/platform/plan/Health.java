@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /** The questions about a platform's state that a snapshot answers. */
 public final class Health {
-    /** The OCF exit codes 2 to 6, and the like, in the words of a resource's status. */
+    /** The OCF exit codes 2 to 6, and the like, as a resource's status describes them. */
     private static final Pattern HARD_ERROR =
             Pattern.compile(
                     " returned '(invalid parameter|unimplemented feature|insufficient privileges|not installed|not configured)'"

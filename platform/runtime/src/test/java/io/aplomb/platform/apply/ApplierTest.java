@@ -185,12 +185,13 @@ class ApplierTest {
 
     @Test
     void refusedDestination_isCreatedOnceItsCauseIsRemoved() throws Exception {
-        cluster.foreignRepositories.add("/backups");
         apply(SMALL);
-        for (int i = 0; i < 2; i++) {
-            assertThatThrownBy(() -> apply(BACKUPS))
-                    .hasMessageContaining("config file already exists");
-        }
+        cluster.refused = "backup destination";
+        assertThatThrownBy(() -> apply(BACKUPS)).hasMessageContaining("refused by the test");
+        cluster.refused = "nothing";
+        // The command leaves the repository if another node cannot reach it.
+        cluster.foreignRepositories.add("/backups");
+        assertThatThrownBy(() -> apply(BACKUPS)).hasMessageContaining("config file already exists");
         cluster.foreignRepositories.clear();
 
         apply(BACKUPS);
