@@ -22,8 +22,10 @@ import org.jspecify.annotations.Nullable;
  * joins the latest incident if that is still open, that is, if its last event is recent or
  * something is still in progress. A deliberate action starts a new incident, as does a new failure
  * after clients had recovered. A group with neither a failure nor a service move is not an
- * incident. Neither is a starting load balancer's discovery of a server that another has reported
- * as down.
+ * incident. Neither are the {@link StartupReports} of a returning machine.
+ *
+ * <p>Each load balancer and the cluster detect the failure of a server at their own intervals. The
+ * later reports join the incident of the first.
  */
 final class IncidentDetector {
 
@@ -41,11 +43,11 @@ final class IncidentDetector {
     /** Maximum gap while something is in progress, such as an operation or fencing. */
     private static final long IN_PROGRESS_TIMEOUT_NS = 60_000_000_000L;
 
+    /** Maximum time between the parts of one action, such as killing all machines of a site. */
+    private static final long SAME_ACTION_NS = 200_000_000L;
+
     /** Maximum time from an operator's announcement to the action. */
     private static final long ANNOUNCEMENT_TIMEOUT_NS = 600_000_000_000L;
-
-    /** Time within which a new load balancer has checked all its servers. */
-    private static final long STARTUP_NS = 60_000_000_000L;
 
     /** Kinds of event that start a condition which lasts until another event ends it. */
     private static final Set<EventKind> CONDITION_KINDS =
@@ -68,12 +70,12 @@ final class IncidentDetector {
     }
 
     private final List<Group> groups = new ArrayList<>();
+    private final StartupReports startups = new StartupReports();
 
-    /** The time at which each machine's load balancer last started. */
-    private final Map<String, Long> startedNs = new HashMap<>();
+    /** The latest report of each server that is down, by the ID of the server's resource. */
+    private final Map<String, Failure> failures = new HashMap<>();
 
-    /** The first report of each server that is down. */
-    private final Map<String, AlignedEvent> downReports = new HashMap<>();
+    private record Failure(Group group, long ns) {}
 
     private IncidentDetector() {}
 
@@ -93,16 +95,18 @@ final class IncidentDetector {
     private void assign(AlignedEvent next) {
         Event event = next.event();
         groups.forEach(group -> group.dropOrphanedConditions(event));
-        trackServers(next);
-        if (isKnownAtStartup(next)) {
+        if (startups.explains(next)) {
             return;
         }
         Group target = endedBy(event);
+        if (target == null) {
+            target = sameFailure(next);
+        }
         if (target == null && !groups.isEmpty()) {
             Group latest = groups.getLast();
             boolean belongs =
                     event.kind().isAnnounced()
-                            ? latest.interruptsPendingProbe(next)
+                            ? latest.interruptsPendingProbe(next) || latest.isSameAction(next)
                             : !latest.isOver(next.ns()) && !latest.isOverFor(next);
             target = belongs ? latest : null;
         }
@@ -111,31 +115,37 @@ final class IncidentDetector {
             groups.add(target);
         }
         target.add(next);
+        trackFailures(next, target);
     }
 
-    private void trackServers(AlignedEvent next) {
-        Event event = next.event();
-        if (event.kind() == EventKind.PROCESS_STARTED && event.component().equals("proxy")) {
-            startedNs.put(event.node(), next.ns());
-            // The new process reports no recovery of a server that it finds up.
-            downReports.values().removeIf(report -> report.event().node().equals(event.node()));
-        } else if (event.kind() == EventKind.SERVER_UP) {
-            downReports.remove(event.subject());
-        } else if (event.kind() == EventKind.SERVER_DOWN) {
-            downReports.putIfAbsent(event.subject(), next);
+    private void trackFailures(AlignedEvent next, Group group) {
+        EventKind kind = next.event().kind();
+        String resource = InstanceNames.resource(next.event().subject());
+        if (kind == EventKind.SERVER_DOWN) {
+            failures.put(resource, new Failure(group, next.ns()));
+        } else if (kind == EventKind.SERVER_UP) {
+            failures.remove(resource);
+        } else if (kind.isAnnounced()) {
+            failures.clear();
         }
     }
 
-    /** A load balancer assumes at first that all servers are up, including its own machine's. */
-    private boolean isKnownAtStartup(AlignedEvent next) {
+    /** Returns the group of a recent failure that the event reports again, or repairs. */
+    private @Nullable Group sameFailure(AlignedEvent next) {
         Event event = next.event();
-        AlignedEvent report = downReports.get(event.subject());
-        Long sinceNs = startedNs.get(event.node());
-        return (event.kind() == EventKind.SERVER_FAILING || event.kind() == EventKind.SERVER_DOWN)
-                && sinceNs != null
-                && next.ns() - sinceNs < STARTUP_NS
-                && report != null
-                && report.ns() < sinceNs;
+        Failure failure = failures.get(InstanceNames.resource(event.subject()));
+        if (failure == null || next.ns() - failure.ns() > IN_PROGRESS_TIMEOUT_NS) {
+            return null;
+        }
+        boolean same =
+                switch (event.kind()) {
+                    case RESOURCE_FAILED -> true;
+                    // A load balancer without servers may be isolated from servers that are up.
+                    case SERVER_FAILING, SERVER_DOWN -> !failure.group().lacksServers();
+                    case OPERATION_BEGUN -> failure.group().hasFailed(event.subject());
+                    default -> false;
+                };
+        return same ? failure.group() : null;
     }
 
     private @Nullable Group endedBy(Event event) {
@@ -197,6 +207,26 @@ final class IncidentDetector {
                                         && each.component().equals(event.component())
                                         && (process || each.subject().equals(event.subject())));
             }
+        }
+
+        boolean isSameAction(AlignedEvent action) {
+            AlignedEvent first = events.getFirst();
+            return first.event().kind() == EventKind.ACT
+                    && action.event().kind() == EventKind.ACT
+                    && action.ns() - first.ns() < SAME_ACTION_NS;
+        }
+
+        boolean lacksServers() {
+            return openConditions.stream().anyMatch(each -> each.kind() == EventKind.NO_SERVER);
+        }
+
+        boolean hasFailed(String resource) {
+            return events.stream()
+                    .map(AlignedEvent::event)
+                    .anyMatch(
+                            each ->
+                                    each.kind() == EventKind.RESOURCE_FAILED
+                                            && each.subject().equals(resource));
         }
 
         /** Returns whether clients had recovered and the event starts a new failure. */

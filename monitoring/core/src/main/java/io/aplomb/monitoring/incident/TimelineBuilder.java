@@ -213,15 +213,28 @@ final class TimelineBuilder {
     }
 
     /**
-     * Returns the outage of a lost node's resources, which ends with the last completed operation;
-     * empty if there was no operation.
+     * Returns the outage of a lost node's resources, which ends with the last start or promotion on
+     * another node; empty if there was none.
      */
     private Optional<Outage> takeoverOutage(Event lost) {
         return events.stream()
-                .filter(each -> each.event().kind() == EventKind.OPERATION_DONE)
+                .filter(each -> isTakeover(each.event(), lost.subject()))
                 .reduce((_, last) -> last)
                 .map(last -> OptionalLong.of((last.ns() - startNs) / NS_PER_MS))
                 .map(ms -> new Outage(lost.kind(), lost.subject(), ms));
+    }
+
+    /** The restart of a resource on the node where it failed is not a takeover. */
+    private boolean isTakeover(Event event, String lostNode) {
+        return event.kind() == EventKind.OPERATION_DONE
+                && (event.text().equals("start") || event.text().equals("promote"))
+                && !event.node().equals(lostNode)
+                && first(
+                                each ->
+                                        each.kind() == EventKind.RESOURCE_FAILED
+                                                && each.subject().equals(event.subject())
+                                                && each.node().equals(event.node()))
+                        .isEmpty();
     }
 
     /**
@@ -315,11 +328,34 @@ final class TimelineBuilder {
         List<Absence> absences = new ArrayList<>();
         for (AlignedEvent each : events) {
             EventKind lost = each.event().kind();
-            if (lost == EventKind.SERVER_DOWN || lost == EventKind.NODE_LOST) {
+            boolean counts =
+                    lost == EventKind.NODE_LOST
+                            || (lost == EventKind.SERVER_DOWN
+                                    && !isOnLostNode(each.event().subject())
+                                    && !isRepeated(each));
+            if (counts) {
                 absences.add(new Absence(each.event(), recoveryMs(each)));
             }
         }
         return absences;
+    }
+
+    private boolean isOnLostNode(String server) {
+        return first(
+                        each ->
+                                each.kind() == EventKind.NODE_LOST
+                                        && InstanceNames.isOn(server, each.subject()))
+                .isPresent();
+    }
+
+    /** Returns whether another load balancer was the first to report that the server is down. */
+    private boolean isRepeated(AlignedEvent down) {
+        return first(
+                        each ->
+                                each.kind() == EventKind.SERVER_DOWN
+                                        && each.subject().equals(down.event().subject()))
+                .filter(earliest -> !isOfSameNode(earliest, down))
+                .isPresent();
     }
 
     /**

@@ -42,6 +42,14 @@ class TimelineTest {
         events.add(new Event(time, node, component, kind, subject, "", measurements));
     }
 
+    private void operation(long ms, String node, String resource, String name) {
+        at(ms, node, "cluster", EventKind.OPERATION_BEGUN, resource);
+        EventTime time = new EventTime(START_MS + ms + 1, (ms + 1) * NS_PER_MS, "kernel");
+        events.add(
+                new Event(
+                        time, node, "cluster", EventKind.OPERATION_DONE, resource, name, Map.of()));
+    }
+
     private Timeline only() {
         List<Timeline> all = Timeline.of(events);
         assertThat(all).hasSize(1);
@@ -152,6 +160,97 @@ class TimelineTest {
 
         at(620_000, "n1", "proxy", EventKind.SERVER_DOWN, "app/n1");
         assertThat(Timeline.of(events)).as("a new failure after the start").hasSize(2);
+    }
+
+    @Test
+    void machineThatReturns_afterItsServerWasDrained_isNoIncident() {
+        at(0, "n2", "proxy", EventKind.SERVER_SET_ASIDE, "app/n1-8080");
+        at(600_000, "n1", "proxy", EventKind.PROCESS_STARTED, "aplomb proxy");
+        at(601_000, "n1", "proxy", EventKind.SERVER_DOWN, "app/n1-8080");
+
+        assertThat(Timeline.of(events)).isEmpty();
+    }
+
+    @Test
+    void machineThatReturns_withTheOnlyBalancerAndABrick_isNoIncident() {
+        at(0, "n2", "cluster", EventKind.NODE_LOST, "n1");
+        at(600_000, "n1", "proxy", EventKind.PROCESS_STARTED, "aplomb proxy");
+        at(600_100, "n1", "proxy", EventKind.SERVER_DOWN, "app/n1-8080");
+        at(601_000, "n2", "cluster", EventKind.NODE_UP, "n1");
+        at(601_100, "n1", "proxy", EventKind.SERVER_DOWN, "app/n1-8081");
+        at(601_101, "n1", "proxy", EventKind.NO_SERVER, "app");
+        at(602_000, "n1", "cluster", EventKind.BRICK_DOWN, "files");
+        at(604_000, "n1", "cluster", EventKind.BRICK_UP, "files");
+        operation(605_000, "n1", "app-n1-8080", "start");
+        at(606_000, "n1", "proxy", EventKind.SERVER_UP, "app/n1-8080");
+        at(606_001, "n1", "proxy", EventKind.SERVERS_BACK, "app");
+        assertThat(only().entries()).hasSize(1);
+
+        at(620_000, "n1", "cluster", EventKind.BRICK_DOWN, "files");
+        at(640_000, "n1", "proxy", EventKind.SERVER_DOWN, "app/n1-8080");
+        at(640_001, "n1", "proxy", EventKind.NO_SERVER, "app");
+        assertThat(Timeline.of(events))
+                .as("failures after the start")
+                .extracting(Timeline::goesOn)
+                .containsExactly(false, false, true);
+    }
+
+    @Test
+    void balancerThatReturns_andHadReportedAServerFirst_isNoIncident() {
+        at(0, "n1", "proxy", EventKind.SERVER_DOWN, "app/n3-8080");
+        at(100, "n2", "proxy", EventKind.SERVER_DOWN, "app/n3-8080");
+        at(600_000, "n1", "proxy", EventKind.PROCESS_STARTED, "aplomb proxy");
+        at(601_000, "n1", "proxy", EventKind.SERVER_DOWN, "app/n3-8080");
+
+        assertThat(only().entries()).hasSize(2);
+    }
+
+    @Test
+    void killedInstance_reportedByTwoBalancersAndTheCluster_isOneIncident() {
+        at(0, "lb1", "proxy", EventKind.SERVER_DOWN, "app/n1-8080");
+        at(6_000, "lb2", "proxy", EventKind.SERVER_FAILING, "app/n1-8080");
+        at(6_200, "lb2", "proxy", EventKind.SERVER_DOWN, "app/n1-8080");
+        at(12_000, "n1", "cluster", EventKind.RESOURCE_FAILED, "app-n1-8080");
+        operation(18_000, "n1", "app-n1-8080", "start");
+        at(19_000, "lb1", "proxy", EventKind.SERVER_UP, "app/n1-8080");
+        at(19_100, "lb2", "proxy", EventKind.SERVER_UP, "app/n1-8080");
+
+        assertThat(only().absences()).hasSize(1);
+        assertThat(only().outage().orElseThrow().ms()).hasValue(6_001);
+
+        at(30_000, "n1", "cluster", EventKind.RESOURCE_FAILED, "app-n1-8080");
+        assertThat(Timeline.of(events)).as("a failure after the recovery").hasSize(2);
+    }
+
+    @Test
+    void machines_killedTogether_areOneIncident() {
+        at(0, "lab", "lab", EventKind.ACT, "n1 is killed");
+        at(10, "lab", "lab", EventKind.ACT, "n2 is killed");
+
+        assertThat(only().entries()).hasSize(2);
+    }
+
+    @Test
+    void lostMachine_isListedWithoutItsServers() {
+        at(0, "lb1", "proxy", EventKind.SERVER_DOWN, "app/n1-8080");
+        at(10, "lb1", "proxy", EventKind.SERVER_DOWN, "app/n10-8080");
+        at(100, "n2", "cluster", EventKind.NODE_LOST, "n1");
+
+        assertThat(only().absences())
+                .extracting(absence -> absence.event().subject())
+                .containsExactly("app/n10-8080", "n1");
+    }
+
+    @Test
+    void resource_thatStartsAgainOnItsMachine_wasNotTakenOver() {
+        at(0, "n2", "cluster", EventKind.NODE_LOST, "n1");
+        operation(100, "n2", "database", "notify");
+        operation(4_000, "n1", "app-n1-8080", "start");
+        assertThat(only().outages()).isEmpty();
+
+        operation(200, "n2", "address", "start");
+        assertThat(only().outages())
+                .containsExactly(new Outage(EventKind.NODE_LOST, "n1", OptionalLong.of(201)));
     }
 
     @Test
