@@ -60,11 +60,16 @@ function headline(overview) {
   const text = worst === 3 ? t('headline.broken') : worst === 2 ? many('headline.stands', serious.length) : t('headline.well');
   const shape = {3: 'down', 2: 'failing'}[worst] ?? 'up';
   const rows = overview.problems.map(one => html`<li class="w${one.weight}">${mark(one.weight === 3 ? 'down' : one.weight === 2 ? 'failing' : 'aside')}
-    <span>${t('ailment.' + one.key, ...one.values)}</span>${one.sheet ? opener(one.sheet, t('details'), 'quiet') : nothing}</li>`);
+    ${problemText(one)}${one.related.length === 0 ? nothing : html`<details><summary>${many('ailments.related', one.related.length)}</summary>
+      ${one.related.map(other => html`<p>${problemText(other)}</p>`)}</details>`}</li>`);
   return html`<div class="headline ${shape}"><h1>${mark(shape)}${text}</h1>
     ${rows.length === 0 ? nothing : html`<ul class="problems">${rows.slice(0, FULL_PROBLEMS)}</ul>`}
     ${rows.length <= FULL_PROBLEMS ? nothing : html`<details><summary>${many('ailments.more', rows.length - FULL_PROBLEMS)}</summary>
       <ul class="problems">${rows.slice(FULL_PROBLEMS)}</ul></details>`}</div>`;
+}
+
+function problemText(problem) {
+  return html`<span>${t('ailment.' + problem.key, ...problem.values)}</span> ${problem.sheet ? opener(problem.sheet, t('details'), 'quiet') : nothing}`;
 }
 
 function lane(name, cards) {

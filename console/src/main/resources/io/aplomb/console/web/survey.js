@@ -9,6 +9,9 @@ const ADDRESS = /ipaddr|ipsrcaddr|\bvip\b/i;
 const PLATFORM_DATABASE = 'database';
 const NEARLY_FULL = 0.8;
 
+/** The kinds of volume problem that the loss of a machine causes. */
+const MISSING_COPY = ['brick-unknown', 'no-redundancy'];
+
 /** Returns a server's state, given its status in the statistics. */
 export function serverState(status) {
   if (status.startsWith('DOWN') || status === 'NOLB') return 'down';
@@ -179,32 +182,36 @@ function monitorsOf(machines) {
   return [...monitors.values()];
 }
 
-/** Returns the problems, most severe first. Weight 3: affects clients; 2: needs attention; 1: intentional, shown as a reminder. */
+/**
+ * Returns the problems, most severe first. Weight 3: affects clients; 2: needs attention; 1: intentional, shown as a reminder.
+ * A failure that several layers report is one problem, which has the other reports in `related`.
+ */
 function problems(overview) {
   const found = [];
-  const seen = new Set();
-  // The instances of a clone can have the same problem.
-  const add = (weight, key, values, sheet) => {
+  const seen = new Map();
+  const add = (weight, key, values, sheet, parent) => {
+    // The instances of a clone can have the same problem.
     const identity = JSON.stringify([key, values]);
-    if (!seen.has(identity)) found.push({weight, key, values, sheet});
-    seen.add(identity);
+    if (!seen.has(identity)) {
+      const problem = {weight, key, values, sheet, related: []};
+      const nested = parent && parent.weight >= weight;
+      (nested ? parent.related : found).push(problem);
+      seen.set(identity, nested ? parent : problem);
+    }
+    return seen.get(identity);
   };
+  // The problems that have been listed for machines that are down, and for what resources provide.
+  const listed = {machines: new Map(), resources: new Map()};
   const cluster = overview.snapshot.cluster;
   if (cluster && !cluster.quorum) add(3, 'quorum', [cluster.trouble], null);
   else if (cluster?.trouble) add(2, 'cluster', [cluster.trouble], null);
-  overview.addresses.forEach(address => checkAddress(address, add));
+  overview.addresses.forEach(address => checkAddress(address, listed, add));
   if (overview.balancers.length > 0 && overview.balancers.every(one => one.machine.dead.includes('proxy'))) add(3, 'balancers.none', [], null);
-  overview.pools.filter(pool => !pool.isRoute).forEach(pool => checkPool(pool, add));
   const dead = overview.hosts.filter(one => one.state === 'down').map(one => one.name);
-  overview.hosts.forEach(one => checkHost(one, dead, add));
-  const running = new Set(cluster?.resources.filter(one => one.nodes.length > 0).map(one => one.id));
-  for (const resource of cluster?.resources ?? []) {
-    const runs = running.has(resource.id);
-    const sheet = ['resource', resource.id];
-    if (resource.trouble) add(runs ? 2 : 3, runs ? 'resource.failed' : 'resource.down', [resource.id, resource.trouble], sheet);
-    else if (!resource.managed) add(1, 'resource.unmanaged', [resource.id], sheet);
-  }
-  cluster?.databases?.forEach(database => checkDatabase(database, add));
+  overview.hosts.forEach(one => checkHost(one, dead, listed, add));
+  overview.pools.filter(pool => !pool.isRoute).forEach(pool => checkPool(pool, listed, add));
+  cluster?.databases?.forEach(database => checkDatabase(database, listed, add));
+  checkResources(cluster?.resources ?? [], overview.pools, listed, add);
   cluster?.site?.problems.forEach(problem => add(2, 'site.problem', [cluster.site.name, problem], null));
   for (const job of cluster?.backups ?? []) {
     job.problems.forEach(problem => add(2, 'backup.problem', [job.name, problem], null));
@@ -213,7 +220,10 @@ function problems(overview) {
     mirror.problems.forEach(problem => add(2, 'mirror.problem', [mirror.name, problem], null));
   }
   for (const volume of cluster?.volumes ?? []) {
-    volume.problems.forEach(problem => add(problem.severe ? 3 : 2, 'volume.problem', [volume.name, problem.text], null));
+    const lost = volume.bricks.map(brick => listed.machines.get(brick.node)).find(Boolean);
+    for (const problem of volume.problems) {
+      add(problem.severe ? 3 : 2, 'volume.problem', [volume.name, problem.text], null, MISSING_COPY.includes(problem.kind) ? lost : null);
+    }
   }
   for (const monitor of overview.monitors.filter(one => ['down', 'failing'].includes(one.state))) {
     const sheet = ['monitor', monitor.key];
@@ -224,41 +234,82 @@ function problems(overview) {
   return found.sort((a, b) => b.weight - a.weight);
 }
 
-function checkAddress(address, add) {
+function checkAddress(address, listed, add) {
   const sheet = address.kind === 'router' ? ['address', address.name] : ['resource', address.name];
-  if (address.holders.length === 0) add(3, 'address.nobody', [address.name], sheet);
-  else if (address.holders.length > 1) add(3, 'address.several', [address.name, address.holders.join(', ')], sheet);
+  if (address.holders.length !== 1) {
+    const problem = address.holders.length === 0
+      ? add(3, 'address.nobody', [address.name], sheet)
+      : add(3, 'address.several', [address.name, address.holders.join(', ')], sheet);
+    if (address.kind === 'resource') listed.resources.set(address.name, problem);
+  }
   for (const other of address.others.filter(one => one.state === 'FAULT')) {
     add(2, 'address.fault', [address.name, other.machine], sheet);
   }
 }
 
-function checkDatabase(database, add) {
+function checkDatabase(database, listed, add) {
   const passive = ['standby', 'suspended'].includes(database.phase);
-  if (!passive && !['serving', 'switching-over'].includes(database.phase)) add(3, 'database.down', [database.name], null);
+  const lost = database.members.map(member => listed.machines.get(member.node)).find(Boolean);
+  let problem;
+  if (!passive && !['serving', 'switching-over'].includes(database.phase)) problem = add(3, 'database.down', [database.name], null);
   else if (database.paused) add(1, 'database.paused', [database.name], null);
-  else if (!passive && !database.protectedByReplica) add(2, 'database.alone', [database.name], null);
+  else if (!passive && database.members.length > 1 && !database.protectedByReplica) problem = add(2, 'database.alone', [database.name], null, lost);
   for (const member of database.members.filter(one => one.problem)) {
-    add(2, 'database.member', [database.name, member.node, member.problem], null);
+    const own = add(2, 'database.member', [database.name, member.node, member.problem], null, listed.machines.get(member.node));
+    problem ??= own;
+  }
+  if (problem && problem !== lost) listed.resources.set(database.name, problem);
+}
+
+function checkResources(resources, pools, listed, add) {
+  const running = new Set(resources.filter(one => one.nodes.length > 0).map(one => one.id));
+  const redundant = new Set(pools.filter(pool => pool.serving > 0).flatMap(pool => pool.servers.map(resourceOf)));
+  for (const resource of resources) {
+    const runs = running.has(resource.id);
+    const sheet = ['resource', resource.id];
+    const parent = listed.resources.get(resource.id) ?? (resource.nodes.length === 1 ? listed.machines.get(resource.nodes[0]) : null);
+    const weight = runs || redundant.has(resource.id) ? 2 : 3;
+    if (resource.trouble) add(weight, runs ? 'resource.failed' : 'resource.down', [resource.id, resource.trouble], sheet, parent);
+    else if (!resource.managed) add(1, 'resource.unmanaged', [resource.id], sheet);
   }
 }
 
-function checkPool(pool, add) {
-  const down = pool.servers.filter(server => server.state === 'down');
-  const failing = pool.servers.filter(server => server.state === 'failing');
-  const aside = pool.servers.filter(server => server.state === 'aside');
+/** Returns the ID that a platform file gives to the resource of a server. */
+function resourceOf(server) {
+  return `${server.pool}-${server.name}`;
+}
+
+/** Returns the problem of a server's machine, if that is down. A platform file names a server MACHINE-PORT. */
+function lostMachineOf(server, listed) {
+  return listed.machines.get(server.name) ?? listed.machines.get(server.name.replace(/-\d+$/, ''));
+}
+
+function checkPool(pool, listed, add) {
+  const inState = state => pool.servers.filter(server => server.state === state);
   const sheet = servers => (servers.length === 1 ? ['server', pool.name, servers[0].name] : null);
   const list = servers => servers.slice(0, 3).map(server => server.name).join(', ') + (servers.length > 3 ? ', …' : '');
-  if (pool.state === 'down') add(3, 'pool.down', [pool.name], sheet(pool.servers));
-  else if (down.length > 0) add(2, down.length === 1 ? 'server.down' : 'servers.down', [pool.name, list(down), down.length, pool.serving, pool.servers.length], sheet(down));
-  if (failing.length > 0) add(2, 'servers.failing', [pool.name, list(failing)], sheet(failing));
+  const record = (servers, problem) => servers.forEach(server => listed.resources.set(resourceOf(server), problem));
+  const byMachine = (all, report) => {
+    for (const lost of new Set(all.map(server => lostMachineOf(server, listed)))) {
+      const servers = all.filter(server => lostMachineOf(server, listed) === lost);
+      record(servers, report(servers, lost));
+    }
+  };
+  if (pool.state === 'down') {
+    record(pool.servers, add(3, 'pool.down', [pool.name], sheet(pool.servers)));
+  } else {
+    byMachine(inState('down'), (down, lost) =>
+      add(2, down.length === 1 ? 'server.down' : 'servers.down', [pool.name, list(down), down.length, pool.serving, pool.servers.length], sheet(down), lost));
+  }
+  byMachine(inState('failing'), (failing, lost) => add(2, 'servers.failing', [pool.name, list(failing)], sheet(failing), lost));
+  const aside = inState('aside');
   if (aside.length > 0) add(1, 'servers.aside', [pool.name, list(aside)], sheet(aside));
 }
 
-function checkHost(one, dead, add) {
+function checkHost(one, dead, listed, add) {
   const sheet = ['machine', one.name];
-  if (one.node?.state === 'UNCLEAN') add(3, 'node.unclean', [one.name], sheet);
-  else if (one.state === 'down') add(2, one.node?.state === 'OFFLINE' ? 'node.offline' : 'machine.silent', [one.name], sheet);
+  if (one.node?.state === 'UNCLEAN') listed.machines.set(one.name, add(3, 'node.unclean', [one.name], sheet));
+  else if (one.state === 'down') listed.machines.set(one.name, add(2, one.node?.state === 'OFFLINE' ? 'node.offline' : 'machine.silent', [one.name], sheet));
   else if (one.node?.state === 'STANDBY') add(1, 'node.standby', [one.name], sheet);
   else if (one.node?.state === 'MAINTENANCE') add(1, 'node.maintenance', [one.name], sheet);
   // Links to a node that is down are covered by that node's problem.
