@@ -257,7 +257,9 @@ final class StatusText {
             problems.add("no primary; see: aplomb db explain " + database.name());
         } else if (database.paused()) {
             problems.add("paused, so there is no automatic failover");
-        } else if (database.hasPrimary() && !database.protectedByReplica()) {
+        } else if (database.hasPrimary()
+                && database.members().size() > 1
+                && !database.protectedByReplica()) {
             problems.add("no replica has every write, so there is no automatic failover");
         }
         database.members().stream()

@@ -6,6 +6,8 @@ import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.ClusterOverview.NodeState;
 import io.aplomb.api.platform.ClusterOverview.NodeStatus;
 import io.aplomb.api.platform.ClusterOverview.ResourceStatus;
+import io.aplomb.api.platform.DatabaseStatus;
+import io.aplomb.api.platform.DatabaseStatus.DatabaseMember;
 import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.MachineStatus.MonitorStatus;
 import io.aplomb.api.platform.MachineStatus.VirtualIpStatus;
@@ -13,6 +15,8 @@ import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.api.platform.ProxyStatus;
 import io.aplomb.daemon.service.ComponentStatus;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class StatusTextTest {
@@ -47,6 +51,37 @@ class StatusTextTest {
                                 "VI_1", "MASTER", 101, "eth0", List.of("10.0.0.9/24"), 0)),
                 List.of(new MonitorStatus("site", "http", "down", "bad\u001b[2J", 0, "")),
                 List.of());
+    }
+
+    private static String unprotectedDatabase(String... nodes) {
+        List<DatabaseMember> members =
+                Stream.of(nodes)
+                        .map(node -> new DatabaseMember(node, "serving", true, "", 0, "", ""))
+                        .toList();
+        var database =
+                new DatabaseStatus(
+                        "db",
+                        "mariadb",
+                        1,
+                        "serving",
+                        "a",
+                        false,
+                        false,
+                        List.of(),
+                        Optional.empty(),
+                        members);
+        var cluster =
+                new ClusterOverview(true, "", "a", false, List.of(), List.of())
+                        .withDatabases(List.of(database));
+        return StatusText.of(
+                new SystemStatus(
+                        new PlatformSnapshot(0, "prod", "a", cluster, List.of()), List.of()));
+    }
+
+    @Test
+    void of_databaseWithoutFailover_isAProblemOnlyIfItHasAReplica() {
+        assertThat(unprotectedDatabase("a")).doesNotContain("Problems");
+        assertThat(unprotectedDatabase("a", "b")).contains("no automatic failover");
     }
 
     @Test
