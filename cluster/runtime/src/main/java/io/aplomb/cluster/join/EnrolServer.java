@@ -14,7 +14,9 @@ import java.net.SocketException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
@@ -42,6 +44,9 @@ public final class EnrolServer implements Closeable {
     /** Limit on the connections that have authenticated, and on those that have not yet. */
     private static final int MAX_CONNECTIONS = 64;
 
+    /** More than the machines of another site and their addresses. */
+    private static final int MAX_UNKNOWN_ADDRESSES = 256;
+
     private static final int BACKLOG = 64;
 
     /** Deadline from accept to completed authentication, regardless of the peer's activity. */
@@ -60,6 +65,9 @@ public final class EnrolServer implements Closeable {
     private final AttemptLimit limit = new AttemptLimit();
     private final ConnectionLimit<Socket> unauthenticated = new ConnectionLimit<>(MAX_CONNECTIONS);
     private final ConnectionLimit<Socket> authenticated = new ConnectionLimit<>(MAX_CONNECTIONS);
+
+    /** The addresses for which an unknown certificate has been logged. Guarded by this. */
+    private final SequencedSet<String> unknownAddresses = new LinkedHashSet<>();
 
     /**
      * The underlying TCP sockets. A thread blocked in TLS cannot prevent another from closing
@@ -175,9 +183,29 @@ public final class EnrolServer implements Closeable {
                 hello.token().isPresent()
                         ? authenticateByToken(channel, hello.host(), hello.token().get())
                         : authenticateByCertificate(channel);
-        refusal.ifPresent(reason -> LOG.warn("{} ({}): {}", hello.host(), remote(channel), reason));
+        refusal.ifPresent(reason -> logRefusal(hello.host(), remote(channel), reason));
         channel.identifyPeer(hello.host());
         return refusal.isEmpty();
+    }
+
+    /**
+     * Logs an unknown certificate only once for an address. A node that has just started does not
+     * know the machines of its other site until it has the cluster's state, and they keep retrying.
+     */
+    private void logRefusal(String host, String address, Reason reason) {
+        if (reason != Reason.UNKNOWN || isNewlyUnknown(address)) {
+            LOG.warn("{} ({}): {}", host, address, reason);
+        } else {
+            LOG.debug("{} ({}): {}", host, address, reason);
+        }
+    }
+
+    private synchronized boolean isNewlyUnknown(String address) {
+        boolean added = unknownAddresses.add(address);
+        if (unknownAddresses.size() > MAX_UNKNOWN_ADDRESSES) {
+            unknownAddresses.removeFirst();
+        }
+        return added;
     }
 
     private Optional<Reason> authenticateByCertificate(EnrolChannel channel) throws IOException {

@@ -9,6 +9,8 @@ import io.aplomb.cluster.pki.ClusterAuthority;
 import io.aplomb.cluster.pki.ClusterIdentity;
 import io.aplomb.cluster.pki.Keys;
 import io.aplomb.cluster.pki.NodeSubject;
+import io.aplomb.host.logging.LogLine;
+import io.aplomb.host.logging.RecentLines;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -96,6 +98,23 @@ class EnrolTest {
                         refused ->
                                 assertThat(refused.reason())
                                         .isEqualTo(EnrolException.Reason.UNKNOWN));
+    }
+
+    @Test
+    void unknownMachine_thatRetries_isLoggedOnce() throws Exception {
+        EnrolServer two = serve("two", tokens("two", Map.of()), EnrolTest::status);
+        EnrolClient client = client("retrying");
+        new KnownHosts(directory.resolve("retrying")).add("two", fingerprint("two"));
+
+        for (int i = 0; i < 4; i++) {
+            assertThatThrownBy(() -> client.connect("two", two.address()))
+                    .isInstanceOf(EnrolException.class);
+        }
+
+        assertThat(RecentLines.all())
+                .extracting(LogLine::text)
+                .filteredOn(line -> line.contains("retrying (") && line.contains("UNKNOWN"))
+                .hasSize(1);
     }
 
     @Test
