@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -58,6 +59,9 @@ final class RatisServer implements Closeable {
     private final ClientId client = ClientId.randomId();
     private final AtomicLong calls = new AtomicLong();
     private final Map<RaftPeerId, Long> reconnectedNs = new ConcurrentHashMap<>();
+
+    /** The members whose addresses {@link #peerClient} has. */
+    private final Set<RaftPeerId> registered = ConcurrentHashMap.newKeySet();
 
     private RatisServer(
             RaftServer server,
@@ -167,6 +171,12 @@ final class RatisServer implements Closeable {
                 return server.submitClientRequestAsync(request);
             }
             registerPeer(request.getServerId());
+            if (!registered.contains(request.getServerId())) {
+                // A joining node learns who leads before it receives the membership. Ratis would
+                // fail the request too, but with a NullPointerException in the log.
+                return CompletableFuture.failedFuture(
+                        new IllegalStateException("its address is not known yet"));
+            }
             return peerClient.sendRequestAsyncUnordered(request);
         } catch (IOException | RuntimeException failed) {
             return CompletableFuture.failedFuture(failed);
@@ -177,6 +187,7 @@ final class RatisServer implements Closeable {
         RaftPeer peer = division.getRaftConf().getPeer(id);
         if (peer != null) {
             peerClient.addRaftPeers(routed(List.of(peer), routes));
+            registered.add(id);
         }
     }
 

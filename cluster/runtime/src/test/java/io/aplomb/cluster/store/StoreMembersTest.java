@@ -4,6 +4,8 @@ import static io.aplomb.cluster.store.StoreCluster.failure;
 import static io.aplomb.cluster.store.StoreCluster.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.host.logging.LogLine;
+import io.aplomb.host.logging.RecentLines;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +54,28 @@ class StoreMembersTest {
             assertThat(five.store().members().voters())
                     .extracting(Member::name)
                     .containsExactly("n1", "n4", "n5");
+        }
+    }
+
+    @Test
+    void command_ofAJoiningNode_isAppliedWithoutAnErrorInTheLog(@TempDir Path root)
+            throws Exception {
+        try (StoreCluster cluster = new StoreCluster(root, null, StoreCluster.STEADY)) {
+            StoreNode founder = cluster.add("founder", "a", Member.ORDINARY);
+            StoreNode joiner = cluster.add("joiner", "a", Member.ORDINARY);
+            cluster.bootstrap(List.of(founder));
+            joiner.join(1);
+
+            CompletableFuture<String> early = joiner.submit("count+");
+            get(founder.store().setMembers(members(List.of(founder), List.of(joiner))));
+            get(early);
+
+            assertThat(RecentLines.all())
+                    .extracting(LogLine::text)
+                    .noneMatch(
+                            line ->
+                                    line.contains("Failed RaftClientRequest")
+                                            && line.contains("founder"));
         }
     }
 
