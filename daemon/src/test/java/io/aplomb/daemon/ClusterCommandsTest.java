@@ -502,6 +502,16 @@ class ClusterCommandsTest {
     }
 
     @Test
+    void crmResourceWait_endsAtItsTimeout() throws Exception {
+        node.staysBusy();
+        try (ClusterDaemon _ = daemon()) {
+            assertThat(run("crm_resource", "--wait", "--timeout=2min")).isEqualTo(124);
+            assertThat(node.lastWait()).hasMinutes(2);
+            assertThat(run("crm_resource", "--wait", "-T", "soon")).isEqualTo(64);
+        }
+    }
+
+    @Test
     void debugCommand_runsTheAgent() throws Exception {
         node.setAgentResult(new AgentDebugResult(7, false, "no address", "looked\n", ""));
         try (ClusterDaemon _ = daemon()) {

@@ -37,6 +37,7 @@ public final class FakeNode implements ClusterNode {
     private Optional<String> lackOfQuorum = Optional.empty();
     private boolean idle = true;
     private int waits;
+    private volatile Duration lastWait = Duration.ZERO;
     private boolean heartbeatsBlocked;
     private long appliedIndex = 42;
     private AgentDebugResult agentRun = new AgentDebugResult(0, false, "", "", "");
@@ -124,6 +125,11 @@ public final class FakeNode implements ClusterNode {
     /** Returns how often a caller waited for the cluster to become idle. */
     public int waits() {
         return waits;
+    }
+
+    /** Returns the timeout of the last wait for the cluster to become idle. */
+    public Duration lastWait() {
+        return lastWait;
     }
 
     /** Sets the result of subsequent agent runs. */
@@ -225,6 +231,7 @@ public final class FakeNode implements ClusterNode {
     @Override
     public CompletableFuture<Boolean> awaitIdle(Duration timeout) {
         waits++;
+        lastWait = timeout;
         return CompletableFuture.completedFuture(idle);
     }
 

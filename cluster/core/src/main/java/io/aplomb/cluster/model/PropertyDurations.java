@@ -19,7 +19,7 @@ public final class PropertyDurations {
     private PropertyDurations() {}
 
     /** Parses a duration into milliseconds; empty if the text is invalid. */
-    static Optional<Long> ms(String text) {
+    public static Optional<Long> ms(String text) {
         Matcher duration = DURATION.matcher(text);
         if (!duration.matches()) {
             return Optional.empty();

@@ -12,8 +12,8 @@ import java.util.function.BooleanSupplier;
 
 /** Implements {@code --wait}, which waits until the cluster has nothing left to do. */
 public final class ClusterWait {
-    /** The default timeout of pcs: one hour. */
-    private static final Duration DEFAULT_TIMEOUT = Duration.ofHours(1);
+    /** The default timeout of pcs and crm_resource: one hour. */
+    static final Duration DEFAULT_TIMEOUT = Duration.ofHours(1);
 
     private static final Duration SLACK = Duration.ofSeconds(10);
 

@@ -6,6 +6,7 @@ import io.aplomb.cluster.cli.LiveCluster;
 import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.model.Element;
+import io.aplomb.cluster.model.PropertyDurations;
 import io.aplomb.cluster.schedule.ClusterStatus;
 import io.aplomb.cluster.schedule.StatusReport;
 import java.time.InstantSource;
@@ -56,7 +57,11 @@ final class ResourceTool {
                         "Q:quiet",
                         "V:verbose");
         if (options.has("wait")) {
-            ClusterWait.untilIdle(call.cluster().node(), 0);
+            long seconds = timeoutSeconds(options);
+            if (!ClusterWait.isIdleWithin(call.cluster().node(), seconds)) {
+                throw PacemakerExit.TIMEOUT.failure(
+                        "crm_resource: Error performing operation: Timeout occurred");
+            }
             return 0;
         }
         if (options.has("cleanup") || options.has("refresh")) {
@@ -71,6 +76,19 @@ final class ResourceTool {
             return 0;
         }
         return show(call, options);
+    }
+
+    /** Returns the value of {@code --timeout}, rounded up. Zero selects the default. */
+    private static long timeoutSeconds(GetoptOptions options) throws CommandFailure {
+        String text = options.value("timeout").orElse("0");
+        long ms =
+                PropertyDurations.ms(text)
+                        .orElseThrow(
+                                () ->
+                                        PacemakerExit.USAGE.failure(
+                                                "crm_resource: '%s' is not a valid timeout"
+                                                        .formatted(text)));
+        return ms == 0 ? ClusterWait.DEFAULT_TIMEOUT.toSeconds() : Math.ceilDiv(ms, 1_000);
     }
 
     private int show(ToolCall call, GetoptOptions options)
