@@ -54,6 +54,9 @@ import org.slf4j.LoggerFactory;
  * WorkerProtocol}. It accepts no connection from a client before it has changed its user.
  */
 final class Worker {
+    /** The system property with the PID of a stand-alone master, with which the process exits. */
+    static final String MASTER_PROPERTY = "aplomb.master";
+
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.proxy");
     private static final int STANDARD_INPUT = 0;
     private static final int MIN_DUPLICATE_FD = 3;
@@ -87,6 +90,15 @@ final class Worker {
     }
 
     private void run(int listening) throws InterruptedException {
+        Integer master = Integer.getInteger(MASTER_PROPERTY);
+        if (master != null) {
+            try {
+                stopWith(ProcessDescriptor.open(master));
+            } catch (IOException gone) {
+                LOG.error("cannot wait for the master: {}", gone.getMessage());
+                return;
+            }
+        }
         operations
                 .onMessage(WorkerProtocol.START, this::start)
                 .onMessage(WorkerProtocol.LOAD, this::load)
@@ -144,9 +156,6 @@ final class Worker {
         Setup setup = deployment.setup();
         sockets.addAll(
                 request.sockets(), message.descriptors().subList(0, request.sockets().size()));
-        if (request.master() != 0) {
-            stopWith(ProcessDescriptor.open(request.master()));
-        }
         StartupFiles.supply(deployment.files());
         EventJournal events = EventJournal.open(setup.environment(), "proxy");
         ProcessName.apply();

@@ -114,6 +114,9 @@ final class WorkerCommand {
                     case RECOVERY -> daemonOptions(deployment, startupCache());
                 });
         command.addAll(REQUIRED);
+        if (launch == Launch.STAND_ALONE) {
+            command.add("-D%s=%s".formatted(Worker.MASTER_PROPERTY, ProcessHandle.current().pid()));
+        }
         command.add("-Djava.io.tmpdir=" + temporary);
         command.addAll(
                 List.of("-cp", System.getProperty("java.class.path"), Worker.class.getName()));

@@ -70,7 +70,7 @@ final class WorkerProtocol {
      * The request to start.
      *
      * @param sockets the name of each listening socket
-     * @param master the PID of a stand-alone master, with which the process exits; 0 for none
+     * @param master the PID of a stand-alone master; 0 for none
      * @param background whether to close the standard streams once it serves ({@code -D})
      */
     record Start(Deployment deployment, List<String> sockets, int master, boolean background) {}

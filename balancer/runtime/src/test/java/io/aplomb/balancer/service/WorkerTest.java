@@ -1,0 +1,66 @@
+package io.aplomb.balancer.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.balancer.engine.RouteTable;
+import io.aplomb.host.rpc.DescriptorConnection;
+import io.aplomb.linux.ChildProcess;
+import io.aplomb.linux.Descriptors;
+import io.aplomb.linux.Poller;
+import io.aplomb.linux.ProcessDescriptor;
+import io.aplomb.linux.Processes;
+import io.aplomb.linux.UnixSockets;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class WorkerTest {
+    /** Shorter than the time for which a process waits for its start request. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    @Test
+    void masterDies_beforeItHasSentTheConfiguration_processExits(@TempDir Path directory)
+            throws Exception {
+        Path socket = directory.resolve("socket");
+        Process master = new ProcessBuilder("cat").start();
+        int pid = spawn(socket, master.pid());
+        try (ProcessDescriptor worker = ProcessDescriptor.open(pid);
+                Poller poller = Poller.open();
+                DescriptorConnection connection = DescriptorConnection.connect(socket, TIMEOUT)) {
+            var _ = connection.call(WorkerProtocol.ROUTES, RouteTable.EMPTY);
+
+            master.destroyForcibly();
+
+            assertThat(poller.await(List.of(worker.fd()), TIMEOUT.toNanos())).isNotEmpty();
+        } finally {
+            master.destroyForcibly();
+            boolean _ = Processes.signal(pid, ChildProcess.SIGKILL);
+            Processes.await(pid);
+        }
+    }
+
+    private static int spawn(Path socket, long masterPid) throws IOException {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        List<String> command =
+                List.of(
+                        java,
+                        "--enable-native-access=ALL-UNNAMED",
+                        "--sun-misc-unsafe-memory-access=allow",
+                        "-XX:TieredStopAtLevel=1",
+                        "-D" + Worker.MASTER_PROPERTY + "=" + masterPid,
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Worker.class.getName());
+        int listening = UnixSockets.bind(socket);
+        try {
+            Descriptors.listen(listening, 1);
+            // Standard output belongs to the test runner.
+            return Processes.spawnIsolated(java, command, List.of(), listening, 2);
+        } finally {
+            Descriptors.close(listening);
+        }
+    }
+}
