@@ -664,7 +664,7 @@
                 <artifactId>maven-surefire-plugin</artifactId>
                 <version>${maven-surefire-plugin.version}</version>
                 <configuration>
-                    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading -Xshare:auto ${test.jvm.options}</argLine>
+                    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading -Xshare:auto -Djdk.virtualThreadScheduler.parallelism=32 ${test.jvm.options}</argLine>
                     <systemPropertyVariables>
                         <aplomb.systemTests>${aplomb.systemTests}</aplomb.systemTests>
                         <aplomb.skipFile>${maven.multiModuleProjectDirectory}/target/skipped-tests/${project.artifactId}.tsv</aplomb.skipFile>

@@ -3,8 +3,13 @@
 # JVM options of the program. The start-up cache is valid only if it was created with the same options. The JDK's own
 # methods (java.*, jdk.*) are compiled later than usual: most that are hot during start-up are never needed again, and
 # those on the data path are inlined into their callers.
+#
+# A virtual thread that waits for a lock while it loads a class keeps its carrier thread (JEP 491). With one carrier per
+# processor, two such threads can leave none for the virtual thread that is to get the lock next, and the process hangs.
+# Carriers are created only when they are needed.
 jvm_options='--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
   -XX:+UseCompactObjectHeaders -Xms16m -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8
+  -Djdk.virtualThreadScheduler.parallelism=32
   -XX:CompileCommand=quiet -XX:CompileCommand=CompileThresholdScaling,j*.*,5.0
   -Dio.netty.leakDetection.level=disabled -Dio.netty.jfr.enabled=false'
 

@@ -57,6 +57,8 @@ record WatchdogLauncher(Path directory, String build, WatchdogProgram program) {
                     "-XX:ReservedCodeCacheSize=32m",
                     "-XX:SweeperThreshold=50",
                     "-XX:-UsePerfData",
+                    // prevents a deadlock in class loading; see build-tools/launch.sh
+                    "-Djdk.virtualThreadScheduler.parallelism=32",
                     // An archive that is not relocated shares its pages with the daemon's.
                     "-XX:+UnlockDiagnosticVMOptions",
                     "-XX:ArchiveRelocationMode=0",
