@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the demo as root, and checks what only an idle machine can promise. */
+/** Runs the demo as root with GlusterFS, and checks what only an idle machine can promise. */
 @Timeout(600)
 @SystemTest
 class DemoSoak {
@@ -18,6 +18,16 @@ class DemoSoak {
             throws Exception {
         String output = DemoRun.asRoot(directory).play();
 
+        assertThat(output)
+                .containsSubsequence(
+                        "The platform is up",
+                        "create the shared files on tomcat1, tomcat2",
+                        "drain, update and check progres-",
+                        "drain, update and check progres-",
+                        "LOST IN FILES",
+                        "Yes, on tomcat1: checked=",
+                        "Yes, on tomcat2: checked=")
+                .doesNotContain("left out: shared files", "checked=0 ", "WRONG");
         for (String event :
                 List.of(
                         "move the primary",

@@ -28,7 +28,8 @@ class DemoTest {
 
         assertThat(output)
                 .containsSubsequence(
-                        "left out: shared files",
+                        "left out: shared files on GlusterFS; to get them, ",
+                        "run as root",
                         "set up the database on tomcat2, tomcat1",
                         "The platform is up",
                         "is the console",

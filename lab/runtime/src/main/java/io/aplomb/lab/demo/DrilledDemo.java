@@ -11,6 +11,7 @@ import io.aplomb.platform.apply.Cluster;
 import io.aplomb.platform.apply.Source;
 import io.aplomb.platform.cli.PlatformSpec;
 import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.Platform;
 import java.io.BufferedReader;
@@ -20,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The demo in a lab with networks: it applies the example's platform file, and drills it. Not
@@ -36,6 +38,7 @@ final class DrilledDemo implements Demo {
     private final DemoOutput output;
     private final Source source;
     private final Platform platform;
+    private final Optional<String> lackingForVolume;
 
     /**
      * Reads the platform file.
@@ -43,19 +46,21 @@ final class DrilledDemo implements Demo {
      * @param directory the lab's directory
      */
     DrilledDemo(Path directory, DemoOutput output) throws IOException {
-
         this.directory = directory;
         this.output = output;
         this.source = Source.read(DemoFiles.platform().toString());
         this.platform = source.contents().main();
+        this.lackingForVolume = DemoVolume.lacking();
     }
 
     @Override
     public Lab start(Lab.Settings settings) throws IOException {
         output.heading("A compact PROGRES: " + DemoFiles.platform());
         Files.readAllLines(DemoFiles.platform()).forEach(output::note);
-        output.note(
-                "left out: shared files, backups and a second site; see examples/platforms/progres");
+        lackingForVolume.ifPresent(
+                advice ->
+                        output.note("left out: shared files on GlusterFS; to get them, " + advice));
+        output.note("left out: backups and a second site; see examples/platforms/progres");
         output.heading("aplomb apply");
         return Lab.up(PlatformTopology.of(source.contents()), settings);
     }
@@ -73,6 +78,8 @@ final class DrilledDemo implements Demo {
 
     @Override
     public boolean run(Lab lab) throws IOException, InterruptedException {
+        boolean hasVolume = lackingForVolume.isEmpty();
+        Path file = hasVolume ? addVolume(lab) : DemoFiles.platform();
         // Monitoring begins only now, so that the first start does not count as an outage.
         cluster()
                 .configure(
@@ -87,12 +94,48 @@ final class DrilledDemo implements Demo {
             LabProcess probe = client.start("aplomb", "probe", site + "count", "--every", "100ms");
             students.resetStatistics();
             output.heading("aplomb drill, while students register");
-            boolean passed = drill(client);
+            boolean passed = drill(client, file);
             probe.stop();
             output.heading("The students, who retry after an error or two seconds");
             output.event(students.statistics().text());
-            return students.verify(output) && passed;
+            passed &= students.verify(output);
+            return (!hasVolume || verifyDocuments(lab)) && passed;
         }
+    }
+
+    /**
+     * Returns the platform file that it has applied. The command runs on a machine, because a
+     * rolling change needs the control socket of that machine's load balancer.
+     */
+    private Path addVolume(Lab lab) throws IOException, InterruptedException {
+        output.heading("aplomb apply, with one more line: the documents go to GlusterFS");
+        output.note(DemoVolume.SECTION);
+        Path file = DemoVolume.writePlatformFile(directory);
+        Process apply = aplomb(lab.machine(platform.nodes().getFirst()), "apply", file.toString());
+        try (BufferedReader lines = apply.inputReader(StandardCharsets.UTF_8)) {
+            lines.lines().forEach(output::event);
+        }
+        if (apply.waitFor() != 0) {
+            throw new IOException("the shared files could not be added");
+        }
+        return file;
+    }
+
+    private boolean verifyDocuments(Lab lab) {
+        output.heading("Is every student's document in the shared files, unchanged?");
+        Application application = platform.applications().getFirst();
+        boolean good = true;
+        for (String machine : application.on()) {
+            good &= DemoVolume.verify(lab.machine(machine), application.port(), output);
+        }
+        return good;
+    }
+
+    private static Process aplomb(LabMachine machine, String... arguments) throws IOException {
+        List<String> command = new ArrayList<>(machine.enterCommand(List.of()));
+        command.add("aplomb");
+        command.addAll(List.of(arguments));
+        return new ProcessBuilder(command).redirectErrorStream(true).start();
     }
 
     /** The driver tries the servers in turn, until it finds the primary. */
@@ -105,20 +148,18 @@ final class DrilledDemo implements Demo {
                         cluster().local().databasePassword());
     }
 
-    private boolean drill(LabMachine client) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(client.enterCommand(List.of()));
-        command.addAll(
-                List.of(
-                        "aplomb",
+    private boolean drill(LabMachine client, Path file) throws IOException, InterruptedException {
+        Process drill =
+                aplomb(
+                        client,
                         "drill",
-                        DemoFiles.platform().toString(),
+                        file.toString(),
                         "--page",
                         PAGES,
                         "--skip",
                         SKIPPED,
                         PlatformSpec.LAB_DIRECTORY,
-                        directory.toString()));
-        Process drill = new ProcessBuilder(command).redirectErrorStream(true).start();
+                        directory.toString());
         try (BufferedReader lines = drill.inputReader(StandardCharsets.UTF_8)) {
             // The report follows the first empty line.
             for (String line = lines.readLine();

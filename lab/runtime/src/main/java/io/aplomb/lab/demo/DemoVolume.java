@@ -1,0 +1,75 @@
+package io.aplomb.lab.demo;
+
+import io.aplomb.host.process.ProcessRunner;
+import io.aplomb.lab.cli.DemoFiles;
+import io.aplomb.lab.machine.LabMachine;
+import io.aplomb.linux.IdMap;
+import io.aplomb.linux.Processes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The GlusterFS volume in which the demo's application keeps its documents, where it can. */
+final class DemoVolume {
+    /** The line that the demo adds to its platform file. The witness becomes the arbiter. */
+    static final String SECTION =
+            "files: {on: [tomcat1, tomcat2], disk: /bricks, mount: /srv/documents}";
+
+    private static final String PROGRAMS =
+            "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+
+    /** The application reads every document before it responds. */
+    private static final Duration AUDIT_LIMIT = Duration.ofMinutes(1);
+
+    private DemoVolume() {}
+
+    /** Returns what this process needs for the volume but lacks; empty if it has everything. */
+    static Optional<String> lacking() throws IOException {
+        return lacking(
+                Processes.getuid() == 0 && !IdMap.users().hasOnlyRoot(),
+                Stream.of("glusterd", "glusterfs")
+                        .allMatch(name -> ProcessRunner.find(name, PROGRAMS).isPresent()),
+                Files.isWritable(Path.of("/dev/fuse")));
+    }
+
+    private static Optional<String> lacking(boolean root, boolean installed, boolean fuse) {
+        if (!installed) {
+            return Optional.of("install glusterfs-server" + (root ? "" : ", and run as root"));
+        }
+        if (!root) {
+            return Optional.of("run as root");
+        }
+        return fuse ? Optional.empty() : Optional.of("provide /dev/fuse (modprobe fuse)");
+    }
+
+    /** Writes the example's platform file with the {@link #SECTION} to a directory. */
+    static Path writePlatformFile(Path directory) throws IOException {
+        // The file's relative paths begin with this name.
+        var _ =
+                Files.createSymbolicLink(
+                        directory.resolve("target"), DemoFiles.example().resolve("target"));
+        return Files.writeString(
+                directory.resolve("platform.yaml"),
+                Files.readString(DemoFiles.platform()).stripTrailing() + "\n" + SECTION + "\n");
+    }
+
+    /** Returns whether the application on a machine finds every document intact. */
+    static boolean verify(LabMachine machine, int port, DemoOutput output) {
+        String report;
+        boolean good;
+        try {
+            LocalHttp.Response response =
+                    LocalHttp.get(machine, port, "/health/documents HTTP/1.0", AUDIT_LIMIT);
+            report = String.join("; ", response.body().lines().toList());
+            good = response.isOk();
+        } catch (IOException failed) {
+            report = failed.toString();
+            good = false;
+        }
+        output.event("%s on %s: %s".formatted(good ? "Yes," : "WRONG", machine.name(), report));
+        return good;
+    }
+}
