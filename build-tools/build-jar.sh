@@ -74,6 +74,20 @@ build_example() {
   printf '%s s\n' "$(($(date +%s) - started))" >&2
 }
 
+# train_demo_cache HOME JAR: creates the start-up cache of the demo's daemons, unless it is up to date. It cannot do so
+# without namespaces, but then the demo runs no daemon.
+train_demo_cache() {
+  daemon_cache=${2%/*}/daemon.aot
+  [ -z "$(find "$daemon_cache" -newer "$2" 2>/dev/null)" ] && [ -w "${2%/*}" ] || return 0
+  started=$(date +%s)
+  printf "aplomb: building, the start-up cache of the demo's daemons ... " >&2
+  if sh "$1/build-tools/train-daemon-cache.sh" "$daemon_cache" 2>"${2%/*}/daemon-training.log"; then
+    printf '%s s\n' "$(($(date +%s) - started))" >&2
+  else
+    printf 'skipped; see %s\n' "${2%/*}/daemon-training.log" >&2
+  fi
+}
+
 # run_maven HOME JAVA_HOME LOG REASON ARGUMENTS...: packages without tests or checks, and shows progress.
 run_maven() {
   directory=$1 jdk=$2 log=$3 reason=$4

@@ -94,7 +94,8 @@
                                     <artifactId>tomcat</artifactId>
                                     <version>${tomcat.version}</version>
                                     <type>tar.gz</type>
-                                    <excludes>*/webapps/**,*/bin/*.bat,*/bin/*.tar.gz</excludes>
+                                    <!-- Each machine gets a copy, so large libraries that nothing here needs are left out. -->
+                                    <excludes>*/webapps/**,*/bin/*.bat,*/bin/*.tar.gz,*/lib/jakartaee-migration-*,*/lib/tomcat-i18n-*,*/lib/*websocket*</excludes>
                                     <outputDirectory>${platform}/tomcat</outputDirectory>
                                     <fileMappers>
                                         <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>

@@ -59,11 +59,17 @@ final class WorkerCommand {
     private static final Set<String> END_OF_OPTIONS = Set.of("-jar", "-cp", "-classpath");
     private static final String AOT_CACHE = "-XX:AOTCache=";
 
+    /** The option of a training run, whose cache only the parent process may write. */
+    private static final String AOT_OUTPUT = "-XX:AOTCacheOutput";
+
     /** The occasion on which a process starts, which determines its JVM options. */
     enum Launch {
         /** Under {@code aplomb proxy}, which has the right options and name itself. */
         STAND_ALONE,
-        /** Under the daemon, while no client waits. The startup cache is not worth its 25 MB. */
+        /**
+         * Under the daemon, while no client waits. The startup cache is not worth its 25 MB, unless
+         * the daemon has been given one too.
+         */
         PLANNED,
         /** Under the daemon, after a crash. Clients wait, and the startup cache saves a second. */
         RECOVERY
@@ -110,7 +116,8 @@ final class WorkerCommand {
         command.addAll(
                 switch (launch) {
                     case STAND_ALONE -> ownOptions();
-                    case PLANNED -> daemonOptions(deployment, Optional.empty());
+                    case PLANNED ->
+                            daemonOptions(deployment, startupCache().filter(_ -> hasOwnCache()));
                     case RECOVERY -> daemonOptions(deployment, startupCache());
                 });
         command.addAll(REQUIRED);
@@ -136,7 +143,9 @@ final class WorkerCommand {
         if (!COLLECTOR_CHOICE.matcher(extra).find()) {
             options.addAll(COLLECTOR);
         }
-        Stream.of(extra.split("\\s+")).filter(each -> !each.isEmpty()).forEach(options::add);
+        Stream.of(extra.split("\\s+"))
+                .filter(each -> !each.isEmpty() && !each.startsWith(AOT_OUTPUT))
+                .forEach(options::add);
         options.add("-Daplomb.name=" + deployment.kind().processName());
         return options;
     }
@@ -147,12 +156,16 @@ final class WorkerCommand {
                 .filter(Files::exists);
     }
 
+    private static boolean hasOwnCache() {
+        return ownOptions().stream().anyMatch(each -> each.startsWith(AOT_CACHE));
+    }
+
     /** Returns the JVM options of this process. */
     static List<String> ownOptions() {
         return ProcessTable.find(Math.toIntExact(ProcessHandle.current().pid())).stream()
                 .flatMap(self -> self.commandLine().stream().skip(1))
                 .takeWhile(each -> each.startsWith("-") && !END_OF_OPTIONS.contains(each))
-                .filter(each -> !each.startsWith("-XX:AOTCacheOutput"))
+                .filter(each -> !each.startsWith(AOT_OUTPUT))
                 .toList();
     }
 

@@ -54,6 +54,8 @@ final class PlatformDemo {
         String name = "aplomb-demo-" + HexFormat.of().toHexDigits(new SecureRandom().nextInt());
         Path directory = Path.of(System.getProperty("java.io.tmpdir"), name).toAbsolutePath();
         List<String> program = new ArrayList<>(SelfCommand.command());
+        // As on the machines, the optimizing compiler would cost more time than it saves.
+        program.add(1, "-XX:TieredStopAtLevel=1");
         program.addAll(List.of(DemoCommand.PLATFORM, directory.toString(), Boolean.toString(once)));
         // Use a separate session: Ctrl-C reaches only this process, which then stops the child
         // gracefully.
@@ -63,11 +65,11 @@ final class PlatformDemo {
                 new ProcessBuilder(command)
                         .redirectOutput(ProcessBuilder.Redirect.INHERIT)
                         .redirectError(ProcessBuilder.Redirect.INHERIT);
-        // Here a daemon's start matters more than its memory.
+        // Here a daemon's start matters more than its memory. The launcher has built the cache.
         builder.environment()
                 .putIfAbsent(
                         "APLOMB_DAEMON_CACHE",
-                        DemoFiles.launcher().resolveSibling("app/target/aplomb.aot").toString());
+                        DemoFiles.launcher().resolveSibling("app/target/daemon.aot").toString());
         Process demo = builder.start();
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> stop(demo)));
         return demo.waitFor();
