@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Builds the platforms of the seed documents from the files in examples/platforms, and drills them.
  */
 @SystemTest
-@Timeout(3600)
+@Timeout(7200)
 class SeedPlatformsSoak {
     /** The timing profile of PROGRES. Twelve machines can starve each other on a small computer. */
     private static final String TIMING = System.getProperty("aplomb.platform.timing", "default");
