@@ -48,7 +48,9 @@ public final class ConfigurationCheck {
 
     private static final String PRIVATE_FILE_NOTE =
             "The messages are withheld, because the text makes the parser read a file that not"
-                    + " every user may read. Check the configuration on the machine to see them.";
+                    + " every user may read. Check the configuration on the machine to see them."
+                    + " A file that is new to the configuration, such as a key, must be readable by"
+                    + " the account of the running process.";
 
     private final Set<Path> documents;
     private final Set<Path> otherFiles = new LinkedHashSet<>();
