@@ -29,7 +29,7 @@ final class Trial implements AutoCloseable {
     /** A status can be a second old, and a failure takes a moment to be noticed. */
     private static final long STABLE_MS = 3_000;
 
-    /** Every machine works for a status, which would slow down the recovery of a large lab. */
+    /** Each status queries all machines, so frequent ones slow down the recovery of a large lab. */
     private static final long STATUS_PAUSE_MS = 800;
 
     private final List<Site> sites;
