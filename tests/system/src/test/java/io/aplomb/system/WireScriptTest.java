@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -102,7 +103,15 @@ class WireScriptTest {
             fail(script + " did not end\n" + Files.readString(log));
         }
         if (process.exitValue() != 0) {
-            fail(script + " failed\n" + Files.readString(log));
+            String text = Files.readString(log);
+            fail(script + " failed\n" + errors(text) + "\n\nThe whole log:\n" + text);
         }
+    }
+
+    /** Returns the errors and the output of shell commands, which a truncated log would lose. */
+    private static String errors(String log) {
+        return log.lines()
+                .filter(line -> line.startsWith("----") || line.contains(" shell_out|"))
+                .collect(Collectors.joining("\n"));
     }
 }
