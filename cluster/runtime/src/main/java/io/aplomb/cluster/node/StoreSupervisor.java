@@ -243,8 +243,11 @@ final class StoreSupervisor implements AutoCloseable {
         }
     }
 
-    /** Takes a snapshot after a change, so that the next start knows it without a quorum. */
-    private void saveConfiguration() {
+    /**
+     * Takes a snapshot after a change, so that the next start knows it without a quorum.
+     * Synchronized so that {@link #close} waits for a snapshot of the supervising thread.
+     */
+    private synchronized void saveConfiguration() {
         if (state.takeReconfigured()) {
             store().takeSnapshot();
         }
