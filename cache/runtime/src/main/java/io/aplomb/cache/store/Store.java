@@ -50,6 +50,9 @@ public final class Store implements Invalidator, AutoCloseable {
     /** The pause before a sweep, which lets a burst of bans be tested in one pass. */
     private static final long SWEEP_DELAY_MS = 1000;
 
+    /** How far the time of a {@link Query}, which an event loop extrapolates, can be behind. */
+    private static final long QUERY_LAG_MS = 1;
+
     /**
      * The limits of a store.
      *
@@ -487,7 +490,7 @@ public final class Store implements Invalidator, AutoCloseable {
 
     private List<CachedObject> changeLifetimes(List<CachedObject> objects, SoftPurge change) {
         for (CachedObject object : objects) {
-            object.lifetime(object.lifetime().purged(change, clock.wallMs()));
+            object.lifetime(object.lifetime().purged(change, clock.wallMs() - QUERY_LAG_MS));
             if (persistence != null) {
                 persistence.update(object);
             }

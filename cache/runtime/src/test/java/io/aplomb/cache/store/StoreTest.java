@@ -217,6 +217,18 @@ class StoreTest {
     }
 
     @Test
+    void softPurge_appliesToALoopWhoseClockIsOneMillisecondBehind() {
+        put("/", 0, "x");
+        nowMs += 1000;
+        assertThat(find("/", 0)).isEqualTo("x");
+
+        store.softPurge("/", SoftPurge.EXPIRE);
+        nowMs--;
+
+        assertThat(find("/", 0)).isNull();
+    }
+
+    @Test
     void floodOfBans_isBounded_andNoBannedObjectIsServed() {
         put("/first", 0, "x");
         put("/busy", 0, "x");
