@@ -370,8 +370,9 @@ class VirtualServerTest {
                                 server,
                                 "udp",
                                 "socat",
+                                "-t5",
                                 "UDP4-RECVFROM:" + PORT + ",fork",
-                                "SYSTEM:cat " + number);
+                                "SYSTEM:read -r _; cat " + number);
                 servers.append(
                         """
                          real_server 192.168.2.1%d %d {
