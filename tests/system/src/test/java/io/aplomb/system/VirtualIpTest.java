@@ -140,7 +140,9 @@ class VirtualIpTest {
             lan.awaitOnlyHolder(1, 2, V6);
             lan.awaitResponse(3, V6, 1);
             lan.awaitLog(2, "INITIALIZE -> BACKUP");
-            assertThat(lan.ip(2, "-6 -o addr show dev vrrp.51")).isEmpty();
+            lan.await(
+                    "the virtual MAC interface of the Backup has no address",
+                    () -> lan.ip(2, "-6 -o addr show dev vrrp.51").isEmpty());
             first.kill();
             lan.awaitOnlyHolder(2, 2, V6);
             lan.awaitResponse(3, V6, 2);
