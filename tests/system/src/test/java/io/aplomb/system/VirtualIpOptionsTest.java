@@ -204,7 +204,7 @@ class VirtualIpOptionsTest {
             lan.serve(1);
             LabProcess us = lan.aplomb(1, router(100, FAST + "\n no_accept"));
             lan.awaitOnlyHolder(1, 2, ADDRESS);
-            assertThat(lan.responseFrom(2, "192.168.1.11")).isEqualTo("1");
+            lan.awaitResponse(2, "192.168.1.11", 1);
             assertThat(lan.responseFrom(2, ADDRESS)).isEmpty();
             us.signal(Signal.TERM);
             lan.awaitExit(us, 0);
