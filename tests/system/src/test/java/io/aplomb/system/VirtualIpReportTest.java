@@ -62,8 +62,8 @@ class VirtualIpReportTest {
         try (Lan lan = new Lan(directory, 1)) {
             LabProcess process = lan.aplomb(1, configuration);
             lan.await("it is Master", () -> lan.holds(1, ADDRESS) && lan.holds(1, V6));
-            ours = written(lan, process, Signal.USR1, "keepalived.data");
-            ourCounts = written(lan, process, Signal.USR2, "keepalived.stats");
+            ours = Files.readAllLines(written(lan, process, Signal.USR1, "keepalived.data"));
+            ourCounts = Files.readAllLines(written(lan, process, Signal.USR2, "keepalived.stats"));
             Files.delete(lan.temporary(1).resolve("keepalived.data"));
             Files.delete(lan.temporary(1).resolve("keepalived.stats"));
             // Remove its PID file too, since the PID may belong to another process on the next
@@ -73,8 +73,11 @@ class VirtualIpReportTest {
         try (Lan lan = new Lan(directory, 1)) {
             LabProcess process = lan.keepalived(1, configuration);
             lan.await("it is Master", () -> lan.holds(1, ADDRESS) && lan.holds(1, V6));
-            theirs = written(lan, process, Signal.USR1, "keepalived.data");
-            theirCounts = written(lan, process, Signal.USR2, "keepalived.stats");
+            // keepalived writes this file in several parts, and then handles the next signal.
+            Path data = written(lan, process, Signal.USR1, "keepalived.data");
+            Path counts = written(lan, process, Signal.USR2, "keepalived.stats");
+            theirs = Files.readAllLines(data);
+            theirCounts = Files.readAllLines(counts);
         }
         assertThat(ourCounts.stream().map(VirtualIpReportTest::key).toList())
                 .containsExactlyElementsOf(
@@ -83,12 +86,12 @@ class VirtualIpReportTest {
         assertThat(topology(ours)).hasSizeGreaterThan(topology(theirs).size() - 20);
     }
 
-    private static List<String> written(Lan lan, LabProcess process, Signal signal, String name)
+    private static Path written(Lan lan, LabProcess process, Signal signal, String name)
             throws Exception {
         Path file = lan.temporary(1).resolve(name);
         process.signal(signal);
         lan.await(name, () -> Files.exists(file) && Files.size(file) > 0);
-        return Files.readAllLines(file);
+        return file;
     }
 
     private static String key(String line) {
