@@ -125,7 +125,10 @@ class ProcessAgentTest {
 
     @Test
     void processThatExitsImmediately_failsTheStart() throws Exception {
-        OperationResult result = run("start", Map.of("command", "sh -c 'echo oops; exit 3'"));
+        // Without a health check, the start succeeds if a busy machine delays the exit by 50 ms.
+        Map<String, String> parameters =
+                Map.of("command", "sh -c 'echo oops; exit 3'", "health", "false");
+        OperationResult result = run("start", parameters);
         assertThat(result.rc()).isEqualTo(Ocf.GENERIC_ERROR);
         assertThat(result.exitReason()).isEqualTo("the process exited with status 3");
         assertThat(Files.readString(fixture.paths().state().resolve("agent-logs/p.log")))
