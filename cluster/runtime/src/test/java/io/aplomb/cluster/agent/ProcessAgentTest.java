@@ -117,7 +117,8 @@ class ProcessAgentTest {
                 Map.of("command", script, "health", "test -e " + ready, "log", "/dev/null");
         assertThat(run("start", parameters).succeeded()).isTrue();
         assertThat(MarkedProcesses.of(fixture.paths(), "p").size()).isGreaterThanOrEqualTo(3);
-        fixture.submit("p", NAME, "stop", 0, 1_000, parameters);
+        // Only the last quarter of the timeout is left for finding and killing the processes.
+        fixture.submit("p", NAME, "stop", 0, 6_000, parameters);
         OperationResult stopped = fixture.next();
         assertThat(stopped.succeeded()).as(stopped.toString()).isTrue();
         assertThat(MarkedProcesses.of(fixture.paths(), "p")).isEmpty();
