@@ -1,6 +1,7 @@
 package io.aplomb.system;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.lab.machine.LabMachine;
@@ -8,8 +9,10 @@ import io.aplomb.system.cluster.AdminSocket;
 import io.aplomb.system.cluster.ClusterLab;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -50,10 +53,7 @@ class SharedStateTest {
             startBalancers(lab);
             rollOut(lab);
             removeMember(lab);
-            try (Stream<Path> files = Files.walk(directory)) {
-                assertThat(files.filter(Files::isRegularFile).filter(SharedStateTest::hasPassword))
-                        .isEmpty();
-            }
+            assertThat(filesWithPassword(directory)).isEmpty();
         }
     }
 
@@ -208,6 +208,22 @@ class SharedStateTest {
             var refused = AdminSocket.of(n3).ask("pcs", "cluster", "enable", member);
             assertThat(refused.text()).contains("not authenticated");
         }
+    }
+
+    /** Unlike {@link Files#walk}, tolerates files that the running daemons rename or delete. */
+    private static List<Path> filesWithPassword(Path path) throws IOException {
+        if (!Files.isDirectory(path, NOFOLLOW_LINKS)) {
+            return Files.isRegularFile(path) && hasPassword(path) ? List.of(path) : List.of();
+        }
+        List<Path> found = new ArrayList<>();
+        try (Stream<Path> children = Files.list(path)) {
+            for (Path child : children.toList()) {
+                found.addAll(filesWithPassword(child));
+            }
+        } catch (NoSuchFileException deletedMeanwhile) {
+            return List.of();
+        }
+        return found;
     }
 
     private static boolean hasPassword(Path file) {
