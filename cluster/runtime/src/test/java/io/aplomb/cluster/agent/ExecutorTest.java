@@ -12,6 +12,7 @@ import io.aplomb.linux.ChildProcess;
 import io.aplomb.linux.ProcessStatus;
 import io.aplomb.linux.ProcessTable;
 import io.aplomb.linux.Processes;
+import io.aplomb.testkit.Polling;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -172,7 +173,11 @@ class ExecutorTest {
     @Test
     void agentWhoseChildKeepsItsOutputOpen_stillFinishes() throws Exception {
         assertThat(fixture.run("a", TOOL, "leave", Map.of()).succeeded()).isTrue();
-        assertThat(MarkedProcesses.of(fixture.paths(), "a")).hasSize(1);
+        // The environment of the child cannot be read while it executes a new program.
+        Polling.await(
+                "the child is found",
+                () -> MarkedProcesses.of(fixture.paths(), "a").size() == 1,
+                () -> MarkedProcesses.of(fixture.paths(), "a").toString());
     }
 
     @Test
