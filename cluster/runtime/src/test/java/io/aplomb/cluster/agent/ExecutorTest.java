@@ -155,11 +155,11 @@ class ExecutorTest {
 
     @Test
     void hungAgent_isKilledWithItsDescendants_afterItsTimeout() throws Exception {
-        fixture.submit("a", TOOL, "hang", 0, 300, Map.of());
+        fixture.submit("a", TOOL, "hang", 0, 2_500, Map.of());
         OperationResult result = fixture.next();
         assertThat(result.status()).isEqualTo(Status.TIMEOUT);
-        assertThat(result.exitReason()).isEqualTo("Resource agent did not complete within 300ms");
-        assertThat(result.executedMs()).isGreaterThanOrEqualTo(300 + OperationSchedule.GRACE_MS);
+        assertThat(result.exitReason()).isEqualTo("Resource agent did not complete within 2500ms");
+        assertThat(result.executedMs()).isGreaterThanOrEqualTo(2_500 + OperationSchedule.GRACE_MS);
         // A killed process takes a moment to exit.
         for (int pid : MarkedProcesses.of(fixture.paths(), "a").keySet()) {
             Optional<ProcessHandle> dying = ProcessHandle.of(pid);
