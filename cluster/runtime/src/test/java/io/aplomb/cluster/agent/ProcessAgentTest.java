@@ -141,7 +141,7 @@ class ProcessAgentTest {
         Map<String, String> parameters = new HashMap<>();
         parameters.put("command", "sleep 1000");
         parameters.put("health", "sh -c 'echo not yet; exit 1'");
-        fixture.submit("p", NAME, "start", 0, 500, parameters);
+        fixture.submit("p", NAME, "start", 0, 2_500, parameters);
         assertThat(fixture.next().status()).isEqualTo(Status.TIMEOUT);
         OperationResult monitor = run("monitor", parameters);
         assertThat(monitor.rc()).isEqualTo(Ocf.GENERIC_ERROR);
