@@ -50,8 +50,8 @@ class AgentRequestHandlerTest {
 
     @Test
     void dampenedChanges_areMerged_andVisibleLocallyMeanwhile() throws Exception {
-        handler.attribute("alpha", "pingd", "100", Store.TRANSIENT, "50ms");
-        handler.attribute("alpha", "pingd", "200", Store.TRANSIENT, "50ms");
+        handler.attribute("alpha", "pingd", "100", Store.TRANSIENT, "1s");
+        handler.attribute("alpha", "pingd", "200", Store.TRANSIENT, "1s");
         assertThat(handler.attribute("alpha", "pingd", Store.TRANSIENT)).contains("200");
         assertThat(cluster.commands.poll(60, TimeUnit.SECONDS))
                 .isEqualTo(new Command.SetAttribute("alpha", "pingd", "200"));
