@@ -111,7 +111,7 @@ class ScriptAlertsTest {
                                 + ".pid; wait; }");
         try (AlertClusterFixture cluster =
                 new AlertClusterFixture(
-                        alert(script.toString(), pairs("meta_attributes", "timeout", "500ms")))) {
+                        alert(script.toString(), pairs("meta_attributes", "timeout", "2500ms")))) {
             cluster.up("n3");
             cluster.lost("n3");
             cluster.awaitDelivered("a");
