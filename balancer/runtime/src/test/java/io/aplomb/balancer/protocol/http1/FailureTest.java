@@ -21,11 +21,8 @@ class FailureTest {
                 """
                 frontend f
                     bind 127.0.0.1:1
-                    timeout http-request 300ms
                     default_backend b
                 backend b
-                    timeout server 300ms
-                    timeout queue 300ms
                     retries 0
                     server s 127.0.0.1:%d maxconn 1
                     %s
@@ -143,7 +140,7 @@ class FailureTest {
     @Test
     void server_silent_gives504() {
         try (ScriptedServer origin = ScriptedServer.listening();
-                RunningProxy proxy = proxy(origin.port());
+                RunningProxy proxy = proxy(origin.port(), "timeout server 300ms");
                 Wire client = proxy.connect("f")) {
             client.send(GET);
             origin.accept().readHead();
@@ -155,7 +152,7 @@ class FailureTest {
     @Test
     void server_stallingInsideTheBody_truncatesTheResponse() {
         try (ScriptedServer origin = ScriptedServer.listening();
-                RunningProxy proxy = proxy(origin.port());
+                RunningProxy proxy = proxy(origin.port(), "timeout server 300ms");
                 Wire client = proxy.connect("f")) {
             client.send(GET);
             Wire server = origin.accept();
@@ -168,7 +165,8 @@ class FailureTest {
 
     @Test
     void request_neverComplete_gives408() {
-        try (RunningProxy proxy = proxy(Ports.free());
+        String config = "frontend f\nbind 127.0.0.1:1\ntimeout http-request 300ms\n";
+        try (RunningProxy proxy = RunningProxy.start(config);
                 Wire client = proxy.connect("f")) {
             client.send("GET / HTTP/1.1\r\nHo");
             assertThat(client.readToEnd()).startsWith("HTTP/1.1 408 ");
@@ -212,8 +210,7 @@ class FailureTest {
     @Test
     void server_full_queuesTheNextRequest() {
         try (ScriptedServer origin = ScriptedServer.listening();
-                RunningProxy proxy =
-                        proxy(origin.port(), "timeout queue 10s", "timeout server 10s");
+                RunningProxy proxy = proxy(origin.port());
                 Wire one = proxy.connect("f");
                 Wire two = proxy.connect("f")) {
             one.send(GET);
@@ -243,7 +240,7 @@ class FailureTest {
     @Test
     void queue_tooSlow_gives503() {
         try (ScriptedServer origin = ScriptedServer.listening();
-                RunningProxy proxy = proxy(origin.port(), "timeout server 10s");
+                RunningProxy proxy = proxy(origin.port(), "timeout queue 300ms");
                 Wire one = proxy.connect("f");
                 Wire two = proxy.connect("f")) {
             one.send(GET);
