@@ -34,6 +34,8 @@ class HoldTest {
      * After a refused connection, the next attempt follows after {@code timeout connect} if that is
      * short.
      */
+    private static final String QUICK_RETRIES = "timeout connect 50ms";
+
     private static RunningProxy proxy(String... lines) {
         return RunningProxy.start(
                 """
@@ -41,7 +43,6 @@ class HoldTest {
                     bind 127.0.0.1:1
                     default_backend b
                 backend b
-                    timeout connect 50ms
                     %s
                 """
                         .formatted(String.join("\n    ", lines)));
@@ -164,7 +165,11 @@ class HoldTest {
     void serverRefusing_beforeChecksNoticeIt_isWaitedFor() {
         int port = Ports.free();
         try (RunningProxy proxy =
-                        proxy("option hold 60s", "retries 0", "server s 127.0.0.1:" + port);
+                        proxy(
+                                "option hold 60s",
+                                QUICK_RETRIES,
+                                "retries 0",
+                                "server s 127.0.0.1:" + port);
                 Wire client = proxy.connect("f")) {
             client.send(GET);
             awaitHeld(proxy, 1);
@@ -235,6 +240,7 @@ class HoldTest {
         try (RunningProxy proxy =
                         proxy(
                                 "option hold 60s",
+                                QUICK_RETRIES,
                                 "server s 127.0.0.1:" + servers.get(0).port(),
                                 "server t 127.0.0.1:" + servers.get(1).port());
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
