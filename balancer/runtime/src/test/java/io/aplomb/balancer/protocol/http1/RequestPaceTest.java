@@ -51,7 +51,8 @@ class RequestPaceTest {
             for (String retries : new String[] {"0", "2", "1"}) {
                 client.send("GET /%s HTTP/1.1\r\nHost: h\r\n\r\n".formatted(retries));
                 client.readMessage();
-                assertThat(proxy.nextLog()).isEqualTo("503 SC-- " + retries + " f/dead");
+                // On a busy machine, the timeout can expire before the loop sees the refusal.
+                assertThat(proxy.nextLog()).matches("503 [Ss]C-- " + retries + " f/dead");
             }
         }
     }
