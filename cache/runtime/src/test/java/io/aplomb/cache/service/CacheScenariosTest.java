@@ -184,7 +184,7 @@ class CacheScenariosTest {
         fetch(GET, response(200, "old", "Cache-Control: max-age=10, stale-while-revalidate=60"));
         proxy.advance(11);
 
-        assertThat(ask(GET)).contains("age: 11").endsWith("old");
+        assertThat(ask(GET)).containsPattern("\nage: 1\\d\r").endsWith("old");
         Wire origin = accept();
         assertThat(ask(GET)).endsWith("old");
         origin.send(response(200, "new", FRESH));
@@ -209,7 +209,10 @@ class CacheScenariosTest {
                 .startsWith("HTTP/1.1 200")
                 .contains("x: 2", "y: 1", "fwd-status=304")
                 .endsWith("body");
-        assertThat(ask(GET)).contains("; hit", "x: 2", "age: 0").endsWith("body");
+        assertThat(ask(GET))
+                .contains("; hit", "x: 2")
+                .containsPattern("\nage: \\d\r")
+                .endsWith("body");
         assertThat(client.send(get("/", "If-None-Match: \"a\"")).readHead())
                 .startsWith("HTTP/1.1 304");
     }

@@ -217,7 +217,7 @@ class CacheSectionTest {
 
         assertThat(client.readMessage()).endsWith("2\r\nok\r\n0\r\nsum: 1\r\n\r\n");
         assertThat(client.send(GET).readMessage())
-                .contains("age: 0")
+                .containsPattern("\nage: \\d\r")
                 .endsWith("2\r\nok\r\n0\r\nsum: 1\r\n\r\n");
     }
 

@@ -63,7 +63,7 @@ class LocalReplicaTest {
 
         assertThat(replica(standby).missing(offered)).isEmpty();
         assertThat(replica(standby).hottest()).isEmpty();
-        standby.advance(100);
+        standby.advance(101);
         assertThat(cached(standby, "/hot"))
                 .containsPattern("(?i)age: [1-4]\\d\\d\r")
                 .endsWith("\r\n\r\n" + BODY);

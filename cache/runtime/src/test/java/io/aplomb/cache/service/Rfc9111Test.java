@@ -182,7 +182,7 @@ class Rfc9111Test {
     void section3_1_storedFields_areAllButThoseOfTheConnection() {
         store(
                 "200",
-                "Cache-Control: max-age=3600 + Connection: A + A: 1 + Proxy-Authenticate: b + Content-Foo: c + Set-Cookie: d=e + Age: 30",
+                "Cache-Control: max-age=3600 + Connection: A + A: 1 + Proxy-Authenticate: b + Content-Foo: c + Set-Cookie: d=e + Age: 31",
                 "");
         assertThat(ask("GET", "").toLowerCase(Locale.ROOT))
                 .contains("content-foo: c", "set-cookie: d=e")
