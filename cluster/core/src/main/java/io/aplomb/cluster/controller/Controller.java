@@ -257,11 +257,11 @@ public final class Controller {
                 leader = became.node();
                 resendSoon();
             }
-            case Command.RecordResults results when results.node().equals(self) ->
-                    operations
-                            .outbox()
-                            .recorded(
-                                    phase == Phase.IN ? lastResult(after) - lastResult(before) : 0);
+            case Command.RecordResults results when results.node().equals(self) -> {
+                long count = phase == Phase.IN ? lastResult(after) - lastResult(before) : 0;
+                operations.outbox().recorded(count);
+                operations.outbox().ended(results);
+            }
             case Command.ForgetResource forget
                     when forget.node().equals(self) && sessionNumber != 0 ->
                     effects.add(new Effect.Forget(forget.resource()));
@@ -278,7 +278,7 @@ public final class Controller {
 
     private void refused(Command command, ClusterState current, Now now) {
         if (command instanceof Command.RecordResults results && results.node().equals(self)) {
-            operations.outbox().retry();
+            operations.outbox().ended(results);
         } else if (command instanceof Command.NodeUp up && up.incarnation().equals(incarnation)) {
             retryAtNs = now.monotonicNs() + REFUSED_RETRY_NS;
         } else if (command instanceof Command.ResumeSession resume
@@ -455,8 +455,8 @@ public final class Controller {
     }
 
     private void notCommitted(Input.NotCommitted failed, Now now) {
-        if (failed.command() instanceof Command.RecordResults) {
-            operations.outbox().retry();
+        if (failed.command() instanceof Command.RecordResults results) {
+            operations.outbox().ended(results);
         }
         retryAtNs = now.monotonicNs() + RETRY_NS;
         leaderRole.notCommitted(failed.command(), now);

@@ -9,17 +9,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * Queue of this node's operation results that are not yet committed. At most one command, with the
  * oldest results, is in flight. Not thread-safe.
+ *
+ * <p>A command that has timed out can still be applied. Its second outcome must not cause another
+ * submission, or the commands would multiply while the store is slow.
  */
 final class Outbox {
     /** Keeps commands small. */
     private static final int MAX_IN_COMMAND = 50;
 
     private final Deque<OperationResult> waiting = new ArrayDeque<>();
-    private boolean inFlight;
+    private Command.@Nullable RecordResults inFlight;
 
     void clear() {
         waiting.clear();
-        inFlight = false;
+        inFlight = null;
     }
 
     void add(OperationResult result) {
@@ -28,10 +31,9 @@ final class Outbox {
 
     /** Returns the next command, or null if the queue is empty or a command is in flight. */
     @Nullable Command next(String node, NodeSession session, long wallMs) {
-        if (inFlight || waiting.isEmpty()) {
+        if (inFlight != null || waiting.isEmpty()) {
             return null;
         }
-        inFlight = true;
         List<OperationResult> oldest = new ArrayList<>();
         for (OperationResult result : waiting) {
             if (oldest.size() == MAX_IN_COMMAND) {
@@ -39,21 +41,33 @@ final class Outbox {
             }
             oldest.add(result);
         }
-        return new Command.RecordResults(
-                node, session.number(), session.lastResult() + 1, oldest, wallMs);
+        inFlight =
+                new Command.RecordResults(
+                        node, session.number(), session.lastResult() + 1, oldest, wallMs);
+        return inFlight;
     }
 
     /** Removes the given number of committed results. */
     void recorded(long count) {
-        inFlight = false;
         for (long i = 0; i < count && !waiting.isEmpty(); i++) {
             waiting.remove();
+            inFlight = null;
         }
     }
 
-    /** Allows resubmission after the in-flight command has apparently failed. */
+    /** Notes that a command was applied, refused or timed out. An earlier command is ignored. */
+    void ended(Command.RecordResults command) {
+        if (inFlight != null
+                && inFlight.session() == command.session()
+                && inFlight.first() == command.first()
+                && inFlight.atMs() == command.atMs()) {
+            inFlight = null;
+        }
+    }
+
+    /** Allows resubmission when the outcome of the in-flight command may never be seen. */
     void retry() {
-        inFlight = false;
+        inFlight = null;
     }
 
     boolean isEmpty() {

@@ -165,6 +165,30 @@ class ControllerTest {
         assertThat(submitted(Command.RecordResults.class)).hasSize(2);
     }
 
+    @Test
+    void results_appliedAfterTheirTimeout_doNotMultiplyTheCommands() {
+        joined();
+        commit(dispatch("n1"));
+        on(new Input.Finished(successResult()));
+        for (int i = 0; i < 2; i++) {
+            advanceTime(5_000);
+            on(new Input.NotCommitted(submitted(Command.RecordResults.class).getLast(), "slow"));
+        }
+        List<Command.RecordResults> copies = submitted(Command.RecordResults.class);
+        assertThat(copies).hasSize(3);
+        on(new Input.Finished(successResult()));
+        effects.clear();
+
+        commit(copies.get(0));
+        commit(copies.get(1));
+        on(new Input.NotCommitted(copies.get(2), "slow"));
+        commit(copies.get(2));
+
+        assertThat(submitted(Command.RecordResults.class))
+                .extracting(Command.RecordResults::first)
+                .containsExactly(copies.getFirst().first() + 1);
+    }
+
     private void leads() {
         on(new Input.PeerUp("n2"));
         on(new Input.PeerUp("n3"));
