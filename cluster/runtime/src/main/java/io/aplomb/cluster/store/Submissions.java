@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -28,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * only once. At its deadline, a command fails with an exception that shows whether it may have been
  * committed.
  *
+ * <p>A leader that has many requests to answer is slow, and has not lost them. Nothing is resent to
+ * it for lack of a response, because the copies would keep its queue from ever draining.
+ *
  * <p>Thread-safe. Futures complete on virtual threads, so callbacks may block.
  */
 final class Submissions {
@@ -42,11 +46,16 @@ final class Submissions {
 
     private static final long RETRY_MS = 20;
     private static final long ATTEMPT_TIMEOUT_MS = 1000;
+
+    /** Number of unanswered requests from which a leader counts as slow. */
+    private static final int BACKLOG = 4;
+
     private static final byte[] EMPTY = {};
 
     private final Transport transport;
     private final ScheduledExecutorService timer;
     private final Set<Submission> open = ConcurrentHashMap.newKeySet();
+    private final Map<RaftPeerId, Integer> unanswered = new ConcurrentHashMap<>();
     private final TreeSet<Long> unsettled = new TreeSet<>(); // guarded by itself
     private long sequences; // guarded by unsettled
     private @Nullable CompletableFuture<Long> session; // guarded by this
@@ -155,6 +164,18 @@ final class Submissions {
         open.forEach(Submission::giveUp);
     }
 
+    /** Sends a request, and counts it until it is answered or the transport would give it up. */
+    private CompletableFuture<RaftClientReply> write(RaftPeerId leader, byte[] envelope) {
+        CompletableFuture<RaftClientReply> reply = transport.write(leader, envelope);
+        long limitMs = RaftSettings.ADMIN_TIMEOUT.toLong(TimeUnit.MILLISECONDS);
+        unanswered.merge(leader, 1, Integer::sum);
+        var _ =
+                reply.copy()
+                        .orTimeout(limitMs, TimeUnit.MILLISECONDS)
+                        .whenComplete((_, _) -> unanswered.merge(leader, -1, Integer::sum));
+        return reply;
+    }
+
     /** One command in flight. */
     private final class Submission {
         private final long session;
@@ -208,20 +229,37 @@ final class Submissions {
                 at = leader;
                 sawLeader = true;
                 attempts = attempt;
-                cancel(attemptTimeout);
-                attemptTimeout =
-                        timer.schedule(
-                                () -> abandon(attempt, "no response"),
-                                ATTEMPT_TIMEOUT_MS,
-                                TimeUnit.MILLISECONDS);
+                awaitResponse(leader, attempt);
             }
             send(leader, attempt);
         }
 
+        private synchronized void awaitResponse(RaftPeerId leader, int attempt) {
+            if (!done && attempt == attempts) {
+                cancel(attemptTimeout);
+                attemptTimeout =
+                        timer.schedule(
+                                () -> noResponse(leader, attempt),
+                                ATTEMPT_TIMEOUT_MS,
+                                TimeUnit.MILLISECONDS);
+            }
+        }
+
+        private void noResponse(RaftPeerId leader, int attempt) {
+            boolean replaced = !transport.leader().equals(Optional.of(leader));
+            if (replaced || unanswered.getOrDefault(leader, 0) < BACKLOG) {
+                abandon(attempt, "no response");
+                return;
+            }
+            synchronized (this) {
+                lastError = leader + ": no response";
+            }
+            awaitResponse(leader, attempt);
+        }
+
         private void send(RaftPeerId leader, int attempt) {
             var _ =
-                    transport
-                            .write(leader, envelope())
+                    write(leader, envelope())
                             .whenComplete(
                                     (reply, failure) -> {
                                         if (failure != null) {
