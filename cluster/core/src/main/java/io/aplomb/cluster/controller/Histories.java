@@ -7,6 +7,8 @@ import io.aplomb.cluster.schedule.NodeStates;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +25,10 @@ final class Histories {
 
     /** Operations whose failure bans the resource from the node. */
     private static final Set<String> FATAL = Set.of("start", "stop");
+
+    /** See {@link #transitionKey}. */
+    private static final Pattern TRANSITION_KEY =
+            Pattern.compile("\\d+:(?<transition>\\d{1,18}):\\d+:[0-]+-(?<term>\\d{12})");
 
     private Histories() {}
 
@@ -45,7 +51,7 @@ final class Histories {
                                 list.withChanged(
                                         entry -> entry.id().equals(request.resource()),
                                         emptyEntry(request),
-                                        entry -> withOperation(entry, result)));
+                                        entry -> withOperation(ordered(entry, result), result)));
         return result.succeeded() ? changed : withFailCount(changed, result, startIsFatal);
     }
 
@@ -56,6 +62,34 @@ final class Histories {
         String provider = request.agent().provider();
         entry = provider == null ? entry : entry.with("provider", provider);
         return entry.with("type", request.agent().type());
+    }
+
+    /**
+     * Gives the expired operations of earlier transitions a call id just before that of a result.
+     * Without one, they would count as the latest operation forever.
+     */
+    private static Element ordered(Element entry, OperationResult result) {
+        Element changed = entry;
+        for (Element each : entry.children()) {
+            if (result.callId() > 0
+                    && "-1".equals(each.attribute("call-id"))
+                    && precedes(each, result.request())) {
+                String callId = Long.toString(result.callId() - 1);
+                changed = withEntry(changed, each.with("call-id", callId));
+            }
+        }
+        return changed;
+    }
+
+    private static boolean precedes(Element operation, OperationRequest request) {
+        Matcher key = TRANSITION_KEY.matcher(operation.attribute("transition-key", ""));
+        if (!key.matches()) {
+            return false;
+        }
+        long term = Long.parseLong(key.group("term"));
+        return term < request.term()
+                || (term == request.term()
+                        && Long.parseLong(key.group("transition")) < request.transition());
     }
 
     private static Element withOperation(Element entry, OperationResult result) {

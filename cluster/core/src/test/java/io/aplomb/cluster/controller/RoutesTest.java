@@ -8,6 +8,8 @@ import io.aplomb.api.route.Route;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the routes that result from the real scheduler's transitions. */
 class RoutesTest {
@@ -113,6 +115,26 @@ class RoutesTest {
         cluster.commit(new Command.ChangeMembership(null, next));
 
         assertThat(epoch("web")).isGreaterThan(Integer.MAX_VALUE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void resource_whoseProbeHasExpired_isStartedOnce_andServes(boolean leaderChanges) {
+        upgrade();
+        cluster.durationMs = name -> name.equals("probe web n1") ? 60_000 : 0;
+        cluster.configure(primitive("web"), prefers("web", "n1"));
+        cluster.run(1_000);
+        PendingRequest probe = cluster.state.pending().getFirst();
+        assertThat(TransitionFixture.name(probe)).isEqualTo("probe web n1");
+
+        cluster.commit(new Command.ExpireOperation("n1", probe.request(), 101_000));
+        if (leaderChanges) {
+            cluster.changeLeader();
+        }
+        cluster.run(5_000);
+
+        assertThat(cluster.log).containsOnlyOnce("start web n1");
+        assertThat(routes("web")).containsExactly("STARTED ::1");
     }
 
     private void start(String resources, String constraints) {
