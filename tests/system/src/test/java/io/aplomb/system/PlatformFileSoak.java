@@ -127,6 +127,34 @@ class PlatformFileSoak {
     }
 
     @Test
+    void ownHaproxyFile_servesARollout_andCanBeRemoved() throws Exception {
+        String url = "http://192.0.2.100/";
+        String visit = "aplomb lab exec client curl -sfi " + url + "visits";
+        lab.must("sed -i 's/100}/100, haproxy: own-haproxy.cfg}/' platform.yaml");
+        assertThat(lab.must("aplomb lab up platform.yaml")).doesNotContain("Warning");
+        assertThat(lab.must(visit)).containsIgnoringCase("X-Configuration: own");
+
+        lab.must("sed -i s/Hello/Bonjour/ web/server.py");
+        assertThat(lab.underLoad(url, () -> lab.must("aplomb apply --lab")))
+                .contains("drain, update and check web-node2-8080")
+                .doesNotContain("Warning");
+        assertThat(lab.must("aplomb lab exec client curl -sf " + url)).startsWith("Bonjour");
+
+        lab.must("sed -i s/default_backend/default_bakend/ own-haproxy.cfg");
+        PlatformLab.Outcome refused = lab.underLoad(url, () -> lab.run("aplomb apply --lab"));
+        assertThat(refused.exitCode()).isEqualTo(1);
+        assertThat(refused.output()).contains("haproxy.cfg:13:5", "'default_backend'");
+        assertThat(lab.must(visit)).containsIgnoringCase("X-Configuration: own");
+
+        lab.must("sed -i 's/, haproxy: own-haproxy.cfg//' platform.yaml");
+        assertThat(lab.underLoad(url, () -> lab.must("aplomb apply --lab")))
+                .doesNotContain("Warning");
+        assertThat(lab.must(visit))
+                .contains("Visits: 3")
+                .doesNotContainIgnoringCase("X-Configuration");
+    }
+
+    @Test
     void webArchive_reachesTheMachines_andIsReplacedUnderLoad() throws Exception {
         Path built = ProjectDirectory.root().resolve("examples/progres/target");
         lab.must(
