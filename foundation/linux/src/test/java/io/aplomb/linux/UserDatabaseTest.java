@@ -16,7 +16,12 @@ class UserDatabaseTest {
         for (String line : lines) {
             String[] fields = line.split(":");
             var wanted =
-                    new UserDatabase.User(Integer.parseInt(fields[2]), Integer.parseInt(fields[3]));
+                    new UserDatabase.User(
+                            fields[0],
+                            Integer.parseInt(fields[2]),
+                            Integer.parseInt(fields[3]),
+                            fields[5],
+                            fields[6]);
             assertThat(UserDatabase.user(fields[0])).as(line).hasValue(wanted);
         }
         assertThat(UserDatabase.user("no such user")).isEmpty();

@@ -122,7 +122,9 @@ public final class AtomicFile {
 
     /** Makes the creation, renaming and deletion of a directory's entries durable. */
     public static void syncDirectory(Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+        // With the dot, a FIFO in the directory's place is an error and does not block.
+        try (FileChannel channel =
+                FileChannel.open(directory.resolve("."), StandardOpenOption.READ)) {
             channel.force(true);
         }
     }
