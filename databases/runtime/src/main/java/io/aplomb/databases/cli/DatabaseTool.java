@@ -45,6 +45,7 @@ public final class DatabaseTool implements Tool {
         all.put("explain", StatusCommands::explain);
         all.put("switchover", RoleCommands::switchover);
         all.put("failover", RoleCommands::failover);
+        all.put("create", CreateCommand::run);
         all.put("add", AddCommand::run);
         all.put("rejoin", MemberCommands::rejoin);
         all.put("clone", MemberCommands::cloneData);

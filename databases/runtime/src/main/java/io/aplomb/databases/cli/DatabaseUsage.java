@@ -22,6 +22,8 @@ public final class DatabaseUsage {
                                             move the primary, after its transactions have ended
               failover NAME [NODE] [--force] [--confirm NODE]
                                             end an election that is waiting, even with a loss
+              create NAME DATABASE --password-secret SECRET
+                                            add a database, and a user of that name that owns it
               add NAME NODE [--overwrite NODE:DIRECTORY]
                                             add a replica
               rejoin NAME NODE              attach a replica now

@@ -4,6 +4,7 @@ import io.aplomb.databases.failover.Observation;
 import io.aplomb.databases.failover.Quorum;
 import io.aplomb.databases.failover.Step;
 import io.aplomb.databases.model.Member;
+import io.aplomb.databases.model.OwnedDatabase;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
 import io.aplomb.databases.mysql.DataDirectory.Marker;
@@ -96,6 +97,11 @@ public final class GaleraServer implements DatabaseServer {
                 "GRANT RELOAD, PROCESS, LOCK TABLES, BINLOG MONITOR ON *.* TO " + user);
         MysqlServer.createApplication(instance, session);
         return GaleraState.of(session).uuid();
+    }
+
+    @Override
+    public void createDatabase(OwnedDatabase database) throws IOException {
+        ordinary.createDatabase(database);
     }
 
     private Session awaitPrimaryComponent() throws IOException, InterruptedException {

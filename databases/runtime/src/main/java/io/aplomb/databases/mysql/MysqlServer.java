@@ -3,10 +3,9 @@ package io.aplomb.databases.mysql;
 import io.aplomb.databases.failover.Observation;
 import io.aplomb.databases.failover.Quorum;
 import io.aplomb.databases.failover.Step;
-import io.aplomb.databases.model.Option;
+import io.aplomb.databases.model.OwnedDatabase;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
-import io.aplomb.databases.model.Settings;
 import io.aplomb.databases.mysql.DataDirectory.Marker;
 import io.aplomb.databases.server.Activity;
 import io.aplomb.databases.server.DataCopy;
@@ -17,6 +16,7 @@ import io.aplomb.databases.server.Inspection;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.UUID;
 
 /** A MariaDB or MySQL server with GTIDs and semi-synchronous replication. */
@@ -97,20 +97,35 @@ public final class MysqlServer implements DatabaseServer {
                 "GRANT SELECT ON aplomb.* TO " + Accounts.REPLICATION);
     }
 
-    /** An existing user keeps its password, because applications may be using it. */
+    /** Creates the database that the settings name, if there is one. */
     static void createApplication(Instance instance, Session session) throws IOException {
-        Environment environment = instance.environment();
-        Settings settings = environment.settings();
-        String database = settings.text(Option.DATABASE);
-        if (!database.isEmpty()) {
-            String user = Session.literal(settings.user());
-            String password = environment.secret(settings.text(Option.PASSWORD_SECRET));
-            session.execute(
-                    "CREATE DATABASE IF NOT EXISTS `%s`".formatted(database),
-                    "CREATE USER IF NOT EXISTS %s %s"
-                            .formatted(user, instance.dialect().identifiedBy(password)),
-                    "GRANT ALL ON `%s`.* TO %s".formatted(database.replace("_", "\\_"), user));
+        Optional<OwnedDatabase> database = OwnedDatabase.of(instance.environment().settings());
+        if (database.isPresent()) {
+            create(instance, session, database.get());
         }
+    }
+
+    @Override
+    public void createDatabase(OwnedDatabase database) throws IOException {
+        try (Session session = instance.connect(Session.TIMEOUT.multipliedBy(12))) {
+            // The daemon's account could write to a replica, which would then have diverged.
+            if (!Primary.isWritable(session)) {
+                throw new IOException("the server is read-only");
+            }
+            create(instance, session, database);
+        }
+    }
+
+    /** An existing user keeps its password, because applications may be using it. */
+    private static void create(Instance instance, Session session, OwnedDatabase database)
+            throws IOException {
+        String user = Session.literal(database.user());
+        String password = instance.environment().secret(database.secret());
+        session.execute(
+                "CREATE DATABASE IF NOT EXISTS `%s`".formatted(database.name()),
+                "CREATE USER IF NOT EXISTS %s %s"
+                        .formatted(user, instance.dialect().identifiedBy(password)),
+                "GRANT ALL ON `%s`.* TO %s".formatted(database.name().replace("_", "\\_"), user));
     }
 
     @Override

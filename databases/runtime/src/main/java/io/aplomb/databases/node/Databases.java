@@ -5,6 +5,7 @@ import io.aplomb.cluster.agent.ResourceAgent;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.watchdog.StopStep;
+import io.aplomb.databases.model.OwnedDatabase;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.Environment;
@@ -228,6 +229,11 @@ public final class Databases implements AutoCloseable {
                         PlatformJson.write(inspect(MemberClient.decode(request.get(1))));
                 case MemberClient.PREPARE -> {
                     member(request.get(1)).prepareHandOver();
+                    yield "";
+                }
+                case MemberClient.CREATE -> {
+                    member(request.get(1))
+                            .createDatabase(PlatformJson.read(request.get(2), OwnedDatabase.class));
                     yield "";
                 }
                 case MemberClient.COPY -> member(request.get(1)).copyData(request.get(2));

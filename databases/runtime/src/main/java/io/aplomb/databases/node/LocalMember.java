@@ -11,6 +11,7 @@ import io.aplomb.databases.failover.Observation;
 import io.aplomb.databases.failover.RefusedException;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Option;
+import io.aplomb.databases.model.OwnedDatabase;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.Settings;
@@ -149,6 +150,10 @@ final class LocalMember {
             throw new IOException(copy.exceptionNow().getMessage(), copy.exceptionNow());
         }
         return copy.isDone() ? copy.resultNow().toString() : "";
+    }
+
+    void createDatabase(OwnedDatabase database) throws IOException {
+        server.createDatabase(database);
     }
 
     void removeCopy() throws IOException, InterruptedException {

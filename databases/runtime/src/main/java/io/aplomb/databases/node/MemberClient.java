@@ -2,6 +2,7 @@ package io.aplomb.databases.node;
 
 import com.google.protobuf.ByteString;
 import io.aplomb.api.platform.DatabaseStatus.DatabaseLoad;
+import io.aplomb.databases.model.OwnedDatabase;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.ReplicaSetCodec;
 import io.aplomb.databases.server.Inspection;
@@ -17,6 +18,7 @@ public record MemberClient(Transport transport) {
     static final String LOAD = "load";
     static final String INSPECT = "inspect";
     static final String PREPARE = "prepare";
+    static final String CREATE = "create";
     static final String COPY = "copy";
     static final String REMOVE_COPY = "remove-copy";
 
@@ -71,6 +73,14 @@ public record MemberClient(Transport transport) {
     /** Removes the copy that {@link #copyData} has made, if there is one. */
     public void removeCopy(String node, String set) throws IOException {
         String _ = call(node, REMOVE_COPY, set);
+    }
+
+    /** Has the primary create a database and its owner, unless they exist. */
+    public void createDatabase(String node, String set, OwnedDatabase database) throws IOException {
+        String _ =
+                transport.call(
+                        node,
+                        List.of(Databases.SERVICE, CREATE, set, PlatformJson.write(database)));
     }
 
     static ReplicaSet decode(String encoded) {

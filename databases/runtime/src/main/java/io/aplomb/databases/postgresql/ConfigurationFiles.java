@@ -3,6 +3,7 @@ package io.aplomb.databases.postgresql;
 import io.aplomb.cluster.pki.HostIdentity;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Option;
+import io.aplomb.databases.model.OwnedDatabase;
 import io.aplomb.databases.model.Settings;
 import io.aplomb.databases.server.Account;
 import io.aplomb.databases.server.Environment;
@@ -11,11 +12,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Aplomb's part of the server's configuration: parameters in postgresql.auto.conf, a marked block
@@ -68,7 +72,7 @@ final class ConfigurationFiles {
         String users = bootstrap ? Session.MONITOR + ",postgres" : Session.MONITOR;
         Path rules = Path.of(installation.configured("hba_file"));
         replaceBlock(rules, accessRules(users));
-        admitApplication(rules);
+        admitOwners(rules);
         String daemon = account.switched() ? "root" : account.name();
         replaceBlock(
                 Path.of(installation.configured("ident_file")),
@@ -136,16 +140,19 @@ final class ConfigurationFiles {
         return rules.toString();
     }
 
-    /** This rule comes last, so that the administrator's own rules for the user take precedence. */
-    private void admitApplication(Path file) throws IOException, InterruptedException {
-        Settings settings = environment.settings();
-        String database = settings.text(Option.DATABASE);
-        String rule =
-                "host \"%s\" \"%s\" all scram-sha-256 # added by Aplomb"
-                        .formatted(database, settings.user());
+    /** These rules come last, so that the administrator's own rules take precedence. */
+    private void admitOwners(Path file) throws IOException, InterruptedException {
+        List<String> owners = new ArrayList<>(List.of("sameuser +" + Session.OWNERS));
+        OwnedDatabase.of(environment.settings())
+                .ifPresent(each -> owners.add("\"%s\" \"%s\"".formatted(each.name(), each.user())));
         String known = account.read(file);
-        if (!database.isEmpty() && !known.contains(rule)) {
-            account.write(file, known.stripTrailing() + '\n' + rule + '\n');
+        String missing =
+                owners.stream()
+                        .map("host %s all scram-sha-256 # added by Aplomb\n"::formatted)
+                        .filter(rule -> !known.contains(rule))
+                        .collect(Collectors.joining());
+        if (!missing.isEmpty()) {
+            account.write(file, known.stripTrailing() + '\n' + missing);
         }
     }
 

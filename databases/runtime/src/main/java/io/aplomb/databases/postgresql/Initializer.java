@@ -1,8 +1,7 @@
 package io.aplomb.databases.postgresql;
 
 import io.aplomb.databases.failover.Quorum;
-import io.aplomb.databases.model.Option;
-import io.aplomb.databases.model.Settings;
+import io.aplomb.databases.model.OwnedDatabase;
 import io.aplomb.databases.server.Account;
 import io.aplomb.databases.server.Environment;
 import io.aplomb.databases.server.Inspection;
@@ -13,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.postgresql.util.PasswordUtil;
 
 /** The inspection of a node, and the preparation of the first primary. Not thread-safe. */
@@ -119,7 +119,10 @@ final class Initializer {
         boolean restarts;
         try (Session session = instance.connect(SUPERUSER, Session.TIMEOUT.multipliedBy(12))) {
             createRoles(session);
-            createApplication(session);
+            Optional<OwnedDatabase> database = OwnedDatabase.of(environment.settings());
+            if (database.isPresent()) {
+                create(session, database.get());
+            }
             restarts = needsRestart(session);
         }
         instance.install(false);
@@ -198,21 +201,37 @@ final class Initializer {
         return session.holds("EXISTS (SELECT FROM pg_roles WHERE rolname = '%s')".formatted(name));
     }
 
-    /** An existing user keeps its password, because applications may be using it. */
-    private void createApplication(Session session) throws IOException {
-        Settings settings = environment.settings();
-        String database = settings.text(Option.DATABASE);
-        if (database.isEmpty()) {
-            return;
+    /** Implements {@link PostgresqlServer#createDatabase}. It uses a connection of its own. */
+    void createDatabase(OwnedDatabase database) throws IOException {
+        try (Session session =
+                instance.connect(Session.MONITOR, Session.TIMEOUT.multipliedBy(12))) {
+            session.execute("SET synchronous_commit = on");
+            create(session, database);
+            createRole(session, Session.OWNERS, "NOLOGIN");
+            session.execute("GRANT %s TO \"%s\"".formatted(Session.OWNERS, database.user()));
         }
-        if (!hasRole(session, settings.user())) {
-            String password = environment.secret(settings.text(Option.PASSWORD_SECRET));
-            createRole(session, settings.user(), "LOGIN PASSWORD " + verifier(password));
+    }
+
+    /**
+     * An existing user keeps its password, because applications may be using it. By default, every
+     * user could connect to a new database, and read its catalog.
+     */
+    private void create(Session session, OwnedDatabase database) throws IOException {
+        if (!hasRole(session, database.user())) {
+            String password = environment.secret(database.secret());
+            createRole(session, database.user(), "LOGIN PASSWORD " + verifier(password));
         }
-        if (!session.holds(
-                "EXISTS (SELECT FROM pg_database WHERE datname = '%s')".formatted(database))) {
+        String rows = "EXISTS (SELECT FROM pg_database WHERE datname = '%s'%s)";
+        if (!session.holds(rows.formatted(database.name(), ""))) {
+            // The database stays closed until its privileges are set, also after an interruption.
             session.execute(
-                    "CREATE DATABASE \"%s\" OWNER \"%s\"".formatted(database, settings.user()));
+                    "CREATE DATABASE \"%s\" OWNER \"%s\" ALLOW_CONNECTIONS false"
+                            .formatted(database.name(), database.user()));
+        }
+        if (session.holds(rows.formatted(database.name(), " AND NOT datallowconn"))) {
+            session.execute(
+                    "REVOKE ALL ON DATABASE \"%1$s\" FROM PUBLIC; ALTER DATABASE \"%1$s\" ALLOW_CONNECTIONS true"
+                            .formatted(database.name()));
         }
     }
 }

@@ -3,6 +3,7 @@ package io.aplomb.databases.postgresql;
 import io.aplomb.databases.failover.Observation;
 import io.aplomb.databases.failover.Quorum;
 import io.aplomb.databases.failover.Step;
+import io.aplomb.databases.model.OwnedDatabase;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
 import io.aplomb.databases.server.Activity;
@@ -85,6 +86,11 @@ public final class PostgresqlServer implements DatabaseServer {
     @Override
     public String initialize() throws IOException, InterruptedException {
         return new Initializer(environment, instance).initialize();
+    }
+
+    @Override
+    public void createDatabase(OwnedDatabase database) throws IOException {
+        new Initializer(environment, instance).createDatabase(database);
     }
 
     @Override

@@ -29,6 +29,9 @@ final class Session implements AutoCloseable {
     /** The user as which replicas connect to the primary. */
     static final String REPLICATION = "aplomb_replication";
 
+    /** The role whose members may connect from any host to the database that has their name. */
+    static final String OWNERS = "aplomb_owners";
+
     /** The {@code application_name} of all these sessions. */
     static final String APPLICATION = "aplomb";
 

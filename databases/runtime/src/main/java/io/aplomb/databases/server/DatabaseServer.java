@@ -3,6 +3,7 @@ package io.aplomb.databases.server;
 import io.aplomb.databases.failover.Observation;
 import io.aplomb.databases.failover.Quorum;
 import io.aplomb.databases.failover.Step;
+import io.aplomb.databases.model.OwnedDatabase;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
 import io.aplomb.databases.model.Settings;
@@ -33,6 +34,12 @@ public interface DatabaseServer extends AutoCloseable {
      * @return the identifier of the data
      */
     String initialize() throws IOException, InterruptedException;
+
+    /**
+     * Creates a database and its owner on the primary, unless they exist. An existing user keeps
+     * its password. Any thread may call it.
+     */
+    void createDatabase(OwnedDatabase database) throws IOException;
 
     /**
      * Returns the state of the server within a few seconds. It is called several times a second.
