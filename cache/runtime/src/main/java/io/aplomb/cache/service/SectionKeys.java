@@ -2,27 +2,28 @@ package io.aplomb.cache.service;
 
 import io.aplomb.http.Authority;
 import io.aplomb.http.FieldName;
+import io.aplomb.http.ForwardingFields;
 import io.aplomb.http.HttpHead;
 import io.aplomb.http.ListValue;
-import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * The cache keys of a {@code cache} section. A key is the URL, with the scheme of the client's
  * connection. Anything else that lets a server build a different URL follows on further lines.
  */
 final class SectionKeys {
-    /** Fields by which proxies tell a server the URL, and which any client can send. */
-    private static final List<FieldName> FORWARDED =
-            java.util.stream.Stream.of(
-                            "X-Forwarded-Host",
-                            "X-Forwarded-Proto",
-                            "X-Forwarded-Scheme",
-                            "X-Forwarded-Port",
-                            "X-Forwarded-Prefix",
-                            "X-Original-URL",
-                            "X-Rewrite-URL")
-                    .map(FieldName::of)
-                    .toList();
+    private static final Pattern URL_FIELD =
+            Pattern.compile(ForwardingFields.URL, Pattern.CASE_INSENSITIVE);
+    private static final Pattern CLIENT_FIELD =
+            Pattern.compile(ForwardingFields.CLIENT, Pattern.CASE_INSENSITIVE);
+
+    /** The parameters of Forwarded (RFC 7239 section 5) that differ from client to client. */
+    private static final Pattern ADDRESSES =
+            Pattern.compile("(?i)(?<=^|[;, ])(for|by)=([\\w.:-]+|\"[\\w.:\\[\\]-]+\")(?=$|[;, ])");
+
+    /** The first letters of the names of those fields. Most other fields begin with another. */
+    private static final String INITIALS = "cfpsx";
 
     private SectionKeys() {}
 
@@ -52,11 +53,26 @@ final class SectionKeys {
                             + " "
                             + ListValue.of(request, FieldName.HOST);
         }
-        for (FieldName name : FORWARDED) {
-            if (request.contains(name)) {
-                key += "\n" + name + ": " + ListValue.of(request, name);
+        for (int i = 0; i < request.fieldCount(); i++) {
+            if (changesUrl(request, i)) {
+                key +=
+                        "\n"
+                                + request.name(i).toLowerCase(Locale.ROOT)
+                                + ": "
+                                + ADDRESSES.matcher(request.value(i)).replaceAll("$1");
             }
         }
-        return key;
+        // The server does not get the fields that Connection names (RFC 9110 section 7.6.1).
+        return request.hasOtherConnectionOption()
+                ? key + "\nConnection: " + ListValue.of(request, FieldName.CONNECTION)
+                : key;
+    }
+
+    private static boolean changesUrl(HttpHead request, int index) {
+        if (INITIALS.indexOf(request.array()[request.nameOffset(index)] | 0x20) < 0) {
+            return false;
+        }
+        String name = request.name(index);
+        return URL_FIELD.matcher(name).lookingAt() && !CLIENT_FIELD.matcher(name).matches();
     }
 }

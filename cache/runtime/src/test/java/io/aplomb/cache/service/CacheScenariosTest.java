@@ -381,6 +381,11 @@ class CacheScenariosTest {
             strings = {
                 "X-Forwarded-Host: evil\r\n\r\n",
                 "X-Forwarded-Proto: http\r\n\r\n",
+                "X_Forwarded_Host: evil\r\n\r\n",
+                "x.forwarded.proto: evil\r\n\r\n",
+                "X-Forwarded-Ssl: evil\r\n\r\n",
+                "SCRIPT_NAME: /evil\r\n\r\n",
+                "Forwarded: for=192.0.2.1;host=evil\r\n\r\n",
                 "Content-Length: 4\r\n\r\nevil"
             })
     void answer_thatReflectsAClientsInput_isNotServedToOthers(String rest) {
@@ -391,6 +396,16 @@ class CacheScenariosTest {
         client.readMessage();
 
         assertThat(fetch(GET, response(200, "good", FRESH))).endsWith("good");
+    }
+
+    @Test
+    void fieldsThatOnlyNameTheClient_doNotDivideTheCache() {
+        fetch(
+                get("/", "X-Forwarded-For: 192.0.2.1", "Forwarded: for=192.0.2.1;proto=https"),
+                response(200, "one", FRESH));
+
+        assertThat(ask(get("/", "X-Forwarded-For: ::1", "Forwarded: for=\"[::1]\";proto=https")))
+                .endsWith("one");
     }
 
     @Test
