@@ -127,14 +127,21 @@ public record SystemAccount(User user, List<Integer> groups, boolean switched) {
         }
     }
 
-    private static boolean canSwitch() throws IOException {
+    /** Returns whether this process can work as another account. */
+    public static boolean canSwitch() throws IOException {
         return Processes.getuid() == 0 && !IdMap.users().hasOnlyRoot();
     }
 
     private static User entry(int uid) {
         return UserDatabase.user(uid)
                 .orElseGet(
-                        () -> new User(Integer.toUnsignedString(uid), uid, NO_GROUP, "/", "/bin/sh"));
+                        () ->
+                                new User(
+                                        Integer.toUnsignedString(uid),
+                                        uid,
+                                        NO_GROUP,
+                                        "/",
+                                        "/bin/sh"));
     }
 
     private static SystemAccount of(User user) throws IOException {

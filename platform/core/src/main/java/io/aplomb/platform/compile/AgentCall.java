@@ -33,13 +33,15 @@ record AgentCall(Platform platform, LocalFiles files, Application application, i
     }
 
     private Map<String, String> tomcat(String id, Program.Tomcat tomcat) {
-        Map<String, String> parameters = launch(tomcat.launch(), Optional.empty());
+        Map<String, String> parameters = launch(tomcat.environment(), Optional.empty());
         parameters.put(
                 "home",
-                tomcat.hasLocalHome() ? files.artifact(tomcat.home()).path() : tomcat.home());
+                tomcat.hasLocalHome()
+                        ? files.artifact(application, tomcat.home()).path()
+                        : tomcat.home());
         // The default is in the state directory, which only root can enter.
         parameters.put("base", "/srv/aplomb/tomcat/" + id);
-        parameters.put("war", files.artifact(tomcat.war()).path());
+        parameters.put("war", files.artifact(application, tomcat.war()).path());
         parameters.put("port", Integer.toString(port));
         parameters.put("health", tomcat.alive());
         if (!application.routing().path().isEmpty()) {
@@ -51,49 +53,54 @@ record AgentCall(Platform platform, LocalFiles files, Application application, i
     }
 
     private Map<String, String> process(Program.Command command) {
-        Map<String, String> parameters = launch(command.launch(), command.files());
+        Map<String, String> parameters = launch(command.environment(), command.files());
         parameters.put("command", command.line());
         command.files()
-                .ifPresent(path -> parameters.put("directory", files.artifact(path).directory()));
+                .ifPresent(
+                        path ->
+                                parameters.put(
+                                        "directory",
+                                        files.artifact(application, path).directory()));
         return parameters;
     }
 
-    private Map<String, String> launch(Program.Launch launch, Optional<String> release) {
+    private Map<String, String> launch(Map<String, String> own, Optional<String> release) {
         Map<String, String> environment = variables(release);
-        environment.putAll(expanded(launch.environment(), environment));
+        environment.putAll(expanded(own, environment));
         List<String> entries =
                 environment.entrySet().stream()
                         .map(each -> each.getKey() + "=" + each.getValue())
                         .toList();
         return new TreeMap<>(
-                Map.of("user", launch.user(), "environment", ShellQuoting.line(entries)));
+                Map.of(
+                        "user",
+                        application.account().name(),
+                        "environment",
+                        ShellQuoting.line(entries)));
     }
 
     /** Returns the variables that the platform defines. */
     private Map<String, String> variables(Optional<String> release) {
         Map<String, String> variables = new TreeMap<>(Map.of("PORT", Integer.toString(port)));
-        release.ifPresent(path -> variables.put("RELEASE", files.artifact(path).directory()));
-        platform.files().ifPresent(shared -> variables.put("FILES", shared.mount()));
-        platform.database().ifPresent(database -> addDatabase(variables, database));
+        release.ifPresent(
+                path -> variables.put("RELEASE", files.artifact(application, path).directory()));
+        platform.files().ifPresent(shared -> variables.put("FILES", shared.directory(application)));
+        application.database().ifPresent(name -> addDatabase(variables, name));
         return variables;
     }
 
-    private static void addDatabase(Map<String, String> variables, Database database) {
-        String password = "{secret:%s}".formatted(database.secret());
+    private void addDatabase(Map<String, String> variables, String name) {
+        Database database = platform.database().orElseThrow();
+        String password = "{secret:%s}".formatted(database.secret(name));
         variables.put("DATABASE_HOST", "127.0.0.1");
         variables.put("DATABASE_PORT", Integer.toString(Database.LOCAL_PORT));
-        variables.put("DATABASE_NAME", database.name());
-        variables.put("DATABASE_USER", database.name());
+        variables.put("DATABASE_NAME", name);
+        variables.put("DATABASE_USER", name);
         variables.put("DATABASE_PASSWORD", password);
         variables.put(
                 "DATABASE_JDBC_URL",
                 "jdbc:%s://127.0.0.1:%d/%s?user=%s&password=%s"
-                        .formatted(
-                                database.scheme(),
-                                Database.LOCAL_PORT,
-                                database.name(),
-                                database.name(),
-                                password));
+                        .formatted(database.scheme(), Database.LOCAL_PORT, name, name, password));
     }
 
     /** Replaces {@code ${NAME}} in the values. Other names stay as they are. */

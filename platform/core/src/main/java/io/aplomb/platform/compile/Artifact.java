@@ -5,10 +5,12 @@ package io.aplomb.platform.compile;
  * contents, so a new version never replaces the files of a running instance.
  *
  * @param source its path as the platform file has it
- * @param digest a hash of its name and contents, in hexadecimal
+ * @param reader the account whose group can read the copy
+ * @param digest a hash of the reader, its name and its contents, in hexadecimal
  * @param name its file name
  */
-public record Artifact(String source, String digest, String name, boolean isDirectory) {
+public record Artifact(
+        String source, String reader, String digest, String name, boolean isDirectory) {
     /** The directory in which each machine keeps one subdirectory per digest. */
     public static final String RELEASES = "/srv/aplomb/releases";
 

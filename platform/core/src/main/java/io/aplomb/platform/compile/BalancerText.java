@@ -1,6 +1,7 @@
 package io.aplomb.platform.compile;
 
 import io.aplomb.base.net.IpAddress;
+import io.aplomb.http.ForwardingFields;
 import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.Entry;
@@ -15,6 +16,10 @@ import java.util.stream.Collectors;
 record BalancerText(Platform platform) {
     /** The directory in which the balancers keep their ACME files. */
     static final String ACME_DIRECTORY = "/var/lib/aplomb-acme";
+
+    /** The line that makes a VCL program listen only for the balancer, which names the client. */
+    static final String VCL_LISTENER =
+            "# aplomb: -a 127.0.0.1:%d,PROXY\n".formatted(Entry.VCL_PORT);
 
     private static final String DEFAULTS =
             """
@@ -115,22 +120,29 @@ record BalancerText(Platform platform) {
                     "bind %s%d ssl crt %s alpn h2,http/1.1".formatted(any, Entry.HTTPS_PORT, file));
             lines.add("http-request redirect scheme https code 308 unless { ssl_fc }");
         }
+        lines.add("http-request del-header %s -m reg".formatted(ForwardingFields.URL));
+        lines.add("http-request del-header %s -m reg".formatted(ForwardingFields.CLIENT));
         lines.add("option forwardfor");
-        lines.add(
-                "http-request set-header X-Forwarded-Proto "
-                        + (tls.isPresent() ? "https" : "http"));
+        lines.add(scheme());
         return lines;
+    }
+
+    private String scheme() {
+        return "http-request set-header X-Forwarded-Proto "
+                + (platform.entry().tls().isPresent() ? "https" : "http");
     }
 
     /** Requests go through the VCL program and back, or directly while it is down. */
     private String aroundVcl() {
         List<String> origin = new ArrayList<>(List.of("bind 127.0.0.1:" + Entry.ORIGIN_PORT));
+        // The cache drops the fields that a client names in Connection.
+        origin.add(scheme());
         origin.addAll(routes());
         return section(
                         "backend cache",
                         List.of(
                                 CHECKS,
-                                "server vcl 127.0.0.1:%d".formatted(Entry.VCL_PORT),
+                                "server vcl 127.0.0.1:%d send-proxy-v2".formatted(Entry.VCL_PORT),
                                 "server direct 127.0.0.1:%d backup".formatted(Entry.ORIGIN_PORT)))
                 + section("frontend origin", origin);
     }

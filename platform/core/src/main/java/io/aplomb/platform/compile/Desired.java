@@ -1,5 +1,6 @@
 package io.aplomb.platform.compile;
 
+import io.aplomb.platform.model.Account;
 import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Backups;
 import io.aplomb.platform.model.Entry;
@@ -82,7 +83,13 @@ public record Desired(
                                 .orElseGet(() -> MARKER + new BalancerText(platform).entry());
                 // The user's file can be an edited copy of the generated one.
                 own.put(HAPROXY, text.contains(route) ? text : text + route);
-                entry.vcl().ifPresent(path -> own.put(VCL, marked(local.text(path))));
+                entry.vcl()
+                        .ifPresent(
+                                path ->
+                                        own.put(
+                                                VCL,
+                                                marked(local.text(path))
+                                                        + BalancerText.VCL_LISTENER));
             } else if (!route.isEmpty()) {
                 own.put(HAPROXY, MARKER + route);
             }
@@ -105,7 +112,10 @@ public record Desired(
         for (Application application : platform.applications()) {
             for (String machine : application.on()) {
                 Set<Artifact> own = artifacts.computeIfAbsent(machine, _ -> new LinkedHashSet<>());
-                application.program().localPaths().forEach(path -> own.add(local.artifact(path)));
+                application
+                        .program()
+                        .localPaths()
+                        .forEach(path -> own.add(local.artifact(application, path)));
             }
         }
         return artifacts;
@@ -113,7 +123,13 @@ public record Desired(
 
     private static Set<String> secrets(Platform platform, List<Script> instances) {
         Set<String> secrets = new TreeSet<>();
-        platform.database().ifPresent(database -> secrets.add(database.secret()));
+        platform.database()
+                .ifPresent(
+                        database -> {
+                            secrets.add(database.secret());
+                            platform.otherDatabases()
+                                    .forEach(name -> secrets.add(database.secret(name)));
+                        });
         instances.forEach(each -> secrets.addAll(references(each.commands().toString())));
         return secrets;
     }
@@ -155,13 +171,26 @@ public record Desired(
         return files.getOrDefault(machine, Map.of()).getOrDefault(name, "");
     }
 
-    /** Returns the signs of the requirements and the artifacts that a machine is examined for. */
+    /** Returns the accounts that Aplomb creates on a machine. */
+    public List<Account> accounts(String machine) {
+        return platform.applications().stream()
+                .filter(each -> each.on().contains(machine))
+                .map(Application::account)
+                .filter(each -> each.id().isPresent())
+                .toList();
+    }
+
+    /**
+     * Returns the signs of the requirements, accounts and artifacts that a machine is examined for.
+     */
     public List<String> signs(String machine) {
-        return Stream.concat(
+        return Stream.of(
                         requirements.stream()
                                 .filter(each -> each.machine().equals(machine))
                                 .flatMap(each -> each.anyOf().stream()),
+                        accounts(machine).stream().map(Requirement::sign),
                         artifacts.getOrDefault(machine, Set.of()).stream().map(Artifact::path))
+                .flatMap(each -> each)
                 .distinct()
                 .toList();
     }

@@ -4,6 +4,7 @@ import io.aplomb.cluster.model.Element;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * One process of an application. Its resource carries these values as meta attributes, so the
@@ -15,6 +16,7 @@ import java.util.Map;
 public record Instance(
         Definition definition, String application, String machine, URI health, int startTimeoutS) {
     static final String APPLICATION = "platform-application";
+    static final String DATABASE = "platform-database";
     static final String MACHINE = "platform-machine";
     static final String HEALTH = "platform-health";
     static final String START_TIMEOUT = "platform-start-timeout";
@@ -44,6 +46,11 @@ public record Instance(
     /** Returns the name of its resource. */
     public String id() {
         return definition.id();
+    }
+
+    /** Returns the name of its database, or empty if its definition names none. */
+    public Optional<String> database() {
+        return Optional.ofNullable(Definition.metaAttributes(definition.main()).get(DATABASE));
     }
 
     /** Returns the port on which it listens. */

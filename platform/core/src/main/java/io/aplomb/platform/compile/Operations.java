@@ -95,6 +95,19 @@ public record Operations(Platform platform) {
                 true);
     }
 
+    /** Returns the operations that create the applications' own databases. */
+    public List<Operation> otherDatabases() {
+        return platform.otherDatabases().stream().map(this::otherDatabase).toList();
+    }
+
+    private Operation otherDatabase(String name) {
+        String secret = platform.database().orElseThrow().secret(name);
+        return Operation.repeatable(
+                DATABASE + ":" + name,
+                "create the database %s and its owner".formatted(name),
+                List.of("db", "create", Database.SET, name, "--password-secret", secret));
+    }
+
     /** Returns the operation that sets the database's options, and the defaults of the others. */
     public Optional<Operation> databaseOptions(boolean everSet) {
         return platform.database()

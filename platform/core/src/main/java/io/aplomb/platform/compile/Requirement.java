@@ -1,6 +1,8 @@
 package io.aplomb.platform.compile;
 
 import io.aplomb.databases.model.Engine;
+import io.aplomb.platform.model.Account;
+import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Backups;
 import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.Entry;
@@ -14,18 +16,28 @@ import java.util.Set;
 /**
  * Something that a machine must have before the platform can run on it.
  *
- * @param anyOf its possible signs: the name of a program, {@code user:ACCOUNT}, or an absolute path
- *     in which {@code *} stands for a part of one directory's name
+ * @param anyOf its possible signs: the name of a program, {@code user:ACCOUNT[:NUMBER]}, or an
+ *     absolute path in which {@code *} stands for a part of one directory's name
  * @param what its description, with Debian's name for a package
  */
 public record Requirement(String machine, List<String> anyOf, String what) {
     /** The prefix of a sign that is an account. */
     public static final String USER = "user:";
 
+    /** Returns the sign of an account. That of an application's own includes its number. */
+    public static String sign(Account account) {
+        return USER
+                + account.name()
+                + (account.id().isPresent() ? ":" + account.id().getAsInt() : "");
+    }
+
     /** Returns the requirements of a platform, without duplicates. */
     static List<Requirement> of(Platform platform) {
         Collector all = new Collector(new LinkedHashSet<>());
-        platform.applications().forEach(each -> all.program(each.on(), each.program()));
+        for (Application each : platform.applications()) {
+            all.account(each.on(), each.account());
+            all.program(each.on(), each.program());
+        }
         platform.database().ifPresent(each -> all.database(platform, each));
         platform.files().ifPresent(each -> all.files(platform, each));
         platform.backups().ifPresent(each -> all.backups(platform, each));
@@ -50,14 +62,12 @@ public record Requirement(String machine, List<String> anyOf, String what) {
         void program(List<String> on, Program program) {
             switch (program) {
                 case Program.Tomcat it -> {
-                    account(on, it.launch().user());
                     if (!it.hasLocalHome()) {
                         add(on, "Apache Tomcat in " + it.home(), it.home() + "/conf/web.xml");
                     }
                     it.javaHome().ifPresent(home -> add(on, "Java in " + home, home + "/bin/java"));
                 }
                 case Program.Command it -> {
-                    account(on, it.launch().user());
                     String first = it.line().strip().split("\\s+", 2)[0];
                     // Anything else is a file of the release, or shell syntax.
                     if (first.matches("(/[\\w.+-]+)+|\\w[\\w.+-]*")
@@ -87,8 +97,12 @@ public record Requirement(String machine, List<String> anyOf, String what) {
             }
         }
 
-        private void account(List<String> on, String user) {
-            add(on, "the account " + user, USER + user);
+        void account(List<String> on, Account account) {
+            if (account.id().isPresent()) {
+                add(on, "the program useradd", "useradd", sign(account));
+            } else if (!account.equals(Account.ROOT)) {
+                add(on, "the account " + account.name(), sign(account));
+            }
         }
 
         void database(Platform platform, Database database) {
@@ -131,7 +145,12 @@ public record Requirement(String machine, List<String> anyOf, String what) {
             if (platform.link().isPresent()) {
                 install(platform.applicationMachines(), "rsync", "rsync");
             }
-            account(platform.applicationMachines(), files.owner());
+            files.owner()
+                    .ifPresent(
+                            name ->
+                                    account(
+                                            platform.applicationMachines(),
+                                            Account.existing(name)));
         }
 
         void backups(Platform platform, Backups backups) {

@@ -143,6 +143,7 @@ record Resources(Platform platform, LocalFiles files) {
                         "op monitor interval=5s timeout=20s start interval=0s timeout=%ds %s meta %s"
                                 .formatted(application.startTimeoutS(), STOP, RETRY)));
         command.add(Instance.APPLICATION + "=" + application.name());
+        application.database().ifPresent(name -> command.add(Instance.DATABASE + "=" + name));
         command.add(Instance.START_TIMEOUT + "=" + application.startTimeoutS());
         command.add(
                 Instance.HEALTH

@@ -1,10 +1,12 @@
 package io.aplomb.platform.file;
 
 import io.aplomb.base.yaml.YamlReader;
+import io.aplomb.platform.model.Account;
 import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Program;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -18,7 +20,12 @@ record ApplicationReader(YamlReader yaml, String name, Value value) {
 
     private static final int MAX_PORT = 65_535;
 
-    Application read(SiteMachines machines) {
+    /**
+     * Reads the application.
+     *
+     * @param usualDatabase its database unless it names one; empty if the platform has none
+     */
+    Application read(SiteMachines machines, Optional<String> usualDatabase) {
         if (RESERVED.contains(name)) {
             yaml.error(
                     value.at(), "the name '%s' is reserved".formatted(name), "choose another name");
@@ -45,6 +52,8 @@ record ApplicationReader(YamlReader yaml, String name, Value value) {
                 on,
                 value.texts("spare"),
                 program(path),
+                account(),
+                database(usualDatabase),
                 port,
                 instances,
                 routing(path),
@@ -63,7 +72,24 @@ record ApplicationReader(YamlReader yaml, String name, Value value) {
         allowOnlyWith("parameters", "agent");
         allowOnlyWith("files", "command", "agent");
         allowOnlyWith("environment", "tomcat", "command");
-        allowOnlyWith("user", "tomcat", "command");
+        allowOnlyWith("database", "tomcat", "command", "agent");
+    }
+
+    private Account account() {
+        boolean startedAsRoot = value.has("service") || value.has("agent");
+        return value.text("user")
+                .map(Account::existing)
+                .orElse(startedAsRoot ? Account.ROOT : Account.of(name));
+    }
+
+    private Optional<String> database(Optional<String> usual) {
+        if (usual.isEmpty() && value.has("database")) {
+            yaml.error(
+                    value.at("database"),
+                    "the platform has no database servers",
+                    "add the section 'database'");
+        }
+        return usual.filter(_ -> !value.has("service")).map(value.text("database")::orElse);
     }
 
     private void allowOnlyWith(String key, String... kinds) {
@@ -84,8 +110,7 @@ record ApplicationReader(YamlReader yaml, String name, Value value) {
     }
 
     private Program program(String path) {
-        Program.Launch launch =
-                new Program.Launch(value.text("user").orElse("nobody"), value.pairs("environment"));
+        Map<String, String> environment = value.pairs("environment");
         Optional<Value> tomcat = value.get("tomcat");
         if (tomcat.isPresent()) {
             return new Program.Tomcat(
@@ -94,7 +119,7 @@ record ApplicationReader(YamlReader yaml, String name, Value value) {
                     tomcat.get().text("java-home"),
                     tomcat.get().text("java-options"),
                     tomcat.get().text("alive").orElse(path + "/"),
-                    launch);
+                    environment);
         }
         if (value.has("agent")) {
             return new Program.Agent(
@@ -103,7 +128,7 @@ record ApplicationReader(YamlReader yaml, String name, Value value) {
         return value.has("service")
                 ? new Program.Service(value.text("service").orElse(""))
                 : new Program.Command(
-                        value.text("command").orElse(""), value.text("files"), launch);
+                        value.text("command").orElse(""), value.text("files"), environment);
     }
 
     /** Returns the values that name local files. */

@@ -48,7 +48,7 @@ record DataReader(YamlReader yaml, SiteMachines machines) {
                 value.text("mount").orElse(""),
                 value.text("disk").orElse(""),
                 value.flag("root-disk", false),
-                value.text("owner").orElse("nobody"));
+                value.text("owner"));
     }
 
     List<String> fileServers(Value parent, String key) {

@@ -43,6 +43,8 @@ final class Grammar {
             new Text("[A-Za-z_][A-Za-z0-9_]*", "letters, digits and '_'");
     private static final Text MAIL = new Text("[A-Za-z0-9_.+-]+@[A-Za-z0-9.-]+", "a mail address");
     private static final Text LINE = new Text(".*\\S.*", "one line of text");
+    private static final Text DATABASE_NAME =
+            new Text("[a-z_][a-z0-9_]{0,31}", "up to 32 lower-case letters, digits and '_'");
     private static final Count PORT = new Count(1, 65_535);
     private static final Many MACHINES = new Many(MACHINE);
     private static final Named ADDRESSES = new Named(MACHINE, ADDRESS);
@@ -139,7 +141,11 @@ final class Grammar {
                     optional(
                             "user",
                             WORD,
-                            "The account that runs Tomcat or the command. Default: nobody."),
+                            "An existing account that runs it and reads its files. Default: its own, app-NAME; root for a service or an agent."),
+                    optional(
+                            "database",
+                            DATABASE_NAME,
+                            "Its database and that database's owner. Default: the platform's for a single application, and otherwise its own name."),
                     optional("port", PORT, "The port on which it listens. Default: 8080."),
                     optional("host", HOST, "It receives only the requests for this name."),
                     optional(
@@ -175,9 +181,7 @@ final class Grammar {
                             "Two or more servers. The first keeps its data, and is the first primary."),
                     optional(
                             "name",
-                            new Text(
-                                    "[a-z_][a-z0-9_]{0,31}",
-                                    "up to 32 lower-case letters, digits and '_'"),
+                            DATABASE_NAME,
                             "The database and its owner. Default: the platform's name."),
                     optional("port", PORT, "The servers' port. Default: the engine's usual one."),
                     optional(
@@ -208,7 +212,7 @@ final class Grammar {
                     optional(
                             "owner",
                             WORD,
-                            "The first owner of the shared directory. Default: nobody."));
+                            "An account that owns the whole directory. Default: each application has its own directory in it."));
 
     private static final Section BACKUPS =
             new Section(

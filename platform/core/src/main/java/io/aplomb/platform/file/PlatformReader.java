@@ -4,12 +4,14 @@ import io.aplomb.base.Diagnostic;
 import io.aplomb.base.Diagnostics;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.base.yaml.YamlReader;
+import io.aplomb.databases.model.OwnedDatabase;
 import io.aplomb.platform.model.Alerts;
 import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.Entry;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.PlatformFile;
+import io.aplomb.platform.model.SharedFiles;
 import io.aplomb.platform.model.SiteLink;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -78,9 +80,10 @@ public final class PlatformReader {
 
     private Platform main(SiteMachines machines, Optional<SiteLink> link) {
         String name = root.text("name").orElse("");
-        List<Application> applications = applications(machines);
+
         DataReader data = new DataReader(yaml, machines);
         Optional<Database> database = root.get("database").map(value -> data.database(value, name));
+        List<Application> applications = applications(machines, database);
         Platform platform =
                 new Platform(
                         name,
@@ -95,15 +98,21 @@ public final class PlatformReader {
                         root.get("alerts").map(PlatformReader::alerts).orElse(Alerts.NONE),
                         link);
         checkPorts(platform, machines);
+        checkSeparation(platform);
         return platform;
     }
 
-    private List<Application> applications(SiteMachines machines) {
+    private List<Application> applications(SiteMachines machines, Optional<Database> database) {
         List<Application> applications = new ArrayList<>();
         Map<String, String> routes = new HashMap<>();
         for (Map.Entry<String, Value> each : root.children("applications").entrySet()) {
             ApplicationReader reader = new ApplicationReader(yaml, each.getKey(), each.getValue());
-            Application application = reader.read(machines);
+            boolean alone = root.children("applications").size() == 1;
+            Application application =
+                    reader.read(
+                            machines,
+                            database.map(
+                                    set -> alone ? set.name() : each.getKey().replace('-', '_')));
             reader.localPaths().forEach(this::requireFile);
             Application.Routing routing = application.routing();
             String earlier =
@@ -219,6 +228,42 @@ public final class PlatformReader {
                     site.at("applications"),
                     "several machines need a volume to share the files",
                     "add 'files' with its servers");
+        }
+    }
+
+    /** Checks the accounts and the databases that keep the applications apart. */
+    private void checkSeparation(Platform platform) {
+        Map<Integer, String> numbers = new HashMap<>();
+        Optional<String> owner = platform.files().flatMap(SharedFiles::owner);
+        for (Application each : platform.applications()) {
+            Value value = Objects.requireNonNull(root.children("applications").get(each.name()));
+            each.database()
+                    .filter(platform.otherDatabases()::contains)
+                    .flatMap(OwnedDatabase::problem)
+                    .ifPresent(
+                            problem ->
+                                    yaml.error(
+                                            value.at("database"),
+                                            problem,
+                                            "choose another with 'database'"));
+            if (each.account().id().isEmpty()) {
+                continue;
+            }
+            String earlier = numbers.putIfAbsent(each.account().id().getAsInt(), each.name());
+            if (earlier != null) {
+                yaml.error(
+                        value.at(),
+                        "the accounts of %s and %s would have the same number"
+                                .formatted(earlier, each.name()),
+                        "rename the newer one, or create an account for it and name that in 'user'");
+            }
+            if (owner.isPresent()) {
+                yaml.error(
+                        value.at(),
+                        "the account of %s could not use the shared files of %s"
+                                .formatted(each.name(), owner.get()),
+                        "add 'user', or remove 'owner' to give each application its own directory");
+            }
         }
     }
 

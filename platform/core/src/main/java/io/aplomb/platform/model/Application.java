@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
  * An HTTP application.
  *
  * @param spare those of its machines that get requests only while all others are down
+ * @param database the database that it uses; empty if the platform has none, and for a service
  * @param port the port of the first instance on each machine; the others use the next ones
  * @param instances the number of instances on each machine
  * @param startTimeoutS the time in which a new instance must pass its health check
@@ -17,6 +18,8 @@ public record Application(
         List<String> on,
         List<String> spare,
         Program program,
+        Account account,
+        Optional<String> database,
         int port,
         int instances,
         Routing routing,
@@ -45,6 +48,15 @@ public record Application(
     /** Returns a copy that runs on other machines, none of which is spare. */
     public Application movedTo(List<String> machines) {
         return new Application(
-                name, machines, List.of(), program, port, instances, routing, startTimeoutS);
+                name,
+                machines,
+                List.of(),
+                program,
+                account,
+                database,
+                port,
+                instances,
+                routing,
+                startTimeoutS);
     }
 }

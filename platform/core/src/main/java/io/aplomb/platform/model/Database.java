@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A replica set with one database for the applications.
+ * A replica set for the applications.
  *
  * @param on the servers, of which the first is the first primary
- * @param name the name of the database and of its owner
+ * @param name the name of the platform's own database and of its owner
  * @param passwordSecret the administrator's secret with that owner's password; by default one is
  *     generated
  * @param options the options of {@code aplomb db set}
@@ -39,6 +39,11 @@ public record Database(
     /** Returns the name of the secret with the password. */
     public String secret() {
         return passwordSecret.orElse("database-password");
+    }
+
+    /** Returns the name of the secret with the password of any database's owner. */
+    public String secret(String database) {
+        return database.equals(name) ? secret() : "database-password-" + database;
     }
 
     /** Returns the scheme of the engine's URLs, which is also its JDBC subprotocol. */

@@ -52,6 +52,15 @@ public record Platform(
         return applications.stream().flatMap(each -> each.on().stream()).distinct().toList();
     }
 
+    /** Returns the applications' databases, other than the one that the replica set begins with. */
+    public List<String> otherDatabases() {
+        return applications.stream()
+                .flatMap(each -> each.database().stream())
+                .filter(each -> !each.equals(database.orElseThrow().name()))
+                .distinct()
+                .toList();
+    }
+
     /** Returns whether this is the recovery site. */
     public boolean isRecoverySite() {
         return link.filter(each -> !each.main()).isPresent();

@@ -16,9 +16,6 @@ public sealed interface Program {
         };
     }
 
-    /** The account and the environment variables of a process that Aplomb starts itself. */
-    record Launch(String user, Map<String, String> environment) {}
-
     /**
      * A web archive in Apache Tomcat.
      *
@@ -32,7 +29,7 @@ public sealed interface Program {
             Optional<String> javaHome,
             Optional<String> javaOptions,
             String alive,
-            Launch launch)
+            Map<String, String> environment)
             implements Program {
         /** Returns whether Tomcat itself is copied to the machines. */
         public boolean hasLocalHome() {
@@ -45,7 +42,8 @@ public sealed interface Program {
      *
      * @param files the local path of its files
      */
-    record Command(String line, Optional<String> files, Launch launch) implements Program {}
+    record Command(String line, Optional<String> files, Map<String, String> environment)
+            implements Program {}
 
     /** A systemd unit or an init script. */
     record Service(String unit) implements Program {}

@@ -4,8 +4,11 @@ import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.databases.model.Engine;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.compile.Operation;
 import io.aplomb.platform.compile.Operations;
+import io.aplomb.platform.model.Account;
+import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.SharedFiles;
@@ -31,25 +34,80 @@ record DataSteps(Draft draft) {
             operations
                     .databaseOptions(
                             !draft.observed.entry(Operations.DATABASE + "-options").isEmpty())
-                    .ifPresent(this::options);
+                    .ifPresent(this::performInSet);
+            operations.otherDatabases().forEach(this::performInSet);
         }
+        draft.observed
+                .database()
+                .flatMap(_ -> platform().database())
+                .ifPresent(this::confirmOtherDatabases);
         operations.volume().ifPresent(this::volume);
-        platform()
-                .files()
-                .ifPresent(
-                        files ->
-                                draft.own(
-                                        "files-owner",
-                                        platform().applicationMachines().getFirst(),
-                                        files.mount(),
-                                        List.of(files.owner())));
+        platform().files().ifPresent(this::directories);
         platform().backups().flatMap(_ -> platform().files()).ifPresent(this::firstFile);
     }
 
-    /** For a new database, the journal has at most the options of an earlier one. */
-    private void options(Operation options) {
-        if (!draft.perform(options) && draft.observed.database().isEmpty()) {
-            draft.changes.add(new Step.Perform(options));
+    /**
+     * A second application changes the default of the first, which must not lose its data unawares.
+     */
+    private void confirmOtherDatabases(Database set) {
+        List<Instance> known = Instance.all(draft.observed.cib());
+        for (Application application : platform().applications()) {
+            Optional<String> wanted = application.database();
+            known.stream()
+                    .filter(each -> each.application().equals(application.name()))
+                    .map(each -> each.database().orElse(set.name()))
+                    .filter(used -> wanted.isPresent() && !wanted.get().equals(used))
+                    .findFirst()
+                    .ifPresent(
+                            used ->
+                                    draft.confirmations.add(
+                                            new Plan.Confirmation(
+                                                    "database:" + application.name(),
+                                                    "%1$s gets the database %2$s, and its data stays in %3$s (to keep that one, give it 'database: %3$s')"
+                                                            .formatted(
+                                                                    application.name(),
+                                                                    wanted.orElseThrow(),
+                                                                    used))));
+        }
+    }
+
+    /** The standby site gets the directories with its copy of the files, which is read-only. */
+    private void directories(SharedFiles files) {
+        String key = "files-owner";
+        String before = draft.observed.entry(key);
+        String root = Account.ROOT.name();
+        boolean active = Health.isActive(draft.observed.snapshot());
+        if (!active && !before.isEmpty()) {
+            return;
+        }
+        if (!before.isEmpty()
+                && before.endsWith(" " + root) != files.owner().orElse(root).equals(root)) {
+            draft.confirmations.add(
+                    new Plan.Confirmation(
+                            "files:owner",
+                            "the applications get other directories in %s, to which you must move their files"
+                                    .formatted(files.mount())));
+        }
+        draft.own(
+                key,
+                platform().applicationMachines().getFirst(),
+                files.mount(),
+                List.of(files.owner().orElse(root)));
+        if (active && files.owner().isEmpty()) {
+            for (Application each : platform().applications()) {
+                draft.own(
+                        key + ":" + each.name(),
+                        each.on().getFirst(),
+                        files.directory(each),
+                        List.of(each.account().name()));
+            }
+        }
+    }
+
+    /** For a new replica set, the journal has at most the entries of an earlier one. */
+    private void performInSet(Operation operation) {
+        if (!draft.perform(operation) && draft.observed.database().isEmpty()) {
+            draft.changes.add(new Step.Perform(operation));
         }
     }
 

@@ -93,8 +93,9 @@ final class Draft {
 
     /** Adds the step that gives a directory to an account, unless that was done before. */
     void own(String key, String machine, String path, List<String> owners) {
-        if (!observed.entry(key).equals(path)) {
-            changes.add(new Step.OwnDirectory(key, machine, path, owners));
+        Step.OwnDirectory step = new Step.OwnDirectory(key, machine, path, owners);
+        if (!observed.entry(key).equals(step.entry())) {
+            changes.add(step);
         }
     }
 }

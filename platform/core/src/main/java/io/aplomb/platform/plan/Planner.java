@@ -4,11 +4,10 @@ import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Operation;
 import io.aplomb.platform.compile.Operations;
-import io.aplomb.platform.model.Database;
+import io.aplomb.platform.compile.Requirement;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.SiteLink;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -18,7 +17,7 @@ import java.util.TreeSet;
  * <p>Everything is added before it is used, and removed after its last use:
  *
  * <pre>
- *  machines, secrets, copies of files
+ *  machines, secrets, accounts, copies of files
  *    -> database, volume -> routes to the database -> new instances -> changed instances
  *    -> balancers -> address -> former balancers -> former instances and their routes
  *    -> former data services
@@ -68,6 +67,7 @@ final class Planner {
         InstanceSteps instances = new InstanceSteps(draft);
         FileSteps files = new FileSteps(draft);
         secrets();
+        accounts();
         uploads();
         data.create();
         boolean shared = isShared() && performAll(operations.siteData(desired.secrets()));
@@ -142,15 +142,29 @@ final class Planner {
         Set<String> missing = new TreeSet<>(desired.siteSecrets());
         missing.addAll(platform.isRecoverySite() ? Set.of() : desired.secrets());
         missing.removeAll(observed.secrets());
-        Optional<String> generated =
-                platform.database()
-                        .filter(each -> each.passwordSecret().isEmpty())
-                        .map(Database::secret);
+        Set<String> generated = new TreeSet<>();
+        platform.database()
+                .ifPresent(
+                        database -> {
+                            database.passwordSecret()
+                                    .ifPresentOrElse(
+                                            _ -> {}, () -> generated.add(database.secret()));
+                            platform.otherDatabases()
+                                    .forEach(name -> generated.add(database.secret(name)));
+                        });
         for (String name : missing) {
             draft.changes.add(
-                    inLab || generated.equals(Optional.of(name))
+                    inLab || generated.contains(name)
                             ? new Step.GenerateSecret(name)
                             : Step.Run.of("ask for the secret " + name, "secret", "set", name));
+        }
+    }
+
+    private void accounts() {
+        for (String machine : platform.applicationMachines()) {
+            desired.accounts(machine).stream()
+                    .filter(each -> !observed.has(machine, Requirement.sign(each)))
+                    .forEach(each -> draft.changes.add(new Step.CreateAccount(machine, each)));
         }
     }
 

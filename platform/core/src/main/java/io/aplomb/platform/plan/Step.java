@@ -5,6 +5,7 @@ import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.compile.Operation;
 import io.aplomb.platform.compile.Operations;
+import io.aplomb.platform.model.Account;
 import java.util.List;
 import java.util.Optional;
 
@@ -90,6 +91,15 @@ public sealed interface Step {
         }
     }
 
+    /** Creates an application's account on a machine, with its group and its home directory. */
+    record CreateAccount(String machine, Account account) implements Step {
+        @Override
+        public String description() {
+            return "create the account %s (%d) on %s"
+                    .formatted(account.name(), account.id().orElseThrow(), machine);
+        }
+    }
+
     /** Copies a file or directory to a machine. */
     record Upload(String machine, Artifact artifact) implements Step {
         @Override
@@ -99,12 +109,18 @@ public sealed interface Step {
     }
 
     /**
-     * Creates a directory if necessary, gives it to an account, and records that in the journal.
+     * Creates a directory if necessary, gives it to an account, closes it to all others, and
+     * records that in the journal.
      *
      * @param owners the first of these accounts that exists
      */
     record OwnDirectory(String key, String machine, String path, List<String> owners)
             implements Step {
+        /** Returns its entry in the journal. */
+        public String entry() {
+            return path + " " + owners.getFirst();
+        }
+
         @Override
         public String description() {
             return "give %s:%s to the account %s".formatted(machine, path, owners.getFirst());

@@ -85,6 +85,10 @@ class PlatformReaderTest {
                     command: server | command: a, spare: w | w does not run web
                     command: server | command: a, health: "/a\\nb" | is not valid for 'health'
                     command: server} | command: a};  api: {on: n1, command: b, port: 1} | web and api would receive the same requests
+                    command: server} | command: a};  mysql: {on: n1, command: b, port: 1, path: /m} | the database name 'mysql' is reserved
+                    command: server} | command: a};  cev: {on: n1, command: b, port: 1, path: /m} | the accounts of web and cev would have the same number
+                    command: server | service: a, database: b | 'database' applies only to tomcat and command and agent
+                    witness: w | witness: w;files: {on: [n1, n2], disk: /d, mount: /m, owner: www} | the account of web could not use the shared files of www
                     web: | database: | the name 'database' is reserved
                     100} | 100, haproxy: own, cache: true} | 'cache' has no effect with your own 'haproxy'
                     100} | 100, tls: {acme: a@example.org}} | 'tls' needs either 'certificate', or 'acme' and 'domains'

@@ -46,12 +46,16 @@ record StepRunner(
                     cluster.run(List.of("secret", "set", it.name()), Map.of("-", randomText()));
             case Step.AwaitDatabase _ ->
                     cluster.await(DATABASE_LIMIT, () -> Health.databaseProblem(cluster.snapshot()));
+            case Step.CreateAccount it -> cluster.machine(it.machine()).createAccount(it.account());
             case Step.Upload it ->
                     cluster.machine(it.machine())
-                            .upload(source.resolve(it.artifact().source()), it.artifact().digest());
+                            .upload(
+                                    source.tree(it.artifact().source()),
+                                    it.artifact().reader(),
+                                    it.artifact().digest());
             case Step.OwnDirectory it -> {
                 cluster.machine(it.machine()).own(it.path(), it.owners());
-                cluster.local().record(it.key(), it.path());
+                cluster.local().record(it.key(), it.entry());
             }
             case Step.CreateFile it -> {
                 cluster.machine(it.machine()).createFile(it.path());

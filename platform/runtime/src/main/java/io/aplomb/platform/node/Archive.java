@@ -1,5 +1,6 @@
 package io.aplomb.platform.node;
 
+import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.file.AtomicFile;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -7,10 +8,8 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -18,22 +17,23 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.HexFormat;
-import java.util.List;
-import java.util.stream.Stream;
+import java.util.Set;
 
 /**
  * The form in which a file or directory travels to the machines. Unlike ZIP and tar it has no times
- * and no owners, so equal contents give equal bytes. Symbolic links are followed.
+ * and no owners, so equal contents give equal bytes.
  *
- * <p>Each entry has its kind in a byte and its path in modified UTF-8; a file then has its size in
- * eight bytes, and its contents.
+ * <p>It begins with the name of the account that may read the copy. Each entry then has its kind in
+ * a byte, and its path. A file continues with its size in eight bytes and its contents, and a
+ * symbolic link with its target. Texts are in modified UTF-8.
  */
 public final class Archive {
     private static final int DIRECTORY = 'd';
     private static final int FILE = 'f';
     private static final int PROGRAM = 'x';
+    private static final int LINK = 'l';
 
     /** The digest names versions, and is no defense against an attacker: only root can upload. */
     private static final int DIGEST_BYTES = 8;
@@ -43,9 +43,9 @@ public final class Archive {
     private Archive() {}
 
     /** Returns the digest of the archive of a file or directory. */
-    public static String digest(Path source) throws IOException {
+    public static String digest(SourceTree source, String reader) throws IOException {
         DigestOutputStream out = digesting();
-        write(source, out);
+        write(source, reader, out);
         return text(out);
     }
 
@@ -68,62 +68,78 @@ public final class Archive {
         return HexFormat.of().formatHex(out.getMessageDigest().digest(), 0, DIGEST_BYTES);
     }
 
-    /** Writes the archive of a source, whose path is absolute and normalized. */
-    static void write(Path source, OutputStream target) throws IOException {
-        Path parent = source.resolve("..").normalize();
+    static void write(SourceTree source, String reader, OutputStream target) throws IOException {
         DataOutputStream out = new DataOutputStream(target);
-        for (Path each : walk(source)) {
-            boolean directory = Files.isDirectory(each);
-            if (!directory && !Files.isRegularFile(each)) {
-                throw new IOException(each + " is neither a file nor a directory");
-            }
-            out.writeByte(directory ? DIRECTORY : Files.isExecutable(each) ? PROGRAM : FILE);
-            out.writeUTF(parent.relativize(each).toString());
-            if (!directory) {
-                long size = Files.size(each);
-                out.writeLong(size);
-                try (InputStream in = Files.newInputStream(each)) {
-                    copy(in, out, size);
-                }
-            }
+        out.writeUTF(reader);
+        source.walk(new Writer(out));
+    }
+
+    private record Writer(DataOutputStream out) implements SourceTree.Visitor {
+        private void begin(int kind, Path entry) throws IOException {
+            out.writeByte(kind);
+            out.writeUTF(entry.toString());
+        }
+
+        @Override
+        public void directory(Path entry) throws IOException {
+            begin(DIRECTORY, entry);
+        }
+
+        @Override
+        public void file(Path entry, boolean executable, long sizeBytes, InputStream contents)
+                throws IOException {
+            begin(executable ? PROGRAM : FILE, entry);
+            out.writeLong(sizeBytes);
+            copy(contents, out, sizeBytes);
+        }
+
+        @Override
+        public void link(Path entry, Path target) throws IOException {
+            begin(LINK, entry);
+            out.writeUTF(target.toString());
         }
     }
 
-    private static List<Path> walk(Path source) throws IOException {
-        try (Stream<Path> all = Files.walk(source, FileVisitOption.FOLLOW_LINKS)) {
-            return all.sorted().toList();
-        } catch (UncheckedIOException unreadable) {
-            throw new IOException(
-                    "cannot read " + source + ": " + unreadable.getMessage(), unreadable);
-        }
-    }
-
-    /** Extracts an archive into an empty directory, on disk, and readable by all users. */
+    /**
+     * Extracts an archive into an empty, private directory, and flushes it to disk. The files stay
+     * root's. Only the reader's group can then enter the directory.
+     */
     static void extract(InputStream archive, Path directory) throws IOException {
         DataInputStream in = new DataInputStream(archive);
-        List<Path> directories = new ArrayList<>(List.of(directory));
+        SystemAccount reader = SystemAccount.named(in.readUTF());
+        Set<Path> directories = new HashSet<>(Set.of(directory));
         for (int kind = in.read(); kind >= 0; kind = in.read()) {
             Path path = directory.resolve(in.readUTF()).normalize();
-            if (!path.startsWith(directory)) {
+            if (!directories.contains(path.getParent())) {
                 throw new IOException("the archive has a path outside its directory");
             }
-            if (kind == DIRECTORY) {
-                directories.add(Files.createDirectory(path));
-            } else {
-                try (FileChannel file =
-                        FileChannel.open(
-                                path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-                    copy(in, Channels.newOutputStream(file), in.readLong());
-                    file.force(true);
-                }
+            switch (kind) {
+                case LINK -> Files.createSymbolicLink(path, Path.of(in.readUTF()));
+                case DIRECTORY -> directories.add(permit(Files.createDirectory(path), "rwxr-xr-x"));
+                default -> extractFile(in, path, kind == FILE ? "rw-r--r--" : "rwxr-xr-x");
             }
-            Files.setPosixFilePermissions(
-                    path,
-                    PosixFilePermissions.fromString(kind == FILE ? "rw-r--r--" : "rwxr-xr-x"));
+        }
+        if (reader.switched()) {
+            Files.setAttribute(directory, "unix:gid", reader.gid());
+            permit(directory, "rwxr-x---");
         }
         for (Path each : directories) {
             AtomicFile.syncDirectory(each);
         }
+    }
+
+    private static void extractFile(DataInputStream in, Path path, String permissions)
+            throws IOException {
+        try (FileChannel file =
+                FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+            copy(in, Channels.newOutputStream(file), in.readLong());
+            permit(path, permissions);
+            file.force(true);
+        }
+    }
+
+    private static Path permit(Path path, String permissions) throws IOException {
+        return Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(permissions));
     }
 
     private static void copy(InputStream in, OutputStream out, long size) throws IOException {

@@ -1,5 +1,6 @@
 package io.aplomb.platform.node;
 
+import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.probe.Endpoint;
 import io.aplomb.host.probe.HttpProbe;
 import io.aplomb.host.process.ProcessRunner;
@@ -12,7 +13,10 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,8 +24,7 @@ import java.util.regex.Pattern;
 /** The questions and small changes of the platform commands that concern this machine. */
 final class LocalSystem {
     /** The search path of resource agents. */
-    private static final String PATH =
-            "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+    static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
     private static final int CHECK_TIMEOUT_MS = 2_000;
     private static final int BAD_REQUEST = 400;
@@ -29,13 +32,22 @@ final class LocalSystem {
     private LocalSystem() {}
 
     /** Returns those {@linkplain Requirement#anyOf signs} that this machine has. */
-    static List<String> present(List<String> signs) {
-        return signs.stream().filter(LocalSystem::has).toList();
+    static List<String> present(List<String> signs) throws IOException {
+        List<String> found = new ArrayList<>();
+        for (String each : signs) {
+            if (has(each)) {
+                found.add(each);
+            }
+        }
+        return found;
     }
 
-    private static boolean has(String sign) {
+    private static boolean has(String sign) throws IOException {
         if (sign.startsWith(Requirement.USER)) {
-            return UserDatabase.user(sign.substring(Requirement.USER.length())).isPresent();
+            String[] account = sign.substring(Requirement.USER.length()).split(":", 2);
+            return account.length == 1
+                    ? UserDatabase.user(account[0]).isPresent()
+                    : Accounts.exists(account[0], Integer.parseInt(account[1]));
         }
         if (!sign.startsWith("/")) {
             return ProcessRunner.find(sign, PATH).isPresent();
@@ -59,24 +71,57 @@ final class LocalSystem {
         }
     }
 
+    /**
+     * Creates a directory and its parents unless they exist, so that all accounts can enter them
+     * whatever the daemon's umask.
+     *
+     * @throws IOException if an account other than root can change what it contains
+     */
+    static void createRootDirectory(Path directory) throws IOException {
+        SystemAccount other = SystemAccount.controlling(directory);
+        if (other.switched()) {
+            throw new IOException(
+                    "the account %s controls %s; give that directory and its parents to root"
+                            .formatted(other.name(), directory));
+        }
+        if (!Files.isDirectory(directory)) {
+            createRootDirectory(Objects.requireNonNull(directory.getParent()));
+            Files.setPosixFilePermissions(
+                    Files.createDirectory(directory), PosixFilePermissions.fromString("rwxr-xr-x"));
+        }
+    }
+
+    /**
+     * A directory of root's holds those of other accounts, which must be able to pass through it.
+     */
     static void own(Path directory, List<String> accounts) throws IOException {
-        UserDatabase.User owner =
-                accounts.stream()
-                        .flatMap(name -> UserDatabase.user(name).stream())
-                        .findFirst()
-                        .orElseThrow(
-                                () ->
-                                        new IOException(
-                                                "there is no account " + accounts.getFirst()));
-        Files.createDirectories(directory);
-        Files.setAttribute(directory, "unix:uid", owner.id(), LinkOption.NOFOLLOW_LINKS);
-        Files.setAttribute(directory, "unix:gid", owner.group(), LinkOption.NOFOLLOW_LINKS);
+        SystemAccount owner =
+                SystemAccount.named(
+                        accounts.stream()
+                                .filter(name -> UserDatabase.user(name).isPresent())
+                                .findFirst()
+                                .orElse(accounts.getFirst()));
+        createRootDirectory(Objects.requireNonNull(directory.getParent()));
+        if (!Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
+            Files.createDirectory(directory);
+        } else if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
+            throw new IOException(directory + " is not a directory; move it away");
+        }
+        Files.setAttribute(directory, "unix:uid", owner.uid(), LinkOption.NOFOLLOW_LINKS);
+        Files.setAttribute(directory, "unix:gid", owner.gid(), LinkOption.NOFOLLOW_LINKS);
+        Files.setPosixFilePermissions(
+                directory,
+                PosixFilePermissions.fromString(owner.switched() ? "rwx------" : "rwx--x--x"));
     }
 
     static void createFile(Path file) throws IOException {
-        if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-            Files.createFile(file);
-        }
+        SystemAccount.controlling(file)
+                .run(
+                        () -> {
+                            if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+                                Files.createFile(file);
+                            }
+                        });
     }
 
     /** Makes the same request as the balancers' health check. */

@@ -2,13 +2,13 @@ package io.aplomb.platform.node;
 
 import io.aplomb.host.control.MachineService;
 import io.aplomb.host.control.PlatformJson;
+import io.aplomb.platform.model.Account;
 import io.aplomb.platform.model.SharedFiles;
 import io.aplomb.platform.node.PlatformService.Request;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -77,9 +77,9 @@ public record MachineClient(MachineService transport) {
     }
 
     /** Copies a file or directory to the machine, where it appears completely or not at all. */
-    public void upload(Path source, String digest) throws IOException {
+    public void upload(SourceTree source, String reader, String digest) throws IOException {
         try (OutputStream out = new BufferedOutputStream(new Chunks(digest), CHUNK_BYTES)) {
-            Archive.write(source, out);
+            Archive.write(source, reader, out);
         }
         send(Request.UNPACK, List.of(digest));
     }
@@ -112,7 +112,17 @@ public record MachineClient(MachineService transport) {
         send(Request.PRUNE, List.copyOf(kept));
     }
 
-    /** Creates a directory if necessary, and gives it to the first of the accounts that exists. */
+    /** Creates an application's own account, unless it exists. */
+    public void createAccount(Account account) throws IOException {
+        send(
+                Request.ACCOUNT,
+                List.of(account.name(), Integer.toString(account.id().orElseThrow())));
+    }
+
+    /**
+     * Creates a directory if necessary, and gives it to the first of the accounts that exists,
+     * alone.
+     */
     public void own(String directory, List<String> accounts) throws IOException {
         send(Request.OWN, Stream.concat(Stream.of(directory), accounts.stream()).toList());
     }

@@ -31,6 +31,7 @@ public final class PlatformService implements DaemonService {
         APPEND,
         UNPACK,
         PRUNE,
+        ACCOUNT,
         OWN,
         CREATE_FILE,
         CHECK,
@@ -85,6 +86,8 @@ public final class PlatformService implements DaemonService {
                                 Base64.getDecoder().decode(arguments.get(2)));
                 case UNPACK -> releases.unpack(arguments.getFirst());
                 case PRUNE -> releases.prune(Set.copyOf(arguments));
+                case ACCOUNT ->
+                        Accounts.create(arguments.get(0), Integer.parseInt(arguments.get(1)));
                 case OWN ->
                         LocalSystem.own(
                                 Path.of(arguments.getFirst()),

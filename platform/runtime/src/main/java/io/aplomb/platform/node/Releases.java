@@ -7,9 +7,9 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -34,22 +34,13 @@ final class Releases {
     /** Adds bytes to an archive. The offset 0 begins it again. */
     synchronized void append(String digest, long offset, byte[] bytes) throws IOException {
         Path archive = path(digest, ".archive");
-        createReadable(root);
+        LocalSystem.createRootDirectory(root);
         if (offset == 0) {
-            Files.write(archive, bytes);
+            AtomicFile.write(archive, bytes, AtomicFile.Mode.PRIVATE, AtomicFile.Option.NO_SYNC);
         } else if (Files.size(archive) == offset) {
             Files.write(archive, bytes, StandardOpenOption.APPEND);
         } else {
             throw new IOException("a part of the copy is missing");
-        }
-    }
-
-    /** The daemon's umask must not keep the applications' accounts out. */
-    private static void createReadable(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            createReadable(Objects.requireNonNull(directory.getParent()));
-            Files.setPosixFilePermissions(
-                    Files.createDirectory(directory), PosixFilePermissions.fromString("rwxr-xr-x"));
         }
     }
 
@@ -62,7 +53,10 @@ final class Releases {
                 throw new IOException("the files have changed while they were being copied");
             }
             delete(partial);
-            createReadable(partial);
+            Files.createDirectory(
+                    partial,
+                    PosixFilePermissions.asFileAttribute(
+                            PosixFilePermissions.fromString("rwx------")));
             try (InputStream in = new BufferedInputStream(Files.newInputStream(archive))) {
                 Archive.extract(in, partial);
             }
@@ -73,7 +67,9 @@ final class Releases {
         }
     }
 
-    /** Removes the other releases, and the remains of interrupted copies. */
+    /**
+     * Removes the other releases, the remains of interrupted copies, and copies that all can read.
+     */
     synchronized void prune(Set<String> kept) throws IOException {
         if (!Files.isDirectory(root)) {
             return;
@@ -84,7 +80,7 @@ final class Releases {
         }
         for (Path each : all) {
             String name = root.relativize(each).toString();
-            if (DIGEST.matcher(name).lookingAt() && !kept.contains(name)) {
+            if (DIGEST.matcher(name).lookingAt() && (!kept.contains(name) || isPublic(each))) {
                 // Under its digest, a release is complete or absent.
                 Path doomed = each.resolveSibling(name + ".removed");
                 delete(doomed);
@@ -93,6 +89,10 @@ final class Releases {
                 }
             }
         }
+    }
+
+    private static boolean isPublic(Path release) throws IOException {
+        return Files.getPosixFilePermissions(release).contains(PosixFilePermission.OTHERS_EXECUTE);
     }
 
     private static void delete(Path tree) throws IOException {

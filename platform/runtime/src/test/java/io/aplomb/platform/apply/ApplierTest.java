@@ -87,6 +87,8 @@ class ApplierTest {
                         "form the cluster portal of n1, n2, n3",
                         "add w as the witness",
                         "generate the secret database-password",
+                        "create the account app-web (63388) on n1",
+                        "create the account app-web (63388) on n2",
                         "copy web to n1",
                         "copy web to n2",
                         "set up the database on n1, n2",
@@ -346,6 +348,7 @@ class ApplierTest {
 
         assertThat(apply(moved))
                 .containsExactly(
+                        "create the account app-web (63388) on n3",
                         "copy web to n3",
                         "install haproxy.cfg on n3",
                         "start web-n3-8080",
@@ -494,6 +497,51 @@ class ApplierTest {
                 .containsSubsequence(
                         mounts, "start web-n3-8080", "stop and remove web-n1-8080", mounts);
         assertConverged(moved);
+    }
+
+    @Test
+    void secondApplication_getsItsOwnAccountCopyAndDatabase_andTheFirstKeepsItsData()
+            throws Exception {
+        apply(SMALL);
+        String two =
+                SMALL.replace(
+                        "database:",
+                        "  my-blog: {on: n1, files: web, command: ./server, port: 81, path: /b}\ndatabase:");
+
+        assertThatThrownBy(() -> apply(two))
+                .hasMessageContainingAll("'database: portal'", "--confirm database:web");
+        assertThat(cluster.log).isEmpty();
+
+        String kept = two.replace("web: {", "web: {database: portal, ");
+        assertThat(apply(kept))
+                .containsSubsequence(
+                        "generate the secret database-password-my_blog",
+                        "copy web to n1",
+                        "create the database my_blog and its owner",
+                        "start my-blog-n1-81")
+                .noneMatch(step -> step.contains("web-n"));
+        assertThat(cluster.configuration()).contains("app-my-blog", "DATABASE_USER=my_blog");
+        assertConverged(kept);
+    }
+
+    @Test
+    void sharedFiles_areDividedByApplication_andAnOwnerNeedsConfirmation() throws Exception {
+        String shared = SMALL + "files: {on: [n1, n2], disk: /bricks, mount: /srv/documents}\n";
+        assertThat(apply(shared))
+                .containsSubsequence(
+                        "give n1:/srv/documents to the account root",
+                        "give n1:/srv/documents/web to the account app-web",
+                        "start web-n1-8080");
+        assertThat(cluster.configuration()).contains("FILES=/srv/documents/web ");
+        String owned =
+                shared.replace("disk:", "owner: www, disk:").replace("web: {", "web: {user: www, ");
+
+        assertThatThrownBy(() -> apply(owned)).hasMessageContaining("--confirm files:owner");
+
+        confirmed.add("files:owner");
+        apply(owned);
+        assertThat(cluster.configuration()).contains("FILES=/srv/documents ");
+        assertConverged(owned);
     }
 
     @Test

@@ -98,6 +98,9 @@ final class FakeCluster implements Cluster {
     private final Set<String> destinations = new HashSet<>();
     private boolean hasVolume;
 
+    /** The applications' accounts, as the machine and the sign. */
+    private final Set<String> accounts = new HashSet<>();
+
     /** The time at which the last request ends, for each server in maintenance. */
     private final Map<String, Long> drainedAtMs = new HashMap<>();
 
@@ -366,6 +369,10 @@ final class FakeCluster implements Cluster {
                                     each.startsWith(machine + " ")
                                             && !arguments.contains(
                                                     each.substring(machine.length() + 1)));
+            case "ACCOUNT" ->
+                    change(
+                            "account on " + machine,
+                            () -> accounts.add(machine + " user:" + String.join(":", arguments)));
             case "CREATE_FILE" -> change("create " + arguments, () -> {});
             case "OWN" -> change("own " + arguments, () -> {});
             default -> assertThat(request).isIn("APPEND", "CONNECTIONS");
@@ -374,6 +381,9 @@ final class FakeCluster implements Cluster {
     }
 
     private boolean has(String machine, String sign) {
+        if (sign.startsWith("user:app-")) {
+            return accounts.contains(machine + " " + sign);
+        }
         Matcher release = RELEASE.matcher(sign);
         return release.lookingAt()
                 ? releases.contains(machine + " " + release.group(1))
@@ -411,6 +421,10 @@ final class FakeCluster implements Cluster {
                 }
                 assertThat(secrets).contains(option(command, "--password-secret"));
                 databaseNodes.addAll(List.of(option(command, "--nodes").split(",", -1)));
+            }
+            case "db create" -> {
+                assertThat(databaseNodes).isNotEmpty();
+                assertThat(secrets).contains(option(command, "--password-secret"));
             }
             case "db add" -> databaseNodes.add(command.get(3));
             case "volume create" -> {

@@ -16,6 +16,7 @@ import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.LocalFiles;
 import io.aplomb.platform.file.PlatformReader;
+import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.PlatformFile;
 import io.aplomb.platform.plan.Observed;
@@ -26,10 +27,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -141,18 +143,18 @@ class ExamplesTest {
     }
 
     private static Desired compile(Platform site, String haproxy) {
-        Map<String, Artifact> artifacts = new HashMap<>();
-        site.applications().stream()
-                .flatMap(each -> each.program().localPaths().stream())
-                .forEach(
-                        path ->
-                                artifacts.put(
-                                        path,
-                                        new Artifact(
-                                                path,
-                                                "DIGEST",
-                                                path.replaceFirst(".*/", ""),
-                                                !path.endsWith(".war"))));
+        Set<Artifact> artifacts = new HashSet<>();
+        for (Application each : site.applications()) {
+            for (String path : each.program().localPaths()) {
+                artifacts.add(
+                        new Artifact(
+                                path,
+                                each.account().name(),
+                                "DIGEST",
+                                path.replaceFirst(".*/", ""),
+                                !path.endsWith(".war")));
+            }
+        }
         return Desired.of(
                 site, new LocalFiles(artifacts, Map.of("own.vcl", "vcl 4.1;", "own.cfg", haproxy)));
     }

@@ -83,7 +83,7 @@ class PlatformCommandsTest {
                 .contains(
                         "assumes empty machines",
                         "start web-b-8080",
-                        "it needs the account nobody, the program server, the package postgresql");
+                        "it needs the program useradd, the program server, the package postgresql");
     }
 
     @Test

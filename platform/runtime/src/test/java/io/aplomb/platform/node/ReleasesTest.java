@@ -3,6 +3,7 @@ package io.aplomb.platform.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aplomb.host.account.SystemAccount;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
@@ -20,6 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the way of an application's files from the client to a machine's directory. */
 class ReleasesTest {
+    private static final String READER = "nobody";
+
     @TempDir private Path directory;
     private Path source;
     private Path root;
@@ -52,14 +55,80 @@ class ReleasesTest {
                         });
     }
 
-    @Test
-    void upload_arrivesWhole_andReadableByOtherAccounts() throws IOException {
-        String digest = Archive.digest(source);
+    private static SourceTree tree(Path path) {
+        return new SourceTree(path, String.valueOf(path.getFileName()));
+    }
 
-        client.upload(source, digest);
+    private static String digest(Path path) throws IOException {
+        return Archive.digest(tree(path), READER);
+    }
+
+    private void upload(Path path, String digest) throws IOException {
+        client.upload(tree(path), READER, digest);
+    }
+
+    private static String mode(Path path) throws IOException {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
+    }
+
+    @Test
+    void copy_isClosedToOtherAccounts_alsoOnItsWay() throws IOException {
+        String digest = digest(source);
+        releases.append(digest, 0, new byte[1]);
+        assertThat(mode(root.resolve(digest + ".archive"))).isEqualTo("rw-------");
+
+        upload(source, digest);
+
+        assertThat(mode(root.resolve(digest))).endsWith("---");
+        assertThat(Files.getAttribute(root.resolve(digest), "unix:gid"))
+                .isEqualTo(SystemAccount.named(READER).gid());
+        assertThat(Archive.digest(tree(source), "daemon")).isNotEqualTo(digest);
+    }
+
+    @Test
+    void links_stayLinks_andTheirTargetsAreNotRead() throws IOException {
+        Path secret = Files.writeString(directory.resolve("secret"), "first");
+        Files.createSymbolicLink(source.resolve("lib/inside"), Path.of("../run"));
+        Files.createSymbolicLink(source.resolve("lib/absolute"), source.resolve("run"));
+        Files.createSymbolicLink(source.resolve("lib/loop"), Path.of(".."));
+        Files.createSymbolicLink(source.resolve("outside"), secret);
+        String digest = digest(source);
+        Files.writeString(secret, "second");
+
+        upload(source, digest);
 
         Path copy = root.resolve(digest).resolve("app");
-        assertThat(Archive.digest(copy)).isEqualTo(digest);
+        assertThat(Files.readSymbolicLink(copy.resolve("lib/inside"))).hasToString("../run");
+        assertThat(copy.resolve("lib/absolute").toRealPath()).isEqualTo(copy.resolve("run"));
+        assertThat(Files.readSymbolicLink(copy.resolve("outside"))).isEqualTo(secret);
+        releases.prune(Set.of());
+        assertThat(secret).hasContent("second");
+    }
+
+    @Test
+    void relativeLinkOutOfTheDirectory_isRefusedByName() throws IOException {
+        Files.createSymbolicLink(source.resolve("lib/up"), Path.of("../../secret"));
+
+        assertThatThrownBy(() -> digest(source)).hasMessageContainingAll("lib/up", "leads out of");
+    }
+
+    @Test
+    void linkOnTheWayToTheDirectory_isNotFollowed() throws IOException {
+        Path link = Files.createSymbolicLink(directory.resolve("link"), source);
+
+        assertThatThrownBy(() -> digest(link)).hasMessageContaining("is a symbolic link");
+        assertThatThrownBy(() -> digest(link.resolve("lib")))
+                .hasMessageContaining("is a symbolic link");
+    }
+
+    @Test
+    void upload_arrivesWhole_withItsProgramsExecutable() throws IOException {
+        String digest = digest(source);
+
+        upload(source, digest);
+
+        Path copy = root.resolve(digest).resolve("app");
+        assertThat(digest(copy)).isEqualTo(digest);
         assertThat(
                         PosixFilePermissions.toString(
                                 Files.getPosixFilePermissions(copy.resolve("run"))))
@@ -69,30 +138,29 @@ class ReleasesTest {
 
     @Test
     void digest_followsTheContents_notTheTimes() throws IOException {
-        String digest = Archive.digest(source);
+        String digest = digest(source);
 
         Files.setLastModifiedTime(source.resolve("run"), FileTime.fromMillis(0));
-        assertThat(Archive.digest(source)).isEqualTo(digest);
+        assertThat(digest(source)).isEqualTo(digest);
 
         Files.move(source.resolve("run"), source.resolve("start"));
-        assertThat(Archive.digest(source)).isNotEqualTo(digest);
+        assertThat(digest(source)).isNotEqualTo(digest);
     }
 
     @Test
     void filesThatChangeAfterThePlan_areRefused() throws IOException {
-        String digest = Archive.digest(source);
+        String digest = digest(source);
         Files.writeString(source.resolve("run"), "other");
 
-        assertThatThrownBy(() -> client.upload(source, digest))
-                .hasMessageContaining("have changed");
+        assertThatThrownBy(() -> upload(source, digest)).hasMessageContaining("have changed");
         assertThat(root).isEmptyDirectory();
     }
 
     @Test
     void prune_keepsTheNamedReleasesAndForeignFiles() throws IOException {
-        String kept = Archive.digest(source.resolve("run"));
-        client.upload(source.resolve("run"), kept);
-        client.upload(source, Archive.digest(source));
+        String kept = digest(source.resolve("run"));
+        upload(source.resolve("run"), kept);
+        upload(source, digest(source));
         releases.append("0123456789abcdef", 0, new byte[1]);
         Files.writeString(root.resolve("notes"), "");
 
@@ -104,6 +172,7 @@ class ReleasesTest {
     @Test
     void pathsOutsideTheDirectory_areRefused() throws IOException {
         ByteArrayOutputStream archive = new ByteArrayOutputStream();
+        new DataOutputStream(archive).writeUTF(READER);
         archive.write('d');
         new DataOutputStream(archive).writeUTF("../escaped");
 

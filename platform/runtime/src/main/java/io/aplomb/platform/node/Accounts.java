@@ -1,0 +1,86 @@
+package io.aplomb.platform.node;
+
+import io.aplomb.host.account.SystemAccount;
+import io.aplomb.host.process.ProcessRunner;
+import io.aplomb.linux.UserDatabase;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The applications' own accounts on this machine. A lab without root has only one user, which then
+ * stands for all of them.
+ */
+final class Accounts {
+    private static final Path HOMES = Path.of("/srv/aplomb/home");
+
+    /** The programs wait up to 15 s for the lock of the user database (lckpwdf(3)). */
+    private static final int LIMIT_S = 60;
+
+    private static final int MESSAGE_BYTES = 4096;
+
+    private Accounts() {}
+
+    /** Returns whether {@link #create} has nothing to do. */
+    static boolean exists(String name, int id) throws IOException {
+        return !SystemAccount.canSwitch()
+                || (hasUser(name, id) && Files.isDirectory(HOMES.resolve(name)));
+    }
+
+    private static boolean hasUser(String name, int id) {
+        return UserDatabase.user(name)
+                .filter(user -> user.id() == id && user.group() == id)
+                .isPresent();
+    }
+
+    /**
+     * Creates what is missing of an account without a password, its group and its home directory.
+     *
+     * @throws IOException if the name or the number belongs to another account or group
+     */
+    static synchronized void create(String name, int id) throws IOException, InterruptedException {
+        if (exists(name, id)) {
+            return;
+        }
+        String number = Integer.toString(id);
+        Path home = HOMES.resolve(name);
+        if (!UserDatabase.group(name).equals(OptionalInt.of(id))) {
+            run("groupadd", "--system", "--gid", number, name);
+        }
+        if (!hasUser(name, id)) {
+            run(
+                    "useradd",
+                    "--system",
+                    "--no-log-init",
+                    "--uid",
+                    number,
+                    "--gid",
+                    number,
+                    "--no-create-home",
+                    "--home-dir",
+                    home.toString(),
+                    "--shell",
+                    "/usr/sbin/nologin",
+                    name);
+        }
+        LocalSystem.createRootDirectory(HOMES);
+        SystemAccount.named(name).createDirectory(home, "rwx------");
+    }
+
+    private static void run(String... command) throws IOException, InterruptedException {
+        ProcessRunner.Result result =
+                new ProcessRunner(List.of(command))
+                        .environment(Map.of("PATH", LocalSystem.PATH))
+                        .captureMerged(MESSAGE_BYTES)
+                        .run(LIMIT_S, TimeUnit.SECONDS);
+        if (result.status() != 0) {
+            throw new IOException(
+                    result.output().strip()
+                            + "\n  rename the application, or create an account on all its machines and name that in 'user'");
+        }
+    }
+}
