@@ -17,6 +17,9 @@ public final class AppendedFiles {
     private static final int O_NOFOLLOW =
             System.getProperty("os.arch").matches("aarch64|ppc64.*") ? 0100000 : 0400000;
     private static final int MODE = 0644;
+    private static final int PRIVATE_MODE = 0600;
+    private static final int S_IFMT = 0170000;
+    private static final int S_IFIFO = 0010000;
     private static final MethodHandle OPEN =
             Libc.variadicIntFunction("open", 2, ADDRESS, JAVA_INT, JAVA_INT);
 
@@ -24,7 +27,7 @@ public final class AppendedFiles {
 
     /** Returns a new descriptor, which the caller must close. */
     public static int open(Path file) throws IOException {
-        return open(file, file, 0);
+        return open(file, file, 0, MODE);
     }
 
     /**
@@ -43,7 +46,8 @@ public final class AppendedFiles {
                     open(
                             file,
                             pathOf(directory).resolve(real.getFileName()),
-                            O_NOFOLLOW | O_NONBLOCK);
+                            O_NOFOLLOW | O_NONBLOCK,
+                            MODE);
             if (!Files.getAttribute(pathOf(descriptor), "unix:nlink").equals(1)) {
                 Descriptors.close(descriptor);
                 throw new IOException(file + " has several hard links");
@@ -51,6 +55,25 @@ public final class AppendedFiles {
             return descriptor;
         } finally {
             Descriptors.close(directory);
+        }
+    }
+
+    /**
+     * Like {@link #open(Path)}, in a directory that others can write. It refuses a link or a FIFO,
+     * and never blocks. A new file has mode 0600.
+     */
+    public static int openPrivate(Path file) throws IOException {
+        int descriptor = open(file, file, O_NOFOLLOW | O_NONBLOCK, PRIVATE_MODE);
+        try {
+            if (!Files.getAttribute(pathOf(descriptor), "unix:nlink").equals(1)
+                    || ((int) Files.getAttribute(pathOf(descriptor), "unix:mode") & S_IFMT)
+                            == S_IFIFO) {
+                throw new IOException(file + " is a FIFO or has several hard links");
+            }
+            return descriptor;
+        } catch (IOException refused) {
+            Descriptors.close(descriptor);
+            throw refused;
         }
     }
 
@@ -69,7 +92,7 @@ public final class AppendedFiles {
         return Path.of("/proc/self/fd/" + descriptor);
     }
 
-    private static int open(Path shown, Path path, int flags) throws SystemCallException {
+    private static int open(Path shown, Path path, int flags, int mode) throws SystemCallException {
         return Libc.call(
                 "open " + shown,
                 (arena, state) ->
@@ -78,6 +101,6 @@ public final class AppendedFiles {
                                         state,
                                         arena.allocateFrom(path.toString()),
                                         FLAGS | flags,
-                                        MODE));
+                                        mode));
     }
 }

@@ -70,6 +70,18 @@ public final class ProcessTable {
         }
     }
 
+    /**
+     * Returns whether a process exists and has a real user ID. Unlike its name, arguments and
+     * environment, another user cannot imitate that.
+     */
+    public static boolean belongsTo(int pid, int uid) {
+        try {
+            return text(pid, "status").contains("\nUid:\t" + Integer.toUnsignedString(uid) + "\t");
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     /** Like {@link #status}, but also returns empty for a zombie. */
     public static Optional<ProcessStatus> running(int pid) {
         return status(pid).filter(ProcessStatus::isRunning);

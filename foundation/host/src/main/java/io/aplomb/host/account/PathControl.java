@@ -84,4 +84,12 @@ record PathControl(int owner, boolean shared, Path at) {
     boolean isRootOnly() {
         return owner == 0 && !shared;
     }
+
+    /** Returns whether nobody but root can change the entries of a directory, if it exists. */
+    static boolean hasRootOnlyEntries(Path directory) throws IOException {
+        PathControl control = of(directory);
+        return control.isRootOnly()
+                && (!Files.exists(control.at())
+                        || (Node.at(control.at()).mode() & SHARED_WRITE) == 0);
+    }
 }

@@ -18,7 +18,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * An operating system account with whose permissions root works in that account's directories. A
@@ -28,12 +31,15 @@ import java.util.Objects;
  * <p>A process that is not root, or is root of a user namespace with a single user, cannot change
  * its user. For such a process every factory method returns {@link #current}.
  *
- * @param groups the supplementary groups
+ * @param groups the supplementary groups, or none to keep those of this process
  * @param switched whether the account differs from this process's
  */
 public record SystemAccount(User user, List<Integer> groups, boolean switched) {
     /** The group of a user that has no entry in the user database: the kernel's overflow ID. */
     private static final int NO_GROUP = 65_534;
+
+    /** A file that is replaced atomically while it is being opened has no name any more. */
+    private static final int OPEN_ATTEMPTS = 3;
 
     /** Work without a result. */
     public interface Action {
@@ -113,6 +119,64 @@ public record SystemAccount(User user, List<Integer> groups, boolean switched) {
         return controlling(directory);
     }
 
+    /**
+     * Returns whether nobody but root can decide what a path leads to. Always true for a process
+     * that cannot change its user.
+     */
+    public static boolean isRootOnly(Path path) throws IOException {
+        return !canSwitch() || PathControl.of(path).isRootOnly();
+    }
+
+    /** Like {@link #isRootOnly}, for a directory and whatever is created in it. */
+    public static boolean hasRootOnlyEntries(Path directory) throws IOException {
+        return !canSwitch() || PathControl.hasRootOnlyEntries(directory);
+    }
+
+    /**
+     * Returns the account that creates, renames and removes a directory's entries on behalf of this
+     * one: root if nobody else can change them, and otherwise this account. Root itself leaves the
+     * work to the {@linkplain #controlling controlling} account.
+     */
+    public SystemAccount actingIn(Path directory) throws IOException {
+        if (hasRootOnlyEntries(directory)) {
+            return current();
+        }
+        return switched ? this : controlling(directory);
+    }
+
+    /** Returns this account with another primary group. */
+    public SystemAccount withGroup(int gid) throws IOException {
+        User changed = new User(name(), uid(), gid, user.home(), user.shell());
+        return canSwitch()
+                ? new SystemAccount(changed, UserDatabase.groups(name(), gid()), switched)
+                : this;
+    }
+
+    /**
+     * Returns the words that precede a command to run it as this account, if any are needed.
+     * setpriv(1) starts as root, so the environment must contain nothing like {@code LD_PRELOAD}.
+     */
+    public List<String> commandPrefix() {
+        if (groups.isEmpty()) {
+            return List.of();
+        }
+        return List.of(
+                "setpriv",
+                "--reuid=" + uid(),
+                "--regid=" + gid(),
+                "--groups=" + String.join(",", groups.stream().map(String::valueOf).toList()),
+                "--");
+    }
+
+    /** Returns the variables that login(1) sets for this account, except {@code PATH}. */
+    public Map<String, String> environment() {
+        return Map.of(
+                "HOME", user.home(),
+                "USER", name(),
+                "LOGNAME", name(),
+                "SHELL", user.shell().isEmpty() ? "/bin/sh" : user.shell());
+    }
+
     private static void createIfMissing(Path directory, String permissions) throws IOException {
         try {
             Path _ =
@@ -127,7 +191,7 @@ public record SystemAccount(User user, List<Integer> groups, boolean switched) {
         }
     }
 
-    /** Returns whether this process can work as another account. */
+    /** Returns whether this process can change its user. */
     public static boolean canSwitch() throws IOException {
         return Processes.getuid() == 0 && !IdMap.users().hasOnlyRoot();
     }
@@ -197,10 +261,19 @@ public record SystemAccount(User user, List<Integer> groups, boolean switched) {
      * @throws NoSuchFileException if the file does not exist
      */
     public FileChannel open(Path file) throws IOException {
-        return call(() -> openRegular(file));
+        return call(
+                () -> {
+                    for (int attempt = 0; attempt < OPEN_ATTEMPTS; attempt++) {
+                        Optional<FileChannel> channel = openRegular(file);
+                        if (channel.isPresent()) {
+                            return channel.get();
+                        }
+                    }
+                    throw new FileSystemException(file.toString(), null, "is not a regular file");
+                });
     }
 
-    private static FileChannel openRegular(Path file) throws IOException {
+    private static Optional<FileChannel> openRegular(Path file) throws IOException {
         int descriptor;
         try {
             descriptor = Descriptors.openPath(file.toString());
@@ -211,10 +284,9 @@ public record SystemAccount(User user, List<Integer> groups, boolean switched) {
         }
         try {
             Path pinned = Path.of("/proc/self/fd/" + descriptor);
-            if (!Files.isRegularFile(pinned) || !isReachable(pinned)) {
-                throw new FileSystemException(file.toString(), null, "is not a regular file");
-            }
-            return FileChannel.open(pinned);
+            return Files.isRegularFile(pinned) && isReachable(pinned)
+                    ? Optional.of(FileChannel.open(pinned))
+                    : Optional.empty();
         } finally {
             Descriptors.close(descriptor);
         }
@@ -223,7 +295,43 @@ public record SystemAccount(User user, List<Integer> groups, boolean switched) {
     /** Returns whether the calling thread can reach a file by its name, outside {@code /proc}. */
     private static boolean isReachable(Path pinned) throws IOException {
         Path name = Files.readSymbolicLink(pinned);
-        return !name.startsWith("/proc") && Files.isSameFile(pinned, name);
+        try {
+            return !name.startsWith("/proc") && Files.isSameFile(pinned, name);
+        } catch (NoSuchFileException replaced) {
+            return false;
+        }
+    }
+
+    /** Returns the entries of a directory, read with this account's permissions. */
+    public List<Path> list(Path directory) throws IOException {
+        return call(
+                () -> {
+                    // With the dot, a FIFO in the directory's place is an error and does not block.
+                    try (Stream<Path> entries = Files.list(directory.resolve("."))) {
+                        return entries.map(each -> directory.resolve(each.getFileName())).toList();
+                    }
+                });
+    }
+
+    /**
+     * Makes this account the owner of a file, unless it is already. Does not follow a link.
+     *
+     * @throws FileSystemException if anybody but root controls the path
+     */
+    public void own(Path file) throws IOException {
+        if (!switched
+                || Files.getAttribute(file, "unix:uid", LinkOption.NOFOLLOW_LINKS).equals(uid())) {
+            return;
+        }
+        if (!isRootOnly(file)) {
+            throw new FileSystemException(
+                    file.toString(),
+                    null,
+                    "does not belong to %s, and another account controls it; change its owner"
+                            .formatted(name()));
+        }
+        Path _ = Files.setAttribute(file, "unix:gid", gid(), LinkOption.NOFOLLOW_LINKS);
+        Path _ = Files.setAttribute(file, "unix:uid", uid(), LinkOption.NOFOLLOW_LINKS);
     }
 
     /**
@@ -256,8 +364,7 @@ public record SystemAccount(User user, List<Integer> groups, boolean switched) {
             Path _ =
                     Files.setPosixFilePermissions(
                             fresh, PosixFilePermissions.fromString(permissions));
-            Path _ = Files.setAttribute(fresh, "unix:gid", gid(), LinkOption.NOFOLLOW_LINKS);
-            Path _ = Files.setAttribute(fresh, "unix:uid", uid(), LinkOption.NOFOLLOW_LINKS);
+            own(fresh);
             Path _ = Files.move(fresh, directory, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             boolean _ = Files.deleteIfExists(fresh);

@@ -1,5 +1,6 @@
 package io.aplomb.host.file;
 
+import io.aplomb.host.account.SystemAccount;
 import io.aplomb.linux.Descriptors;
 import io.aplomb.linux.SystemCallException;
 import java.io.IOException;
@@ -81,6 +82,15 @@ public final class NamedFiles {
                 : read(file, MAX_BYTES, TIMEOUT).bytes();
     }
 
+    /** Like {@link #read(Path)}, with the permissions of an account. */
+    public static byte[] read(Path file, SystemAccount account) throws IOException {
+        return within(
+                        TIMEOUT,
+                        file,
+                        () -> new Content(bytes(account.open(file), file, MAX_BYTES), false))
+                .bytes();
+    }
+
     /**
      * Like {@link #read(Path)}, for a program that can compute with the content. During a {@link
      * ConfigurationCheck}, a file that not every user may read is refused, because the verdicts of
@@ -130,18 +140,24 @@ public final class NamedFiles {
             if (found.size() > maxBytes) {
                 throw tooLarge(file, maxBytes);
             }
-            // A channel, because an interrupt ends its reads. Files in /proc report no size.
-            try (InputStream in = Channels.newInputStream(FileChannel.open(pinned))) {
-                byte[] bytes = in.readNBytes(maxBytes + 1);
-                if (bytes.length > maxBytes) {
-                    throw tooLarge(file, maxBytes);
-                }
-                return new Content(bytes, isWorldReadable(Files.readSymbolicLink(pinned), found));
-            }
+            return new Content(
+                    bytes(FileChannel.open(pinned), file, maxBytes),
+                    isWorldReadable(Files.readSymbolicLink(pinned), found));
         } catch (AccessDeniedException denied) {
             throw new AccessDeniedException(file.toString());
         } finally {
             Descriptors.close(fd);
+        }
+    }
+
+    /** Uses a channel, because an interrupt ends its reads. Files in /proc report no size. */
+    private static byte[] bytes(FileChannel channel, Path file, int maxBytes) throws IOException {
+        try (InputStream in = Channels.newInputStream(channel)) {
+            byte[] bytes = in.readNBytes(maxBytes + 1);
+            if (bytes.length > maxBytes) {
+                throw tooLarge(file, maxBytes);
+            }
+            return bytes;
         }
     }
 

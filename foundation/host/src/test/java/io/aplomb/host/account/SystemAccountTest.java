@@ -71,7 +71,8 @@ class SystemAccountTest {
 
         int held = Descriptors.openPath(hidden.resolve("file").toString());
         try {
-            Path link = Files.createSymbolicLink(home.resolve("l"), Path.of("/proc/self/fd/" + held));
+            Path link =
+                    Files.createSymbolicLink(home.resolve("l"), Path.of("/proc/self/fd/" + held));
             assertThatThrownBy(() -> nobody.open(link)).isInstanceOf(IOException.class);
         } finally {
             Descriptors.close(held);
@@ -105,5 +106,16 @@ class SystemAccountTest {
         assertThat(hidden.resolve("new")).doesNotExist();
         assertThat(Files.getOwner(home).getName()).isEqualTo("nobody");
         assertThat(Files.getOwner(home.getParent()).getName()).isEqualTo("root");
+    }
+
+    @Test
+    void own_belowAPlantedLink_isRefused() throws IOException {
+        Path link = Files.createSymbolicLink(home.resolve("link"), hidden);
+
+        assertThatThrownBy(() -> nobody.own(link.resolve("file")))
+                .hasMessageContaining("another account controls it");
+        assertThat(Files.getOwner(hidden.resolve("file")).getName()).isEqualTo("root");
+        assertThat(nobody.actingIn(link)).isEqualTo(nobody);
+        assertThat(nobody.actingIn(hidden).switched()).isFalse();
     }
 }
