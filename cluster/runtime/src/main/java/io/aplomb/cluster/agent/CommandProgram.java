@@ -1,8 +1,6 @@
 package io.aplomb.cluster.agent;
 
-import io.aplomb.linux.ChildProcess.Command;
-import java.nio.file.Path;
-import java.util.Map;
+import java.io.IOException;
 import java.util.Optional;
 
 /**
@@ -22,23 +20,15 @@ record CommandProgram(AgentPaths paths) implements ForegroundProgram {
 
     @Override
     public Optional<Failure> health(AgentContext context, ProcessParameters wanted)
-            throws InvalidParameterException {
+            throws IOException {
         AgentCall call = context.call();
         if (wanted.health().isEmpty()) {
             return Optional.empty();
         }
-        Map<String, String> environment = OcfEnvironment.common(paths, call.resource());
-        // not part of the resource, so a stop must not kill it
-        environment.remove(OcfEnvironment.RESOURCE);
-        environment.putAll(wanted.revealedEnvironment(context));
-        String program =
-                paths.executable(wanted.health().getFirst())
-                        .map(Path::toString)
-                        .orElse(wanted.health().getFirst());
-        AgentResult result =
-                context.run(
-                        new Command(
-                                program, wanted.health(), environment, wanted.directory(), null));
+        ProgramLaunch launch =
+                new ProgramLaunch(
+                        context, wanted, new ProcessRecord(paths, call.resource()).controlGroup());
+        AgentResult result = context.run(launch.healthCommand());
         if (result.rc() == Ocf.SUCCESS) {
             return Optional.empty();
         }

@@ -2,15 +2,20 @@ package io.aplomb.cluster.agent;
 
 import io.aplomb.cluster.controller.OperationResult.Status;
 import io.aplomb.cluster.watchdog.StopStep;
+import io.aplomb.host.account.SystemAccount;
+import io.aplomb.host.file.AtomicFile;
 import io.aplomb.linux.ChildProcess;
+import io.aplomb.linux.MountPoints;
 import io.aplomb.linux.Processes;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -74,12 +79,43 @@ final class FilesystemAgent implements ResourceAgent {
         if (device.startsWith("/") && !Files.exists(Path.of(device))) {
             return Failure.of(Failure.Kind.NOT_INSTALLED, device + " does not exist");
         }
-        Files.createDirectories(directory);
+        if (!createMountPoint(directory)) {
+            return Failure.of(
+                    Failure.Kind.NOT_PERMITTED,
+                    "an account other than root could replace %s by a link; mount below directories that only root can write"
+                            .formatted(directory));
+        }
         List<String> arguments = new ArrayList<>(List.of("mount"));
         call.parameter("fstype").ifPresent(type -> arguments.addAll(List.of("-t", type)));
         call.parameter("options").ifPresent(options -> arguments.addAll(List.of("-o", options)));
         arguments.addAll(List.of(device, directory.toString()));
         return run(context, arguments);
+    }
+
+    /** Creates a mount point, and returns false if another account could redirect its path. */
+    private static boolean createMountPoint(Path directory) throws IOException {
+        Path parent = Objects.requireNonNullElse(directory.getParent(), directory);
+        if (SystemAccount.isRootOnly(directory)) {
+            return !SystemAccount.createDirectories(directory).switched();
+        }
+        return SystemAccount.hasRootOnlyEntries(parent)
+                && Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS);
+    }
+
+    /** An account that mounts FUSE in its own directory could replace that path by a link. */
+    private ActionResult unmount(AgentContext context, Path top, Path mountPoint)
+            throws IOException {
+        if (mountPoint.equals(top.normalize())
+                || SystemAccount.hasRootOnlyEntries(
+                        Objects.requireNonNull(mountPoint.getParent()))) {
+            return run(context, List.of("umount", mountPoint.toString()));
+        }
+        try {
+            MountPoints.unmountWithoutLinks(mountPoint);
+            return ActionResult.DONE;
+        } catch (IOException refused) {
+            return Failure.error(String.valueOf(refused.getMessage()));
+        }
     }
 
     @Override
@@ -98,8 +134,7 @@ final class FilesystemAgent implements ResourceAgent {
                 return ActionResult.DONE;
             }
             Path innermost = below.getLast().directory();
-            if (!(run(context, List.of("umount", innermost.toString()))
-                    instanceof Failure failure)) {
+            if (!(unmount(context, directory, innermost) instanceof Failure failure)) {
                 continue;
             }
             Set<Integer> users = Mounts.users(below.getLast());
@@ -161,20 +196,24 @@ final class FilesystemAgent implements ResourceAgent {
         }
         int level = Integer.parseInt("0" + call.parameter("OCF_CHECK_LEVEL", "0").strip());
         if (level >= LEVEL_READ) {
-            try (var entries = Files.list(directory)) {
-                var _ = entries.findFirst();
-            }
+            SystemAccount.controlling(directory)
+                    .run(
+                            () -> {
+                                try (var entries = Files.list(directory)) {
+                                    var _ = entries.findFirst();
+                                }
+                            });
         }
         if (level >= LEVEL_WRITE) {
             Path file = directory.resolve(".aplomb-" + call.resource());
-            Path _ =
-                    Files.writeString(
-                            file,
-                            "written by the monitor of " + call.resource() + "\n",
-                            StandardOpenOption.CREATE,
-                            StandardOpenOption.TRUNCATE_EXISTING,
-                            StandardOpenOption.WRITE,
-                            StandardOpenOption.SYNC);
+            String text = "written by the monitor of " + call.resource() + "\n";
+            SystemAccount.controlling(directory)
+                    .run(
+                            () ->
+                                    AtomicFile.write(
+                                            file,
+                                            text.getBytes(StandardCharsets.UTF_8),
+                                            AtomicFile.Mode.PRIVATE));
         }
         return MonitorResult.RUNNING;
     }

@@ -16,5 +16,5 @@ interface ForegroundProgram {
 
     /** Checks the health of the running program, and returns its failure, if any. */
     Optional<Failure> health(AgentContext context, ProcessParameters wanted)
-            throws InvalidParameterException;
+            throws IOException, InterruptedException;
 }

@@ -15,7 +15,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Finds the processes of a resource by the marker variables that they inherit from {@link
  * OcfEnvironment}. This also finds processes that double-fork or start a new session. It misses
- * only those that clear their environment, as {@code su -} does.
+ * only those that clear their environment, as {@code su -} does. Other users cannot imitate the
+ * marker; see {@link ProcessMark}.
  */
 final class MarkedProcesses {
 

@@ -11,14 +11,15 @@ import java.util.TreeMap;
  * variables that Debian's agents read.
  *
  * <p>Agents inherit only {@code HOME}, {@code USER} and {@code LOGNAME} from this process. Every
- * process of a resource carries {@code APLOMB_STATE} and {@code APLOMB_RESOURCE}, by which {@link
- * MarkedProcesses} finds it.
+ * process of a resource carries {@code APLOMB_RESOURCE} and the secret {@code APLOMB_MARK}, by
+ * which {@link MarkedProcesses} finds it.
  */
 final class OcfEnvironment {
 
     static final String EXIT_REASON_PREFIX = "ocf-exit-reason:";
     static final String STATE = "APLOMB_STATE";
     static final String RESOURCE = "APLOMB_RESOURCE";
+    static final String MARK = "APLOMB_MARK";
 
     /**
      * Variable naming the file to which agents of the resource-agents package write their trace
@@ -45,12 +46,14 @@ final class OcfEnvironment {
         environment.put("SHELL", "/bin/sh");
         environment.put(STATE, paths.state().toString());
         environment.put(RESOURCE, resource);
+        environment.put(MARK, ProcessMark.of(paths, resource));
         return environment;
     }
 
     /** Returns the environment entries that mark the processes of a resource. */
     static StopStep.Marked mark(AgentPaths paths, String resource) {
-        return new StopStep.Marked(STATE + '=' + paths.state(), RESOURCE + '=' + resource);
+        return new StopStep.Marked(
+                MARK + '=' + ProcessMark.of(paths, resource), RESOURCE + '=' + resource);
     }
 
     /** Returns the environment of an OCF agent. */

@@ -1,9 +1,11 @@
 package io.aplomb.cluster.agent;
 
 import io.aplomb.cluster.watchdog.StopStep;
+import io.aplomb.cluster.watchdog.TargetProcesses;
+import io.aplomb.host.process.ProcessKiller;
 import io.aplomb.linux.ChildProcess;
-import io.aplomb.linux.ChildProcess.Command;
 import io.aplomb.linux.ChildProcess.Termination;
+import io.aplomb.linux.ControlGroup;
 import io.aplomb.linux.Poller;
 import io.aplomb.linux.ProcessDescriptor;
 import io.aplomb.linux.ProcessStatus;
@@ -11,10 +13,7 @@ import io.aplomb.linux.ProcessTable;
 import io.aplomb.linux.Processes;
 import io.aplomb.linux.SystemCallException;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,20 +26,19 @@ import org.slf4j.LoggerFactory;
 /**
  * Built-in agent for any {@link ForegroundProgram} program, including {@code aplomb:Process}. The
  * program runs in its own session, survives the daemon and is found again after a daemon restart. A
- * stop also kills its descendants, even those in other sessions ({@link MarkedProcesses}).
+ * stop also kills its descendants, even those in other sessions. They are kept in a control group,
+ * which they cannot leave and others cannot join. Where there is none, they are recognized by their
+ * session and their mark ({@link MarkedProcesses}).
  */
 final class ProcessAgent implements ResourceAgent {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProcessAgent.class);
 
-    /** A log file larger than this is rotated when the program starts. */
-    private static final long MAX_LOG_BYTES = 10 << 20;
-
     /** The stop timeout divided by this number is reserved for killing. */
     private static final int KILL_TIME_DIVISOR = 4;
 
-    private static final long KILL_MS = 2_000;
-    private static final long KILL_POLL_MS = 20;
+    private static final Duration KILL_LIMIT = Duration.ofSeconds(2);
+    private static final long LAUNCH_POLL_MS = 2;
     private static final long HEALTH_POLL_MS = 100;
     private static final long SETTLE_MS = 50;
 
@@ -89,6 +87,9 @@ final class ProcessAgent implements ResourceAgent {
                         Failure.Kind.NOT_INSTALLED,
                         wanted.command().getFirst() + " does not exist");
             }
+            if (!killRemaining(record, record.targets(call))) {
+                return Failure.error("some processes of an earlier start could not be killed");
+            }
             program.prepare(call, wanted);
             launch(context, wanted, record);
         }
@@ -96,25 +97,17 @@ final class ProcessAgent implements ResourceAgent {
     }
 
     private void launch(AgentContext context, ProcessParameters wanted, ProcessRecord record)
-            throws IOException {
+            throws IOException, InterruptedException {
         AgentCall call = context.call();
-        Map<String, String> environment = OcfEnvironment.common(paths, call.resource());
-        environment.putAll(wanted.revealedEnvironment(context));
-        List<String> arguments = new ArrayList<>(switchUserCommand(wanted));
-        arguments.addAll(wanted.command());
-        String executable = paths.executable(arguments.getFirst()).orElseThrow().toString();
-        ChildProcess child =
-                ChildProcess.start(
-                        new Command(
-                                executable,
-                                arguments,
-                                environment,
-                                wanted.directory(),
-                                log(call, wanted)));
-        Optional<ProcessStatus> process = ProcessTable.running(child.pid());
+        Optional<ControlGroup> group = record.newControlGroup();
+        if (group.isPresent()) {
+            group.get().create();
+        }
+        ProgramLaunch launch = new ProgramLaunch(context, wanted, group);
+        ChildProcess child = launch.start();
+        Optional<ProcessStatus> process = ProcessTable.status(child.pid());
         if (process.isPresent()) {
-            record.write(process.get());
-            writePidFile(wanted, child.pid());
+            record.write(process.get(), group);
         }
         clearExitReason(call.resource());
         children.put(call.resource(), child);
@@ -122,6 +115,13 @@ final class ProcessAgent implements ResourceAgent {
                 "child " + child.pid(),
                 ProcessDescriptor.open(child.pid()),
                 () -> recordExit(call.resource()));
+        launch.writePidFile(child.pid());
+        // Bounded by the timeout of the start, which interrupts this thread.
+        while (process.isPresent()
+                && ProgramLaunch.isPreparing(child.pid())
+                && !awaitExit(process.get(), LAUNCH_POLL_MS)) {
+            LOG.trace("{}: the program has not started yet", call.resource());
+        }
     }
 
     private synchronized void clearExitReason(String resource) {
@@ -154,43 +154,6 @@ final class ProcessAgent implements ResourceAgent {
             case Termination.Signalled(int signal) ->
                     "the process was terminated by signal " + signal;
         };
-    }
-
-    private List<String> switchUserCommand(ProcessParameters wanted) {
-        return wanted.user().isEmpty()
-                ? List.of()
-                : List.of(
-                        "setpriv",
-                        "--reuid=" + wanted.user(),
-                        wanted.group().isEmpty()
-                                ? "--regid=" + wanted.userGroup()
-                                : "--regid=" + wanted.group(),
-                        "--init-groups",
-                        "--");
-    }
-
-    private String log(AgentCall call, ProcessParameters wanted) throws IOException {
-        Path log =
-                wanted.log().isEmpty()
-                        ? paths.state().resolve("agent-logs").resolve(call.resource() + ".log")
-                        : Path.of(wanted.log());
-        if (log.getParent() != null) {
-            Files.createDirectories(log.getParent());
-        }
-        if (Files.isRegularFile(log) && Files.size(log) > MAX_LOG_BYTES) {
-            Path _ =
-                    Files.move(
-                            log,
-                            log.resolveSibling(log.getFileName() + ".1"),
-                            StandardCopyOption.REPLACE_EXISTING);
-        }
-        return log.toString();
-    }
-
-    private static void writePidFile(ProcessParameters wanted, int pid) throws IOException {
-        if (!wanted.pidFile().isEmpty()) {
-            Path _ = Files.writeString(Path.of(wanted.pidFile()), pid + "\n");
-        }
     }
 
     /**
@@ -247,13 +210,14 @@ final class ProcessAgent implements ResourceAgent {
     }
 
     @Override
-    public MonitorResult monitor(AgentContext context) throws InvalidParameterException {
+    public MonitorResult monitor(AgentContext context) throws IOException, InterruptedException {
         AgentCall call = context.call();
-        if (new ProcessRecord(paths, call.resource()).running().isPresent()) {
+        ProcessRecord record = new ProcessRecord(paths, call.resource());
+        if (record.running().isPresent()) {
             Optional<Failure> failure = program.health(context, program.parameters(call));
             return failure.isPresent() ? failure.get() : MonitorResult.RUNNING;
         }
-        if (!MarkedProcesses.of(paths, call.resource()).isEmpty()) {
+        if (!TargetProcesses.of(record.targets(call)).isEmpty()) {
             return Failure.error(exitReason(call) + " and left processes behind");
         }
         recordExit(call.resource());
@@ -265,6 +229,7 @@ final class ProcessAgent implements ResourceAgent {
         AgentCall call = context.call();
         ProcessRecord record = new ProcessRecord(paths, call.resource());
         Optional<ProcessStatus> main = record.running();
+        List<StopStep.Target> targets = record.targets(call);
         if (main.isPresent()) {
             int signal = ProcessParameters.stopSignal(call);
             long graceTimeoutMs = call.timeoutMs() - call.timeoutMs() / KILL_TIME_DIVISOR;
@@ -276,42 +241,36 @@ final class ProcessAgent implements ResourceAgent {
                         ended ? "ended" : "did not exit in time, killing it");
             }
         }
-        if (!killRemaining(call)) {
+        if (!killRemaining(record, targets)) {
             return Failure.error("some processes could not be killed");
         }
-        record.delete();
         return ActionResult.DONE;
     }
 
-    /** Kills the remaining processes of the resource, and returns whether all are gone. */
-    private boolean killRemaining(AgentCall call) throws IOException, InterruptedException {
-        long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(KILL_MS);
-        Map<Integer, ProcessStatus> remaining = MarkedProcesses.of(paths, call.resource());
-        while (!remaining.isEmpty() && System.nanoTime() - deadlineNs < 0) {
-            for (int pid : remaining.keySet()) {
-                boolean _ = Processes.signal(pid, ChildProcess.SIGKILL);
-            }
-            Thread.sleep(KILL_POLL_MS);
-            remaining = MarkedProcesses.of(paths, call.resource());
+    /** Kills the remaining processes of the resource and forgets them, unless one survives. */
+    private static boolean killRemaining(ProcessRecord record, List<StopStep.Target> targets)
+            throws IOException, InterruptedException {
+        for (StopStep.Target target : targets) {
+            TargetProcesses.killAtOnce(target);
         }
-        return remaining.isEmpty();
+        if (!ProcessKiller.kill(() -> TargetProcesses.of(targets), KILL_LIMIT)) {
+            return false;
+        }
+        record.controlGroup().ifPresent(ControlGroup::remove);
+        record.delete();
+        return true;
     }
 
     @Override
     public Optional<EmergencyStopPlan> emergencyStopPlan(AgentCall call) {
-        ProcessRecord record = new ProcessRecord(paths, call.resource());
-        StopStep.Target target =
-                record.running()
-                        .<StopStep.Target>map(
-                                main -> new StopStep.Session(main.pid(), main.startTicks()))
-                        .orElseGet(() -> new StopStep.PidFile(record.file().toString()));
+        List<StopStep.Target> targets = new ProcessRecord(paths, call.resource()).targets(call);
         long graceMs = call.timeoutMs() / KILL_TIME_DIVISOR;
         return Optional.of(
                 new EmergencyStopPlan(
                         List.of(),
-                        List.of(new StopStep.Kill(target, graceMs, call.timeoutMs())),
+                        List.of(new StopStep.Kill(targets.getFirst(), graceMs, call.timeoutMs())),
                         List.of(),
-                        List.of(target, OcfEnvironment.mark(paths, call.resource()))));
+                        targets));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.aplomb.cluster.agent;
 
+import io.aplomb.host.account.SystemAccount;
 import io.aplomb.linux.IdMap;
 import io.aplomb.linux.UserDatabase;
 import java.io.IOException;
@@ -107,8 +108,25 @@ record ProcessParameters(
         return signal;
     }
 
-    /** Returns the ID of the user's primary group. */
-    int userGroup() {
-        return UserDatabase.user(user).map(UserDatabase.User::group).orElseThrow();
+    /** Returns the account that the program runs as. */
+    SystemAccount account() throws IOException {
+        if (user.isEmpty()) {
+            return SystemAccount.current();
+        }
+        SystemAccount account = SystemAccount.named(user);
+        if (UserDatabase.user(user).filter(named -> named.id() == account.uid()).isEmpty()) {
+            throw new IOException("only root can run a program as the user " + user);
+        }
+        if (group.isEmpty()) {
+            return account;
+        }
+        return account.withGroup(
+                group.matches("[0-9]{1,9}")
+                        ? Integer.parseInt(group)
+                        : UserDatabase.group(group)
+                                .orElseThrow(
+                                        () ->
+                                                new InvalidParameterException(
+                                                        "there is no group " + group)));
     }
 }

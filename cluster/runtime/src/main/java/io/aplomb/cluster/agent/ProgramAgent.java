@@ -1,8 +1,11 @@
 package io.aplomb.cluster.agent;
 
+import io.aplomb.host.account.SystemAccount;
+import io.aplomb.host.file.NamedFiles;
 import io.aplomb.linux.ChildProcess.Command;
+import io.aplomb.linux.ProcessTable;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -42,13 +45,18 @@ final class ProgramAgent {
         return pids;
     }
 
+    /** The account that controls the file can name only its own processes. */
     private static void addPid(Path file, Set<Integer> pids) {
         try {
-            String text = Files.readString(file).lines().findFirst().orElse("").strip();
+            SystemAccount account = SystemAccount.controlling(file);
+            String content = new String(NamedFiles.read(file, account), StandardCharsets.UTF_8);
+            String text = content.lines().findFirst().orElse("").strip();
             if (!text.isEmpty()
                     && text.length() < PID_DIGITS_LIMIT
                     && text.chars().allMatch(c -> c >= '0' && c <= '9')
-                    && Integer.parseInt(text) > 1) {
+                    && Integer.parseInt(text) > 1
+                    && (!account.switched()
+                            || ProcessTable.belongsTo(Integer.parseInt(text), account.uid()))) {
                 pids.add(Integer.parseInt(text));
             }
         } catch (IOException unreadable) {

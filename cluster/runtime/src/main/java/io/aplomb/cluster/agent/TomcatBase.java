@@ -1,56 +1,62 @@
 package io.aplomb.cluster.agent;
 
-import io.aplomb.linux.UserDatabase;
+import io.aplomb.host.account.SystemAccount;
+import io.aplomb.host.file.AtomicFile;
+import io.aplomb.host.file.NamedFiles;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.FileAlreadyExistsException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Objects;
 
 /**
  * The directories of one Tomcat instance (CATALINA_BASE). They are initialized once from the
  * configuration in CATALINA_HOME. After that the operator may change them; only the context
- * descriptor of the resource's application is rewritten.
+ * descriptor of the resource's application is rewritten. Root writes only in the directories that
+ * nobody else can change, and leaves the others to Tomcat's account.
  */
-final class TomcatBase {
+record TomcatBase(TomcatParameters wanted, SystemAccount account) {
 
     private static final List<String> DIRECTORIES =
             List.of("conf", "logs", "temp", "webapps", "work");
 
-    private TomcatBase() {}
+    /** Creates the missing directories and files. */
+    static void prepare(TomcatParameters wanted, SystemAccount account) throws IOException {
+        TomcatBaseOwner.establish(wanted, account);
+        new TomcatBase(wanted, account).fill();
+    }
 
-    /**
-     * Creates the missing directories and files.
-     *
-     * @param user the user that needs write access, or empty for the daemon's user
-     */
-    static void prepare(TomcatParameters wanted, String user) throws IOException {
-        Path base = wanted.base();
-        boolean isNew = !Files.exists(base.resolve("conf/server.xml"));
-        for (String directory : DIRECTORIES) {
-            Path _ = Files.createDirectories(base.resolve(directory));
+    private void fill() throws IOException {
+        for (String name : DIRECTORIES) {
+            account.createDirectory(wanted.base().resolve(name), "rwxr-x---");
         }
-        if (isNew) {
-            copyConfiguration(wanted.home(), base);
+        if (!Files.exists(wanted.base().resolve("conf/server.xml"))) {
+            copyConfiguration();
         }
         if (wanted.war().isPresent()) {
-            writeContextDescriptor(wanted, wanted.war().get());
-        }
-        if (isNew && !user.isEmpty()) {
-            changeOwner(base, UserDatabase.user(user));
+            writeContextDescriptor(wanted.war().get());
         }
     }
 
-    private static void copyConfiguration(Path home, Path base) throws IOException {
-        try (Stream<Path> files = Files.list(home.resolve("conf"))) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                Path copy = base.resolve("conf").resolve(file.getFileName());
-                if (!file.endsWith("server.xml")) {
-                    copyIfAbsent(file, copy);
-                }
+    private void copyConfiguration() throws IOException {
+        Path source = wanted.home().resolve("conf");
+        Path target = wanted.base().resolve("conf");
+        for (Path file : reader(source).list(source)) {
+            Path copy = target.resolve(file.getFileName());
+            // A file exists if the operator has prepared the base, except for server.xml.
+            if (Files.isRegularFile(file) && !file.endsWith("server.xml") && !Files.exists(copy)) {
+                write(
+                        copy,
+                        NamedFiles.read(file, reader(file)),
+                        Files.getPosixFilePermissions(file)
+                                        .contains(PosixFilePermission.OTHERS_READ)
+                                ? AtomicFile.Mode.DEFAULT
+                                : AtomicFile.Mode.PRIVATE);
             }
         }
         // Copied last, because its presence marks the base as complete.
@@ -58,45 +64,41 @@ final class TomcatBase {
             if (server == null) {
                 throw new IllegalStateException("tomcat-server.xml is missing");
             }
-            long _ = Files.copy(server, base.resolve("conf/server.xml"));
+            write(target.resolve("server.xml"), server.readAllBytes(), AtomicFile.Mode.DEFAULT);
         }
     }
 
-    private static void copyIfAbsent(Path file, Path copy) throws IOException {
-        try {
-            Path _ = Files.copy(file, copy);
-        } catch (FileAlreadyExistsException exists) {
-            // The operator has prepared the base, except for server.xml.
-        }
+    /** Root reads a file only if nobody else can decide which one that is. */
+    private SystemAccount reader(Path file) throws IOException {
+        return account.switched() && !SystemAccount.isRootOnly(file)
+                ? account
+                : SystemAccount.controlling(file);
     }
 
     /** Writes the application's context descriptor, whose file name encodes the context path. */
-    private static void writeContextDescriptor(TomcatParameters wanted, Path war)
-            throws IOException {
+    private void writeContextDescriptor(Path war) throws IOException {
         String name = wanted.context().isEmpty() ? "ROOT" : wanted.context().replace('/', '#');
-        Path directory = wanted.base().resolve("conf/Catalina/localhost");
-        Path _ = Files.createDirectories(directory);
-        String text = "<Context docBase=\"" + escape(war.toString()) + "\"/>\n";
-        Path file = directory.resolve(name + ".xml");
-        if (!Files.exists(file) || !Files.readString(file).equals(text)) {
-            Path _ = Files.writeString(file, text);
+        Path file = wanted.base().resolve("conf/Catalina/localhost").resolve(name + ".xml");
+        byte[] text =
+                ("<Context docBase=\"" + escape(war.toString()) + "\"/>\n")
+                        .getBytes(StandardCharsets.UTF_8);
+        if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
+                || !Arrays.equals(NamedFiles.read(file, reader(file)), text)) {
+            write(file, text, AtomicFile.Mode.DEFAULT);
         }
+    }
+
+    private void write(Path file, byte[] content, AtomicFile.Mode mode) throws IOException {
+        Path directory = Objects.requireNonNull(file.getParent());
+        account.actingIn(directory)
+                .run(
+                        () -> {
+                            Path _ = Files.createDirectories(directory);
+                            AtomicFile.write(file, content, mode);
+                        });
     }
 
     private static String escape(String text) {
         return text.replace("&", "&amp;").replace("<", "&lt;").replace("\"", "&quot;");
-    }
-
-    private static void changeOwner(Path base, Optional<UserDatabase.User> owner)
-            throws IOException {
-        if (owner.isEmpty()) {
-            return;
-        }
-        try (Stream<Path> files = Files.walk(base)) {
-            for (Path file : files.toList()) {
-                Path _ = Files.setAttribute(file, "unix:uid", owner.get().id());
-                Path _ = Files.setAttribute(file, "unix:gid", owner.get().group());
-            }
-        }
     }
 }

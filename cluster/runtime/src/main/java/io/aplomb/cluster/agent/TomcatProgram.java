@@ -6,6 +6,10 @@ import java.net.Proxy;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
  * Foreground program of {@code aplomb:Tomcat}: one Tomcat instance, with an HTTP request as its
@@ -30,25 +34,38 @@ record TomcatProgram(AgentPaths paths) implements ForegroundProgram {
 
     @Override
     public void prepare(AgentCall call, ProcessParameters wanted) throws IOException {
-        TomcatBase.prepare(TomcatParameters.of(paths, call), wanted.user());
+        TomcatBase.prepare(TomcatParameters.of(paths, call), wanted.account());
     }
 
     @Override
     public Optional<Failure> health(AgentContext context, ProcessParameters wanted)
-            throws InvalidParameterException {
+            throws InvalidParameterException, InterruptedException {
         AgentCall call = context.call();
         TomcatParameters tomcat = TomcatParameters.of(paths, call);
+        int timeoutMs = (int) Math.min(HEALTH_TIMEOUT_MS, call.timeoutMs() / 2);
+        // A server that answers byte by byte must not delay the stop that waits for this check.
+        // An interrupt ends the reads of a virtual thread.
+        FutureTask<Integer> request =
+                new FutureTask<>(() -> requestHealthStatus(tomcat, timeoutMs));
+        Thread _ = Thread.ofVirtual().name("tomcat-health").start(request);
         try {
-            int status =
-                    requestHealthStatus(
-                            tomcat, (int) Math.min(HEALTH_TIMEOUT_MS, call.timeoutMs() / 2));
+            int status = request.get(timeoutMs, TimeUnit.MILLISECONDS);
+            if (status < 0) {
+                return unhealthy("the answer is not HTTP");
+            }
             return status < BAD_REQUEST
                     ? Optional.empty()
                     : unhealthy(tomcat.health() + " returned status " + status);
-        } catch (IOException unreachable) {
-            return unhealthy(String.valueOf(unreachable.getMessage()));
-        } catch (URISyntaxException refused) {
-            throw new InvalidParameterException(String.valueOf(refused.getMessage()));
+        } catch (TimeoutException slow) {
+            return unhealthy("no answer within %d ms".formatted(timeoutMs));
+        } catch (ExecutionException failed) {
+            Throwable cause = request.exceptionNow();
+            if (cause instanceof URISyntaxException) {
+                throw new InvalidParameterException(String.valueOf(cause.getMessage()));
+            }
+            return unhealthy(String.valueOf(cause.getMessage()));
+        } finally {
+            boolean _ = request.cancel(true);
         }
     }
 

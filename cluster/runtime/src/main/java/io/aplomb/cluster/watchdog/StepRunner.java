@@ -133,6 +133,9 @@ final class StepRunner implements Closeable {
      */
     static boolean kill(List<StopStep.Target> targets) {
         try {
+            for (StopStep.Target target : targets) {
+                TargetProcesses.killAtOnce(target);
+            }
             for (int round = 0; round < KILL_PASSES; round++) {
                 for (int pid : TargetProcesses.of(targets)) {
                     boolean _ = Processes.signal(pid, SIGKILL);
@@ -226,6 +229,7 @@ final class StepRunner implements Closeable {
                     each.remove();
                     pendingEvents.add(pendingKill.toEvent.apply(0));
                 } else if (nowNs >= pendingKill.killFromNs) {
+                    TargetProcesses.killAtOnce(pendingKill.target);
                     for (int pid : remaining) {
                         boolean _ = Processes.signal(pid, SIGKILL);
                     }

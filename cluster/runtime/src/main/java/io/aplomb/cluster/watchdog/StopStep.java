@@ -58,14 +58,15 @@ public sealed interface StopStep {
 
     /**
      * All processes whose environment contains both entries, and their descendants regardless of
-     * environment.
+     * environment. Other users must be unable to guess one of the entries.
      */
     record Marked(String first, String second) implements Target {}
 
     /**
-     * The process named in a PID file and its descendants, or none if the file does not exist.
+     * The process named in a PID file and its descendants, or none if the file does not exist. A
+     * second line, if there is one, has the process's start time in clock ticks.
      *
-     * @param path an absolute path
+     * @param path an absolute path, which no other account controls
      */
     record PidFile(String path) implements Target {}
 }

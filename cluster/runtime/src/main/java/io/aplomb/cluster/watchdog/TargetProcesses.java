@@ -1,5 +1,7 @@
 package io.aplomb.cluster.watchdog;
 
+import io.aplomb.linux.ChildProcess;
+import io.aplomb.linux.ControlGroup;
 import io.aplomb.linux.ProcessStatus;
 import io.aplomb.linux.ProcessTable;
 import io.aplomb.linux.Processes;
@@ -18,17 +20,16 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Resolves a {@link StopStep.Target} to the PIDs of its running processes. */
-final class TargetProcesses {
+/** Resolves a {@link StopStep.Target} to the PIDs of its running processes. Thread-safe. */
+public final class TargetProcesses {
 
-    private static final String MEMBERS = "cgroup.procs";
     private static final long OWN_PID = ProcessHandle.current().pid();
     private static final int INIT = 1;
 
     private TargetProcesses() {}
 
     /** Returns the running processes of any of the targets. */
-    static Set<Integer> of(List<StopStep.Target> targets) throws IOException {
+    public static Set<Integer> of(List<StopStep.Target> targets) throws IOException {
         Set<Integer> found = new LinkedHashSet<>();
         List<StopStep.Marked> marks = new ArrayList<>();
         for (StopStep.Target target : targets) {
@@ -44,6 +45,25 @@ final class TargetProcesses {
         return found;
     }
 
+    /**
+     * Sends SIGKILL to as much of a target as the kernel can signal at once. A process cannot
+     * escape that by forking, as it can escape a scan of /proc.
+     */
+    public static void killAtOnce(StopStep.Target target) throws IOException {
+        switch (target) {
+            case StopStep.ControlGroup(String path) -> new ControlGroup(Path.of(path)).kill();
+            case StopStep.Group(int leader, long start) -> killGroup(leader, start);
+            case StopStep.Session(int leader, long start) -> killGroup(leader, start);
+            case StopStep.Marked _, StopStep.PidFile _ -> {}
+        }
+    }
+
+    private static void killGroup(int leader, long startTicks) throws SystemCallException {
+        if (leader > INIT && leader != OWN_PID && isSameLeader(leader, startTicks)) {
+            boolean _ = Processes.signal(-leader, ChildProcess.SIGKILL);
+        }
+    }
+
     /** Returns the running processes of a target. Zombies do not count. */
     static List<Integer> of(StopStep.Target target) throws IOException {
         List<Integer> found =
@@ -54,7 +74,8 @@ final class TargetProcesses {
                                     ? all(status -> status.session() == leader)
                                     : List.of();
                     case StopStep.Marked mark -> marked(List.of(mark));
-                    case StopStep.ControlGroup(String path) -> controlGroup(Path.of(path, MEMBERS));
+                    case StopStep.ControlGroup(String path) ->
+                            new ControlGroup(Path.of(path)).members();
                     case StopStep.PidFile(String path) -> pidFile(Path.of(path));
                 };
         return found.stream().filter(pid -> pid > INIT && pid != OWN_PID).toList();
@@ -126,18 +147,13 @@ final class TargetProcesses {
         return found;
     }
 
-    private static List<Integer> controlGroup(Path members) throws IOException {
-        try {
-            return Files.readAllLines(members).stream().map(Integer::parseInt).toList();
-        } catch (NoSuchFileException gone) {
-            return List.of();
-        }
-    }
-
     private static List<Integer> pidFile(Path file) throws IOException {
         try {
-            int pid = Integer.parseInt(Files.readString(file).strip());
-            Optional<ProcessHandle> process = pid > INIT ? ProcessHandle.of(pid) : Optional.empty();
+            String[] lines = Files.readString(file).strip().split("\n");
+            int pid = Integer.parseInt(lines[0]);
+            boolean reused = lines.length > 1 && !isSameLeader(pid, Long.parseLong(lines[1]));
+            Optional<ProcessHandle> process =
+                    pid > INIT && !reused ? ProcessHandle.of(pid) : Optional.empty();
             return process.stream()
                     .flatMap(main -> Stream.concat(Stream.of(main), main.descendants()))
                     .map(each -> (int) each.pid())

@@ -51,7 +51,9 @@ final class WatchdogWarmup {
                         List.of(new LeasedResource.Address(unused, "")),
                         List.of(command, kill),
                         List.of(),
-                        List.of(new StopStep.Marked("warmup=", "of=nothing")));
+                        List.of(
+                                new StopStep.Marked("warmup=", "of=nothing"),
+                                new StopStep.ControlGroup("/nonexistent")));
         WatchdogState state = state(resource);
         exchangeHeartbeats(state);
         for (int i = 0; i < ITERATIONS; i++) {

@@ -18,7 +18,7 @@ immediately.
       <content type="string"/>
     </parameter>
     <parameter name="user" unique="0" required="0">
-      <longdesc lang="en">The user to run as. Default: the user of the cluster daemon.</longdesc>
+      <longdesc lang="en">The user that runs the program and the health command. Default: the user of the cluster daemon.</longdesc>
       <shortdesc lang="en">User</shortdesc>
       <content type="string"/>
     </parameter>

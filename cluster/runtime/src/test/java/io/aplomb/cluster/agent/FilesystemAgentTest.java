@@ -98,6 +98,33 @@ class FilesystemAgentTest {
     }
 
     @Test
+    void mountPointInAnotherAccountsDirectory_isRefused() throws Exception {
+        Path foreign = Files.createDirectory(home.resolve("foreign"));
+        Files.setAttribute(foreign, "unix:uid", 65534);
+        parameters.put("directory", foreign.resolve("mnt").toString());
+        assertThat(run("start").exitReason()).contains("could replace");
+        assertThat(foreign).isEmptyDirectory();
+    }
+
+    @Test
+    void fileSystemOfAnotherAccount_isProbedAndUnmountedWithoutFollowingLinks() throws Exception {
+        Files.setAttribute(home, "unix:mode", 0755);
+        parameters.put("options", "size=1m,mode=755,uid=65534");
+        assertThat(run("start").succeeded()).isTrue();
+        Path victim = Files.writeString(home.resolve("victim"), "kept");
+        Files.createSymbolicLink(mountPoint.resolve(".aplomb-fs"), victim);
+        parameters.put("OCF_CHECK_LEVEL", "20");
+        assertThat(run("monitor").rc()).isZero();
+        assertThat(victim).hasContent("kept");
+
+        String inner = Files.createDirectory(mountPoint.resolve("inner")).toString();
+        assertThat(new ProcessBuilder("mount", "-t", "tmpfs", "inner", inner).start().waitFor())
+                .isZero();
+        assertThat(run("stop").succeeded()).isTrue();
+        assertThat(Mounts.read().under(mountPoint)).isEmpty();
+    }
+
+    @Test
     void missingDevice_isNotInstalled() throws Exception {
         parameters.put("device", "/dev/no-such-device");
         parameters.put("fstype", "ext4");

@@ -6,13 +6,16 @@ import io.aplomb.cluster.controller.AgentName;
 import io.aplomb.cluster.controller.OperationResult;
 import io.aplomb.cluster.controller.OperationResult.Status;
 import io.aplomb.cluster.watchdog.StopStep;
+import io.aplomb.cluster.watchdog.TargetProcesses;
 import io.aplomb.linux.ChildProcess;
 import io.aplomb.linux.ProcessTable;
 import io.aplomb.linux.Processes;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -52,6 +55,30 @@ class ProcessAgentTest {
         return new ProcessRecord(fixture.paths(), "p").running().orElseThrow().pid();
     }
 
+    private static Set<Integer> pids(StopStep.Target target) {
+        try {
+            return TargetProcesses.of(List.of(target));
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    @Test
+    void recordOfAProcessWhoseIdWasReused_selectsNothing() throws Exception {
+        Process other = new ProcessBuilder("sleep", "1000").start();
+        try {
+            long start = ProcessTable.status((int) other.pid()).orElseThrow().startTicks();
+            Path file = home.resolve("record");
+            Files.writeString(file, other.pid() + "\n" + start + "\n");
+            assertThat(pids(new StopStep.PidFile(file.toString())))
+                    .containsExactly((int) other.pid());
+            Files.writeString(file, other.pid() + "\n" + (start - 1) + "\n");
+            assertThat(pids(new StopStep.PidFile(file.toString()))).isEmpty();
+        } finally {
+            other.destroyForcibly();
+        }
+    }
+
     @Test
     void process_startsStopsAndIsFoundAgain() throws Exception {
         Map<String, String> parameters =
@@ -75,13 +102,7 @@ class ProcessAgentTest {
         assertThat(fixture.hold("p").stop().getFirst())
                 .isInstanceOfSatisfying(
                         StopStep.Kill.class,
-                        kill ->
-                                assertThat(kill.target())
-                                        .isInstanceOfSatisfying(
-                                                StopStep.Session.class,
-                                                session ->
-                                                        assertThat(session.leader())
-                                                                .isEqualTo(pid)));
+                        kill -> assertThat(pids(kill.target())).containsExactly(pid));
         try (ExecutorFixture successor = new ExecutorFixture(home, home.resolve("ocf"))) {
             assertThat(successor.run("p", NAME, "monitor", parameters).rc()).isZero();
         }
