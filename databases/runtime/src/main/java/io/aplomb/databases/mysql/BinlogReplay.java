@@ -1,5 +1,6 @@
 package io.aplomb.databases.mysql;
 
+import io.aplomb.host.account.SystemAccount;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -74,6 +75,7 @@ record BinlogReplay(Path file, long start, OptionalLong stop) {
         for (Path file : files.reversed()) {
             limits.add(Map.copyOf(lowest));
             LogScanner.scan(
+                    SystemAccount.controlling(file),
                     List.of(file),
                     each -> lowest.merge(each.gtid().domain(), each.gtid().sequence(), Math::min));
         }
@@ -83,7 +85,7 @@ record BinlogReplay(Path file, long start, OptionalLong stop) {
     private static Optional<BinlogReplay> part(
             Path file, Map<Long, Long> limits, Map<Long, Gtid> reached) throws IOException {
         List<LogScanner.Transaction> transactions = new ArrayList<>();
-        LogScanner.scan(List.of(file), transactions::add);
+        LogScanner.scan(SystemAccount.controlling(file), List.of(file), transactions::add);
         long start = 0;
         OptionalLong stop = OptionalLong.empty();
         for (LogScanner.Transaction each : transactions) {

@@ -1,21 +1,17 @@
 package io.aplomb.databases.mysql;
 
 import io.aplomb.databases.server.Account;
+import io.aplomb.host.file.AtomicFile;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** A server's data directory, and the small files in which Aplomb describes it. Thread-safe. */
 record DataDirectory(Account account, Path path) {
-    private static final int MAX_FILE_BYTES = 1 << 20;
+
     private static final Set<String> SYSTEM_DIRECTORIES =
             Set.of("mysql", "performance_schema", "sys", "lost+found");
 
@@ -61,7 +57,7 @@ record DataDirectory(Account account, Path path) {
 
     /** Returns the text of a marker, which is empty if it is absent. */
     String read(Marker marker) throws IOException {
-        return text(path.resolve(marker.file())).strip();
+        return account.read(path.resolve(marker.file())).strip();
     }
 
     void write(Marker marker, String text) throws IOException, InterruptedException {
@@ -70,46 +66,20 @@ record DataDirectory(Account account, Path path) {
 
     /** Removes a marker durably. */
     void remove(Marker marker) throws IOException {
-        if (Files.deleteIfExists(path.resolve(marker.file()))) {
-            sync(path);
-        }
-    }
-
-    /** Makes the entries of a directory durable. */
-    static void sync(Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory)) {
-            channel.force(true);
-        }
+        account.system().run(() -> AtomicFile.delete(path.resolve(marker.file())));
     }
 
     /** Returns the existing log files that an index file lists, oldest first. */
     List<Path> logs(Path index) throws IOException {
-        return text(path.resolve(index))
+        return account.read(path.resolve(index))
                 .lines()
                 .map(path::resolve)
                 .filter(Files::isRegularFile)
                 .toList();
     }
 
-    /**
-     * Reads a small file of the server's account, without following a link. A missing file is
-     * empty.
-     */
-    static String text(Path file) throws IOException {
-        if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
-            return "";
-        }
-        try (InputStream in = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
-            return new String(in.readNBytes(MAX_FILE_BYTES), StandardCharsets.UTF_8);
-        }
-    }
-
     private List<Path> entries() throws IOException {
-        if (!Files.exists(path)) {
-            return List.of();
-        }
-        try (Stream<Path> entries = Files.list(path)) {
-            return entries.toList();
-        }
+        // An empty directory that the operator has created may still be closed to the account.
+        return Files.exists(path) ? account.system().actingIn(path).list(path) : List.of();
     }
 }

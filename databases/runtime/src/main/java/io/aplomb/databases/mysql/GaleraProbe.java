@@ -8,9 +8,11 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.LinkOption;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -89,12 +91,15 @@ final class GaleraProbe implements AutoCloseable {
 
     private void write() {
         Path file = instance.data().path().resolve("aplomb-probe");
-        try (FileChannel channel =
-                FileChannel.open(
-                        file,
+        // Read access too, so that a FIFO in the file's place does not block.
+        Set<OpenOption> options =
+                Set.of(
                         StandardOpenOption.CREATE,
+                        StandardOpenOption.READ,
                         StandardOpenOption.WRITE,
-                        LinkOption.NOFOLLOW_LINKS)) {
+                        LinkOption.NOFOLLOW_LINKS);
+        try (FileChannel channel =
+                instance.data().account().system().call(() -> FileChannel.open(file, options))) {
             int _ = channel.write(ByteBuffer.allocate(1), 0);
             channel.force(false);
         } catch (IOException failed) {

@@ -104,13 +104,14 @@ final class GaleraProcess {
                 .anyMatch(each -> each.commandLine().stream().anyMatch(wanted));
     }
 
-    private static List<RunningProcess> named(String name, String argument) throws IOException {
+    private List<RunningProcess> named(String name, String argument) throws IOException {
         return ProcessTable.pids().stream()
                 .filter(
                         pid ->
                                 ProcessTable.running(pid)
                                         .filter(each -> each.name().equals(name))
                                         .isPresent())
+                .filter(installation.account()::runs)
                 .flatMap(pid -> ProcessTable.find(pid).stream())
                 .filter(each -> each.commandLine().contains(argument))
                 .toList();
@@ -141,6 +142,7 @@ final class GaleraProcess {
                 environment
                         .processes()
                         .kill(
+                                installation.account(),
                                 each ->
                                         servers.contains(each.pid())
                                                 || sessions.contains(each.session()));

@@ -77,8 +77,7 @@ record Installation(
         List<String> command = new ArrayList<>(List.of(server.toString()));
         command.addAll(defaults);
         command.add("--print-defaults");
-        Account untraceable =
-                new Account(account.name(), account.uid(), NO_GROUP, account.switched());
+        Account untraceable = new Account(account.name(), account.system().withGroup(NO_GROUP));
         Map<String, String> options = new HashMap<>();
         Matcher option =
                 Pattern.compile("\\s--(?:loose[-_])?([\\w-]+)(?:=(\\S*))?")

@@ -115,7 +115,9 @@ final class Instance {
 
     /** A server changes to its data directory. Seeing that needs CAP_SYS_PTRACE. */
     private boolean runsIn(ProcessStatus process, Path directory) {
-        if (!PROCESS_NAMES.contains(process.name()) || !Files.isDirectory(directory)) {
+        if (!PROCESS_NAMES.contains(process.name())
+                || !installation.account().runs(process.pid())
+                || !Files.isDirectory(directory)) {
             return false;
         }
         try {
@@ -129,9 +131,13 @@ final class Instance {
         }
     }
 
-    private static boolean isInPidFile(ProcessStatus process, Path file) {
+    private boolean isInPidFile(ProcessStatus process, Path file) {
         try {
-            return DataDirectory.text(file).strip().equals(Integer.toString(process.pid()));
+            return installation
+                    .account()
+                    .read(file)
+                    .strip()
+                    .equals(Integer.toString(process.pid()));
         } catch (IOException _) {
             return false;
         }
@@ -285,9 +291,7 @@ final class Instance {
     void createSocketDirectory() throws IOException {
         for (Path file : List.of(installation.socket(), installation.pidFile())) {
             Path directory = Objects.requireNonNull(file.getParent());
-            if (!Files.exists(directory)) {
-                installation.account().own(Files.createDirectories(directory));
-            }
+            installation.account().system().createDirectory(directory, "rwxr-xr-x");
         }
     }
 
@@ -378,7 +382,9 @@ final class Instance {
         Path scratch = scratch().data();
         return environment
                 .processes()
-                .kill(each -> runsIn(each, data.path()) || runsIn(each, scratch));
+                .kill(
+                        installation.account(),
+                        each -> runsIn(each, data.path()) || runsIn(each, scratch));
     }
 
     ScratchServer scratch() {

@@ -1,14 +1,14 @@
 package io.aplomb.databases.mysql;
 
+import io.aplomb.host.account.SystemAccount;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
@@ -58,12 +58,12 @@ final class LogScanner {
     /**
      * Passes on the complete transactions of consecutive files. One may span several relay logs.
      */
-    static void scan(List<Path> files, Consumer<Transaction> consumer) throws IOException {
+    static void scan(SystemAccount reader, List<Path> files, Consumer<Transaction> consumer)
+            throws IOException {
         LogScanner scanner = new LogScanner(consumer);
         for (Path file : files) {
             try (InputStream in =
-                    new BufferedInputStream(
-                            Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS))) {
+                    new BufferedInputStream(Channels.newInputStream(reader.open(file)))) {
                 scanner.read(file, in);
             } catch (EOFException | NoSuchFileException _) {
                 // The file ends here, or the server has removed it after applying it.
@@ -77,7 +77,8 @@ final class LogScanner {
      */
     static OptionalLong firstSince(Path file, long start, long timeMs) throws IOException {
         try (InputStream in =
-                new BufferedInputStream(Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS))) {
+                new BufferedInputStream(
+                        Channels.newInputStream(SystemAccount.controlling(file).open(file)))) {
             in.skipNBytes(start);
             long offset = start;
             while (true) {

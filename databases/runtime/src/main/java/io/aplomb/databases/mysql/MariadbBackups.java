@@ -169,7 +169,7 @@ public final class MariadbBackups implements BackupEngine {
     private List<BinlogReplay> plan(Path data, Replay replay) throws IOException {
         StringBuilder recorded = new StringBuilder();
         for (String name : POSITION_FILES) {
-            recorded.append(DataDirectory.text(data.resolve(name)).replaceFirst("^\\S+", ""));
+            recorded.append(account.read(data.resolve(name)).replaceFirst("^\\S+", ""));
         }
         String end = replay.position().substring(replay.position().indexOf(':') + 1);
         return BinlogReplay.plan(replay.files(), Gtid.parse(recorded.toString()), Gtid.parse(end));

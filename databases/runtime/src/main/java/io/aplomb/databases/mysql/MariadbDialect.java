@@ -134,6 +134,7 @@ record MariadbDialect(Installation installation, DataDirectory data) implements 
         List<Gtid> applied = appliedGtids(session);
         List<Transaction> pending = new ArrayList<>();
         LogScanner.scan(
+                data.account().system(),
                 data.logs(Path.of(Instance.RELAY_LOG + ".index")),
                 each -> {
                     if (each.gtid().isAfter(applied)) {
@@ -196,7 +197,7 @@ record MariadbDialect(Installation installation, DataDirectory data) implements 
         List<Transaction> extra = new ArrayList<>();
         for (Path log : logs.reversed()) {
             List<Transaction> found = new ArrayList<>();
-            LogScanner.scan(List.of(log), found::add);
+            LogScanner.scan(data.account().system(), List.of(log), found::add);
             extra.addAll(0, found.stream().filter(each -> !each.gtid().isIn(state)).toList());
             boolean complete = extra.stream().map(Transaction::gtid).toList().containsAll(unknown);
             if (complete && !found.isEmpty() && found.getFirst().gtid().isIn(state)) {

@@ -206,7 +206,7 @@ public final class MysqlServer implements DatabaseServer {
                     .account()
                     .write(
                             copy.resolve(data.relativize(index)),
-                            DataDirectory.text(index).replace(data + "/", copy + "/"));
+                            instance.data().account().read(index).replace(data + "/", copy + "/"));
         }
         return copy;
     }

@@ -86,7 +86,9 @@ final class Probe implements AutoCloseable {
         try {
             OptionalInt pid = instance.environment().processes().pid();
             return pid.isPresent()
-                    && DataDirectory.text(instance.installation().pidFile())
+                    && instance.installation()
+                            .account()
+                            .read(instance.installation().pidFile())
                             .strip()
                             .equals(Integer.toString(pid.getAsInt()));
         } catch (IOException _) {

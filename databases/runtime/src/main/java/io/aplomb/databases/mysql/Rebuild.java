@@ -4,19 +4,17 @@ import io.aplomb.databases.mysql.DataDirectory.Marker;
 import io.aplomb.databases.server.Account;
 import io.aplomb.databases.server.CopyProgress;
 import io.aplomb.databases.server.Environment;
-import io.aplomb.host.process.ProcessRunner;
+import io.aplomb.host.account.SystemAccount;
+import io.aplomb.host.file.AtomicFile;
 import io.aplomb.linux.ChildProcess;
 import java.io.IOException;
 import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 
 /** The replacement of the data directory by a clone, which is made beside it. Not thread-safe. */
 final class Rebuild {
@@ -86,26 +84,30 @@ final class Rebuild {
             removeReplacedData();
             setAside(installation.sibling("aplomb-replaced"));
         }
-        Path _ = Files.move(copy, installation.data(), StandardCopyOption.ATOMIC_MOVE);
-        DataDirectory.sync(Objects.requireNonNull(installation.data().getParent()));
+        // Root may have to do the last step, and must not follow a link inside the directory.
+        Path complete = work.resolve("complete");
+        account.system().run(() -> Files.move(copy, complete, StandardCopyOption.ATOMIC_MOVE));
+        account.actingOn(installation.data())
+                .run(() -> AtomicFile.rename(complete, installation.data()));
         remove(work);
     }
 
-    /** An overlay file system cannot rename a directory of its lower layer, so mv copies it. */
+    /** An overlay file system cannot rename a directory of its lower layer, so it is copied. */
     void setAside(Path replaced) throws IOException, InterruptedException {
+        SystemAccount mover = account.actingOn(replaced);
         try {
-            Path _ = Files.move(installation.data(), replaced, StandardCopyOption.ATOMIC_MOVE);
+            mover.run(
+                    () ->
+                            Files.move(
+                                    installation.data(), replaced, StandardCopyOption.ATOMIC_MOVE));
         } catch (AtomicMoveNotSupportedException failed) {
-            // The directory is incomplete if mv is interrupted, and must not be started then.
+            // The directory is incomplete if this is interrupted, and must not be started then.
             instance.data().remove(Marker.IDENTITY);
-            List<String> move =
-                    List.of("mv", "-T", installation.data().toString(), replaced.toString());
-            if (new ProcessRunner(move)
-                            .run(Instance.LONG_LIMIT.toSeconds(), TimeUnit.SECONDS)
-                            .status()
-                    != 0) {
-                throw failed;
-            }
+            account.createDirectory(replaced);
+            List<String> copy =
+                    List.of("cp", "-aT", "--", installation.data().toString(), replaced.toString());
+            String _ = account.run(copy, Map.of(), "", Instance.LONG_LIMIT);
+            remove(installation.data());
         }
     }
 
@@ -132,17 +134,7 @@ final class Rebuild {
         remove(installation.sibling("aplomb-replaced"));
     }
 
-    /** The account removes the contents, because it could replace them by links meanwhile. */
     void remove(Path directory) throws IOException, InterruptedException {
-        if (Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
-            account.own(directory);
-            String _ =
-                    account.run(
-                            List.of("find", directory.toString(), "-mindepth", "1", "-delete"),
-                            Map.of(),
-                            "",
-                            Instance.LONG_LIMIT);
-            Files.delete(directory);
-        }
+        account.removeDirectory(directory, Instance.LONG_LIMIT);
     }
 }

@@ -166,7 +166,7 @@ final class Arbitrators implements AutoCloseable {
             Account account = account();
             Path directory = directory(account);
             List<String> wanted = arguments(directory);
-            adoptOnce(directory);
+            adoptOnce();
             boolean unused =
                     !online
                             || set.phase() instanceof Phase.Standby
@@ -201,7 +201,9 @@ final class Arbitrators implements AutoCloseable {
         void remove() throws InterruptedException {
             stop();
             try {
-                boolean _ = Files.deleteIfExists(directory(account()).resolve("group.pem"));
+                Account account = account();
+                Path key = directory(account).resolve("group.pem");
+                account.system().run(() -> Files.deleteIfExists(key));
             } catch (IOException failed) {
                 LOG.warn("{}: cannot remove the arbitrator's key: {}", name, failed.getMessage());
             }
@@ -218,20 +220,16 @@ final class Arbitrators implements AutoCloseable {
         }
 
         /** Takes over the process of a daemon that was killed. */
-        private void adoptOnce(Path directory) throws IOException {
-            for (int pid : searched ? List.<Integer>of() : ProcessTable.pids()) {
-                Optional<RunningProcess> found =
-                        ProcessTable.find(pid)
-                                .filter(
-                                        each ->
-                                                each.name().equals(PROGRAM)
-                                                        && each.commandLine()
-                                                                .contains(
-                                                                        "--workdir=" + directory));
-                if (found.isPresent()) {
-                    processes.adopt(pid);
-                    arguments = found.get().commandLine();
-                }
+        private void adoptOnce() throws IOException {
+            Optional<RunningProcess> found =
+                    searched
+                            ? Optional.empty()
+                            : processes
+                                    .recordedProcess()
+                                    .flatMap(each -> ProcessTable.find(each.pid()));
+            if (found.isPresent()) {
+                processes.adopt(found.get().pid());
+                arguments = found.get().commandLine();
             }
             searched = true;
         }

@@ -1,19 +1,16 @@
 package io.aplomb.databases.postgresql;
 
-import io.aplomb.host.file.NamedFiles;
 import io.aplomb.linux.ProcessStatus;
 import io.aplomb.linux.ProcessTable;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * A reader of the data directory, for which the server need not run. Thread-safe.
@@ -48,20 +45,22 @@ record DataDirectory(Installation installation) {
     }
 
     private Optional<ByteBuffer> control() throws IOException {
-        Path file = resolve("global/pg_control");
-        return Files.exists(file)
-                ? Optional.of(ByteBuffer.wrap(NamedFiles.read(file)).order(ByteOrder.nativeOrder()))
-                        .filter(bytes -> bytes.limit() >= CHECKPOINT_OFFSET + Long.BYTES)
-                : Optional.empty();
+        byte[] content = installation.account().readBytes(resolve("global/pg_control"));
+        return Optional.of(ByteBuffer.wrap(content).order(ByteOrder.nativeOrder()))
+                .filter(bytes -> bytes.limit() >= CHECKPOINT_OFFSET + Long.BYTES);
     }
 
     boolean isEmpty() throws IOException {
-        if (!Files.exists(installation.data())) {
-            return true;
-        }
-        try (Stream<Path> entries = Files.list(installation.data())) {
-            return entries.findAny().isEmpty();
-        }
+        // An empty directory that the operator has created may still be closed to the account.
+        Path data = installation.data();
+        return !Files.exists(data)
+                || installation.account().system().actingIn(data).list(data).isEmpty();
+    }
+
+    private List<String> names(String directory) throws IOException {
+        return installation.account().system().list(resolve(directory)).stream()
+                .map(each -> String.valueOf(each.getFileName()))
+                .toList();
     }
 
     boolean isStandby() {
@@ -73,38 +72,32 @@ record DataDirectory(Installation installation) {
         if (identity().isEmpty()) {
             return !isEmpty();
         }
-        try (Stream<Path> relations = Files.walk(resolve("base"), 2);
-                Stream<Path> tablespaces = Files.list(resolve("pg_tblspc"))) {
-            return Stream.concat(relations, tablespaces)
-                    .map(each -> String.valueOf(each.getFileName()))
-                    .anyMatch(
-                            name ->
-                                    name.matches("\\d{1,10}")
-                                            && Long.parseLong(name) >= FIRST_USER_OID);
-        } catch (UncheckedIOException changing) {
-            return true;
+        List<String> names = new ArrayList<>(names("pg_tblspc"));
+        for (String database : names("base")) {
+            names.add(database);
+            try {
+                names.addAll(names("base/" + database));
+            } catch (IOException changing) {
+                return true;
+            }
         }
+        return names.stream()
+                .anyMatch(
+                        name ->
+                                name.matches("\\d{1,10}")
+                                        && Long.parseLong(name) >= FIRST_USER_OID);
     }
 
     /** Returns whether there is a tablespace other than the built-in ones. */
     boolean hasTablespaces() throws IOException {
-        if (!Files.isDirectory(resolve("pg_tblspc"))) {
-            return false;
-        }
-        try (Stream<Path> tablespaces = Files.list(resolve("pg_tblspc"))) {
-            return tablespaces.findAny().isPresent();
-        }
+        return Files.isDirectory(resolve("pg_tblspc")) && !names("pg_tblspc").isEmpty();
     }
 
     /** Returns the number of replication slots that Aplomb does not manage. */
     long foreignSlots() throws IOException {
-        try (Stream<Path> slots = Files.list(resolve("pg_replslot"))) {
-            return slots.filter(
-                            each ->
-                                    !String.valueOf(each.getFileName())
-                                            .startsWith(Upstream.SLOT_PREFIX))
-                    .count();
-        }
+        return names("pg_replslot").stream()
+                .filter(name -> !name.startsWith(Upstream.SLOT_PREFIX))
+                .count();
     }
 
     /** Returns the newest timeline of which there is a WAL segment. */
@@ -117,25 +110,22 @@ record DataDirectory(Installation installation) {
 
     /** Returns the names of the WAL segments. */
     List<String> segments() throws IOException {
-        try (Stream<Path> files = Files.list(resolve("pg_wal"))) {
-            return files.map(each -> String.valueOf(each.getFileName()))
-                    .filter(name -> name.matches("[0-9A-F]{24}"))
-                    .sorted()
-                    .toList();
-        }
+        return names("pg_wal").stream()
+                .filter(name -> name.matches("[0-9A-F]{24}"))
+                .sorted()
+                .toList();
     }
 
     /** Returns the content of a timeline's history file, which is empty for the first timeline. */
     String history(int timeline) throws IOException {
-        Path file = resolve(TimelineHistory.file(timeline));
-        return Files.exists(file) ? new String(NamedFiles.read(file), StandardCharsets.UTF_8) : "";
+        return installation.account().read(resolve(TimelineHistory.file(timeline)));
     }
 
     /** Returns the server that runs on this directory, once it has opened its socket. */
     Optional<Postmaster> postmaster() {
         try {
-            byte[] content = NamedFiles.read(resolve("postmaster.pid"));
-            List<String> lines = new String(content, StandardCharsets.UTF_8).lines().toList();
+            List<String> lines =
+                    installation.account().read(resolve("postmaster.pid")).lines().toList();
             if (lines.size() <= SOCKET_LINE || lines.get(SOCKET_LINE).isBlank()) {
                 return Optional.empty();
             }
@@ -153,6 +143,7 @@ record DataDirectory(Installation installation) {
         Path proc = Path.of("/proc/" + process.pid());
         try {
             return Set.of("postgres", "postmaster").contains(process.name())
+                    && installation.account().runs(process.pid())
                     && Files.isSameFile(proc.resolve("cwd"), installation.data());
         } catch (IOException _) {
             return false;

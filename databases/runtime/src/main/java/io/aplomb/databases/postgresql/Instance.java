@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -160,10 +159,7 @@ final class Instance implements AutoCloseable {
     /** Without root, the directory that the packages use for sockets is not writable. */
     private String[] socketArguments() throws IOException {
         if (installation.account().switched()) {
-            installation.account().createDirectory(SYSTEM_SOCKETS);
-            Path _ =
-                    Files.setPosixFilePermissions(
-                            SYSTEM_SOCKETS, PosixFilePermissions.fromString("rwxrwxr-x"));
+            installation.account().system().createDirectory(SYSTEM_SOCKETS, "rwxrwxr-x");
             return new String[0];
         }
         if (installation.account().uid() == 0) {
@@ -252,7 +248,7 @@ final class Instance implements AutoCloseable {
     }
 
     void kill() throws IOException, InterruptedException {
-        if (!processes.kill(data::isServerProcess)) {
+        if (!processes.kill(installation.account(), data::isServerProcess)) {
             throw new IOException("the server's processes do not exit; its disk may be hung");
         }
     }

@@ -1,19 +1,17 @@
 package io.aplomb.databases.postgresql;
 
 import io.aplomb.databases.server.Account;
-import io.aplomb.host.process.ProcessRunner;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.file.Files;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
@@ -39,37 +37,17 @@ record SqlBaseBackup(Upstream upstream, Account account, Path target) {
     private static final Pattern OMITTED =
             Pattern.compile("postmaster\\.(pid|opts)|pg_internal\\.init.*|pgsql_tmp.*");
 
-    /**
-     * Copies the primary's data to a new directory. The account controls its parent and could plant
-     * links there, so the daemon writes to a private directory, which it gives to the account last.
-     */
+    /** Copies the primary's data to a new directory, with the permissions of the account. */
     static void copy(Upstream upstream, Account account, Path destination)
             throws IOException, InterruptedException {
-        Path parent =
-                account.switched()
-                        ? Path.of("/var/tmp")
-                        : Objects.requireNonNull(destination.getParent());
-        Path staging = Files.createTempDirectory(parent, "aplomb-clone");
-        boolean complete = false;
-        try {
-            new SqlBaseBackup(upstream, account, staging).copyAll();
-            complete = true;
-        } finally {
-            if (!complete) {
-                var _ =
-                        new ProcessRunner(List.of("rm", "-rf", "--", staging.toString()))
-                                .run(1, TimeUnit.HOURS);
-            }
-        }
-        account.own(staging);
-        List<String> move =
-                List.of(
-                        "sh",
-                        "-c",
-                        "mv -T \"$0\" \"$1\" && sync -f \"$1\"",
-                        staging.toString(),
-                        destination.toString());
-        String _ = account.run(move, Map.of(), "", Instance.LONG_LIMIT);
+        account.createDirectory(destination);
+        new SqlBaseBackup(upstream, account, destination).copyAll();
+        String _ =
+                account.run(
+                        List.of("sync", "-f", destination.toString()),
+                        Map.of(),
+                        "",
+                        Instance.LONG_LIMIT);
     }
 
     private void copyAll() throws IOException, InterruptedException {
@@ -82,7 +60,7 @@ record SqlBaseBackup(Upstream upstream, Account account, Path target) {
                             Duration.ofHours(1), "SELECT pg_backup_start('aplomb', true)");
             copyDirectory(primary, ".");
             String label = primary.text("SELECT labelfile FROM pg_backup_stop(false)");
-            account.own(Files.writeString(target.resolve("backup_label"), label));
+            account.write(target.resolve("backup_label"), label);
         }
     }
 
@@ -99,7 +77,7 @@ record SqlBaseBackup(Upstream upstream, Account account, Path target) {
                 continue;
             }
             if (entry.get(1).equals("t")) {
-                account.own(Files.createDirectory(target.resolve(path)));
+                account.createDirectory(target.resolve(path));
                 if (name.equals("pg_wal") || !EMPTIED_DIRECTORIES.contains(name)) {
                     copyDirectory(primary, path);
                 }
@@ -113,7 +91,8 @@ record SqlBaseBackup(Upstream upstream, Account account, Path target) {
     /** A file that changes or vanishes meanwhile is repaired by the replay. */
     private void copyFile(Session primary, String path) throws IOException, InterruptedException {
         Path file = target.resolve(path);
-        try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)) {
+        try (OutputStream out =
+                Channels.newOutputStream(account.system().call(() -> create(file)))) {
             int length = CHUNK_BYTES;
             for (long offset = 0; length == CHUNK_BYTES; offset += length) {
                 if (Thread.interrupted()) {
@@ -127,7 +106,12 @@ record SqlBaseBackup(Upstream upstream, Account account, Path target) {
                 length = chunk.length;
             }
         }
-        account.own(
-                Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------")));
+    }
+
+    private static FileChannel create(Path file) throws IOException {
+        return FileChannel.open(
+                file,
+                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     }
 }

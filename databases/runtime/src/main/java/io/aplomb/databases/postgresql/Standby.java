@@ -88,7 +88,7 @@ final class Standby {
             previous = receiving ? "" : state.getFirst();
             if (receiving) {
                 // The server stops the receiver itself only when the replay has caught up.
-                boolean _ = Processes.signal(receiverPid(state.get(4)), ChildProcess.SIGTERM);
+                stopReceiver(Integer.parseInt(state.get(4)));
             } else if (state.get(3).equals("t") && poll.elapsed().compareTo(CONFLICT_LIMIT) > 0) {
                 session.execute(
                         "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE backend_type ="
@@ -109,13 +109,15 @@ final class Standby {
     }
 
     /** The server's answer is checked, because root sends the signal. */
-    private int receiverPid(String text) throws IOException {
-        int pid = Integer.parseInt(text);
+    private void stopReceiver(int pid) throws IOException {
         Optional<ProcessStatus> process = ProcessTable.running(pid);
-        if (process.isPresent() && !instance.data().isServerProcess(process.get())) {
+        if (process.isEmpty()) {
+            return;
+        }
+        if (!instance.data().isServerProcess(process.get())) {
             throw new IOException("process %d does not belong to the server".formatted(pid));
         }
-        return pid;
+        boolean _ = Processes.signal(pid, ChildProcess.SIGTERM);
     }
 
     /** Ends the recovery. */

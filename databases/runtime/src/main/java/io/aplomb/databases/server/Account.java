@@ -1,14 +1,15 @@
 package io.aplomb.databases.server;
 
+import io.aplomb.host.account.SystemAccount;
+import io.aplomb.host.file.NamedFiles;
 import io.aplomb.host.process.ProcessRunner;
-import io.aplomb.linux.IdMap;
-import io.aplomb.linux.Processes;
-import io.aplomb.linux.UserDatabase;
+import io.aplomb.linux.ProcessTable;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,9 +20,10 @@ import java.util.stream.Stream;
 /**
  * The operating system account under which a server and its programs run. Immutable.
  *
- * @param switched whether it differs from the daemon's, so that programs start through setpriv(1)
+ * @param name the name by which the server's programs know the account
+ * @param system the account for all work in the server's directories
  */
-public record Account(String name, int uid, int gid, boolean switched) {
+public record Account(String name, SystemAccount system) {
     private static final int MAX_OUTPUT_BYTES = 1 << 20;
     private static final int ERROR_LINES = 3;
     private static final Duration SHORT_LIMIT = Duration.ofMinutes(1);
@@ -41,16 +43,26 @@ public record Account(String name, int uid, int gid, boolean switched) {
      * @throws IOException if the account does not exist
      */
     public static Account of(String name) throws IOException {
-        if (Processes.getuid() != 0) {
-            return new Account(System.getProperty("user.name"), Processes.getuid(), -1, false);
+        SystemAccount system = SystemAccount.named(name);
+        if (system.switched()) {
+            return new Account(name, system);
         }
-        if (IdMap.users().hasOnlyRoot()) {
-            return new Account(NESTED_NAME, 0, -1, false);
-        }
-        UserDatabase.User user =
-                UserDatabase.user(name)
-                        .orElseThrow(() -> new IOException("there is no system user " + name));
-        return new Account(name, user.id(), user.group(), true);
+        return new Account(
+                system.uid() == 0 ? NESTED_NAME : System.getProperty("user.name"), system);
+    }
+
+    public int uid() {
+        return system.uid();
+    }
+
+    /** Returns whether the account differs from the daemon's. */
+    public boolean switched() {
+        return system.switched();
+    }
+
+    /** Returns whether a process is this account's. Any user can imitate its name and arguments. */
+    public boolean runs(int pid) {
+        return ProcessTable.belongsTo(pid, uid());
     }
 
     /** Returns a command line that runs a program under this account. */
@@ -59,38 +71,46 @@ public record Account(String name, int uid, int gid, boolean switched) {
     }
 
     private List<String> prefix() {
-        if (switched) {
-            return List.of("setpriv", "--reuid=" + uid, "--regid=" + gid, "--init-groups", "--");
-        }
-        return uid == 0
+        return uid() == 0
                 ? List.of("unshare", "--user", "--map-user=" + name, "--map-group=" + name, "--")
-                : List.of();
+                : system.commandPrefix();
     }
 
-    /** Gives a file to this account, without following a symbolic link. */
+    /** See {@link SystemAccount#own}. */
     public void own(Path file) throws IOException {
-        if (switched) {
-            Path _ = Files.setAttribute(file, "unix:uid", uid, LinkOption.NOFOLLOW_LINKS);
-            Path _ = Files.setAttribute(file, "unix:gid", gid, LinkOption.NOFOLLOW_LINKS);
-        }
+        system.own(file);
     }
 
-    /** Creates a private directory of this account, and its parents, unless it exists. */
+    /** Creates a private directory; see {@link SystemAccount#createDirectory}. */
     public void createDirectory(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            Path _ = Files.createDirectories(Objects.requireNonNull(directory.getParent()));
-            Path _ =
-                    Files.createDirectory(
-                            directory,
-                            PosixFilePermissions.asFileAttribute(
-                                    PosixFilePermissions.fromString("rwx------")));
-            own(directory);
+        system.createDirectory(directory, "rwx------");
+    }
+
+    /** Returns the account that renames or removes a file: root if only root can, else this one. */
+    public SystemAccount actingOn(Path file) throws IOException {
+        return system.actingIn(Objects.requireNonNull(file.getParent()));
+    }
+
+    /** Removes a directory if it exists. The account removes the contents, which it controls. */
+    public void removeDirectory(Path directory, Duration limit)
+            throws IOException, InterruptedException {
+        if (Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
+            if (SystemAccount.isRootOnly(directory)) {
+                own(directory);
+            }
+            String _ =
+                    run(
+                            List.of("find", directory.toString(), "-mindepth", "1", "-delete"),
+                            Map.of(),
+                            "",
+                            limit);
+            actingOn(directory).run(() -> Files.delete(directory));
         }
     }
 
     /**
      * Runs a program under this account. The account controls its directories, so root must use
-     * this method, or {@link #read} and {@link #write}, for the files in them.
+     * this method, or {@link #system}, for the files in them.
      *
      * @param environment additional variables
      * @return the standard output
@@ -126,8 +146,17 @@ public record Account(String name, int uid, int gid, boolean switched) {
     }
 
     /** Reads a text file with the permissions of this account. A missing file is empty. */
-    public String read(Path file) throws IOException, InterruptedException {
-        return Files.exists(file) ? run("cat", "--", file.toString()) : "";
+    public String read(Path file) throws IOException {
+        return new String(readBytes(file), StandardCharsets.UTF_8);
+    }
+
+    /** Like {@link #read}, for a binary file. */
+    public byte[] readBytes(Path file) throws IOException {
+        try {
+            return Files.exists(file) ? NamedFiles.read(file, system) : new byte[0];
+        } catch (NoSuchFileException removed) {
+            return new byte[0];
+        }
     }
 
     /**

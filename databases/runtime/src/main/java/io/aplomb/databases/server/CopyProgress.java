@@ -1,5 +1,6 @@
 package io.aplomb.databases.server;
 
+import io.aplomb.host.account.SystemAccount;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -49,8 +50,15 @@ public final class CopyProgress implements AutoCloseable {
     }
 
     private static OptionalLong size(Path directory) {
-        try (Stream<Path> files = Files.walk(directory)) {
-            return OptionalLong.of(files.mapToLong(each -> each.toFile().length()).sum());
+        try {
+            return SystemAccount.controlling(directory)
+                    .call(
+                            () -> {
+                                try (Stream<Path> files = Files.walk(directory)) {
+                                    return OptionalLong.of(
+                                            files.mapToLong(each -> each.toFile().length()).sum());
+                                }
+                            });
         } catch (IOException | UncheckedIOException _) {
             return OptionalLong.empty();
         }

@@ -1,8 +1,6 @@
 package io.aplomb.databases.server;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -48,12 +46,9 @@ public record DataCopy(Account account, Path data) {
         }
     }
 
-    /** Removes the copy. The account removes the contents, because it controls them. */
+    /** Removes the copy. */
     public void remove() throws IOException, InterruptedException {
-        if (Files.exists(path(), LinkOption.NOFOLLOW_LINKS)) {
-            String _ = run("find", path().toString(), "-mindepth", "1", "-delete");
-            Files.delete(path());
-        }
+        account.removeDirectory(path(), LIMIT);
     }
 
     private String run(String... program) throws IOException, InterruptedException {

@@ -1,8 +1,10 @@
 package io.aplomb.databases.server;
 
 import io.aplomb.cluster.agent.AgentPaths;
+import io.aplomb.cluster.agent.ProcessMark;
 import io.aplomb.cluster.watchdog.StopStep;
 import io.aplomb.host.file.AtomicFile;
+import io.aplomb.host.process.ProcessKiller;
 import io.aplomb.linux.ChildProcess;
 import io.aplomb.linux.ChildProcess.Command;
 import io.aplomb.linux.ProcessDescriptor;
@@ -13,6 +15,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
@@ -21,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +44,7 @@ public final class ServerProcesses {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerProcesses.class);
     private static final String SET_VARIABLE = "APLOMB_DATABASE";
-    private static final String NODE_VARIABLE = "APLOMB_DATABASE_NODE";
+    private static final String MARK_VARIABLE = "APLOMB_DATABASE_MARK";
     private static final long POLL_MS = 2;
     private static final long MAX_LOG_BYTES = 10 << 20;
     private static final int LOG_TAIL_BYTES = 4096;
@@ -85,8 +89,7 @@ public final class ServerProcesses {
     public List<StopStep.Target> targets() {
         return List.of(
                 new StopStep.PidFile(pidFile().toString()),
-                new StopStep.Marked(
-                        SET_VARIABLE + '=' + name, NODE_VARIABLE + '=' + paths.state()));
+                new StopStep.Marked(SET_VARIABLE + '=' + name, MARK_VARIABLE + '=' + mark()));
     }
 
     /** Starts the server in the foreground of a new session, and returns at once. */
@@ -98,7 +101,7 @@ public final class ServerProcesses {
         }
         Map<String, String> environment = new HashMap<>(BASE_ENVIRONMENT);
         environment.put(SET_VARIABLE, name);
-        environment.put(NODE_VARIABLE, paths.state().toString());
+        environment.put(MARK_VARIABLE, mark());
         List<String> arguments = new ArrayList<>(List.of("env"));
         arguments.addAll(account.command(program));
         ChildProcess child =
@@ -131,9 +134,20 @@ public final class ServerProcesses {
 
     /** Returns whether the process that this or an earlier daemon has recorded is running. */
     public boolean hasRecordedProcess() throws IOException {
-        return Files.exists(pidFile())
-                && ProcessTable.running(Integer.parseInt(Files.readString(pidFile()).strip()))
-                        .isPresent();
+        return recordedProcess().isPresent();
+    }
+
+    /** Returns the process that this or an earlier daemon has recorded, if it is running. */
+    public Optional<ProcessStatus> recordedProcess() throws IOException {
+        try {
+            List<String> lines = Files.readAllLines(pidFile());
+            return lines.size() < 2
+                    ? Optional.empty()
+                    : ProcessTable.running(Integer.parseInt(lines.getFirst()))
+                            .filter(now -> lines.get(1).equals(Long.toString(now.startTicks())));
+        } catch (NoSuchFileException none) {
+            return Optional.empty();
+        }
     }
 
     /** Sends a signal to the main process, if it is running. */
@@ -154,26 +168,29 @@ public final class ServerProcesses {
     }
 
     /**
-     * Sends SIGKILL to the main process and to the processes that a predicate selects.
+     * Sends SIGKILL to the main process and to those of an account that a predicate selects.
      *
-     * @return whether all have exited
+     * @return false if a process survives; see {@link ProcessKiller#kill}
      */
-    public boolean kill(Predicate<ProcessStatus> others) throws IOException, InterruptedException {
-        long deadlineNs = System.nanoTime() + KILL_LIMIT.toNanos();
-        while (true) {
-            List<Integer> left = new ArrayList<>();
-            pid().ifPresent(left::add);
-            for (int pid : ProcessTable.pids()) {
-                ProcessTable.running(pid).filter(others).ifPresent(_ -> left.add(pid));
-            }
-            for (int pid : left) {
-                boolean _ = Processes.signal(pid, ChildProcess.SIGKILL);
-            }
-            if (left.isEmpty() || System.nanoTime() - deadlineNs >= 0) {
-                return left.isEmpty();
-            }
-            Thread.sleep(POLL_MS);
-        }
+    public boolean kill(Account account, Predicate<ProcessStatus> others)
+            throws IOException, InterruptedException {
+        return ProcessKiller.kill(
+                () -> {
+                    List<Integer> left = new ArrayList<>();
+                    pid().ifPresent(left::add);
+                    for (int pid : ProcessTable.pids()) {
+                        if (ProcessTable.running(pid).filter(others).isPresent()
+                                && account.runs(pid)) {
+                            left.add(pid);
+                        }
+                    }
+                    return left;
+                },
+                KILL_LIMIT);
+    }
+
+    private String mark() {
+        return ProcessMark.of(paths, "database " + name);
     }
 
     private Path pidFile() {
@@ -187,7 +204,9 @@ public final class ServerProcesses {
     private synchronized void watch(ProcessStatus process, @Nullable ChildProcess child) {
         main = process;
         try {
-            byte[] text = (process.pid() + "\n").getBytes(StandardCharsets.US_ASCII);
+            byte[] text =
+                    (process.pid() + "\n" + process.startTicks() + "\n")
+                            .getBytes(StandardCharsets.US_ASCII);
             AtomicFile.write(pidFile(), text, AtomicFile.Mode.PRIVATE, AtomicFile.Option.NO_SYNC);
         } catch (IOException failed) {
             LOG.warn("{}: cannot write {}: {}", name, pidFile(), failed.getMessage());
@@ -213,7 +232,6 @@ public final class ServerProcesses {
         onExit.run();
     }
 
-    /** The watchdog must not find the ID of a process that has exited, because it may be reused. */
     private synchronized void forget(ProcessStatus process) {
         try {
             if (process.equals(main)) {

@@ -1,5 +1,7 @@
 package io.aplomb.databases.server;
 
+import io.aplomb.host.account.SystemAccount;
+import io.aplomb.linux.UserDatabase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -14,7 +16,11 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
+import java.nio.file.attribute.UserPrincipal;
+import java.nio.file.attribute.UserPrincipalLookupService;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import jdk.net.ExtendedSocketOptions;
 
 /**
  * The part of {@link Socket} that JDBC drivers use, on a Unix socket. The JDK has only channels for
@@ -22,6 +28,8 @@ import java.util.concurrent.TimeUnit;
  * it.
  */
 final class UnixSocket extends Socket {
+    private static final Set<String> SERVER_ACCOUNTS = Set.of("postgres", "mysql");
+
     private final Path path;
     private final SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
     private final Selector selector = Selector.open();
@@ -40,11 +48,32 @@ final class UnixSocket extends Socket {
                 await(SelectionKey.OP_CONNECT);
                 boolean _ = channel.finishConnect();
             }
+            requireServerAccount();
         } catch (IOException failed) {
             close();
             throw String.valueOf(failed.getMessage()).contains("temporarily unavailable")
                     ? new SocketTimeoutException("the server accepts no connections")
                     : failed;
+        }
+    }
+
+    /**
+     * The daemon must not talk to another of root's services through a link that the server's
+     * account has planted, nor to a local user who has taken the name of the socket.
+     */
+    private void requireServerAccount() throws IOException {
+        UserPrincipal peer = channel.getOption(ExtendedSocketOptions.SO_PEERCRED).user();
+        UserPrincipalLookupService users = path.getFileSystem().getUserPrincipalLookupService();
+        for (String name : SERVER_ACCOUNTS) {
+            if (UserDatabase.user(name).isPresent()
+                    && users.lookupPrincipalByName(name).equals(peer)) {
+                return;
+            }
+        }
+        if (SystemAccount.canSwitch()) {
+            throw new IOException(
+                    "%s is a socket of the user %s, and not the server's"
+                            .formatted(path, peer.getName()));
         }
     }
 

@@ -2,6 +2,7 @@ package io.aplomb.databases.mysql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.aplomb.databases.failover.Observation;
 import io.aplomb.databases.failover.Quorum;
@@ -369,6 +370,27 @@ abstract class EngineScenarios {
         assertThatThrownBy(() -> follow(node, false)).hasMessageContaining("aplomb db clone");
         assertThat(node.server().observe()).isInstanceOf(Observation.Stopped.class);
         data.write(Marker.IDENTITY, node.identity());
+        follow(node, false);
+    }
+
+    @Test
+    void anotherUsersProcessWithTheServersName_isNeitherAdoptedNorKilled() throws Exception {
+        assumeTrue(Account.of("mysql").switched(), "needs a second user");
+        TestNode node = nodes.get(2);
+        node.server().stop();
+        Path program = Files.copy(Path.of("/bin/sleep"), node.data().resolveSibling("mysqld"));
+        Process impostor =
+                new ProcessBuilder(program.toString(), "600")
+                        .directory(node.data().toFile())
+                        .start();
+        try {
+            assertThat(node.server().observe()).isInstanceOf(Observation.Stopped.class);
+            node.kill();
+            assertThat(node.processes().isRunning()).isFalse();
+            assertThat(impostor.isAlive()).isTrue();
+        } finally {
+            impostor.destroyForcibly();
+        }
         follow(node, false);
     }
 

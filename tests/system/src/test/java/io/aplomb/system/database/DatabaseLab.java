@@ -203,7 +203,8 @@ public final class DatabaseLab implements AutoCloseable {
 
     /** Sends a signal, such as {@code KILL}, to the main process of a machine's server. */
     public void signalServer(LabMachine machine, String signal) throws IOException {
-        machine.runChecked("sh", "-c", "kill -%s $(cat %s)".formatted(signal, pidFile(machine)));
+        machine.runChecked(
+                "sh", "-c", "kill -%s $(head -n 1 %s)".formatted(signal, pidFile(machine)));
     }
 
     private static String pidFile(LabMachine machine) {
@@ -217,9 +218,9 @@ public final class DatabaseLab implements AutoCloseable {
     String killAndSuspendRecovery(LabMachine machine, String findRecovery) throws IOException {
         String script =
                 """
-                old=$(cat $0); size=$(stat -c %%s $1 2>/dev/null || echo 0); kill -KILL $old
+                old=$(head -n 1 $0); size=$(stat -c %%s $1 2>/dev/null || echo 0); kill -KILL $old
                 for i in $(seq 4000); do
-                  server=$(cat $0)
+                  server=$(head -n 1 $0)
                   if [ "${server:-$old}" != $old ] && pid=$(tail -c +$size $1 | { %s; }); then
                     kill -STOP $pid; echo $pid; exit
                   fi
