@@ -153,7 +153,7 @@ public record SystemAccount(User user, List<Integer> groups, boolean switched) {
     }
 
     /**
-     * Returns the words that precede a command to run it as this account, if any are needed.
+     * Returns the arguments that precede a command to run it as this account, if any are needed.
      * setpriv(1) starts as root, so the environment must contain nothing like {@code LD_PRELOAD}.
      */
     public List<String> commandPrefix() {
