@@ -69,10 +69,13 @@ record ProcessParameters(
     /** Returns the user to run as, or an empty string for the daemon's user. */
     static String user(AgentCall call) throws InvalidParameterException {
         String user = call.parameter("user", "");
-        if (!user.isEmpty() && UserDatabase.user(user).isEmpty()) {
+        if (user.isEmpty() || hasOneUser()) {
+            return "";
+        }
+        if (UserDatabase.user(user).isEmpty()) {
             throw new InvalidParameterException("there is no user " + user);
         }
-        return user.isEmpty() || hasOneUser() ? "" : user;
+        return user;
     }
 
     /** Returns whether this is an ordinary user's lab or container, in which only root exists. */
