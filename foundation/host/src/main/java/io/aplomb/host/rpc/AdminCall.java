@@ -1,7 +1,6 @@
 package io.aplomb.host.rpc;
 
 import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -24,7 +23,7 @@ import org.slf4j.LoggerFactory;
  */
 final class AdminCall {
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.admin");
-    private static final int BUFFER_BYTES = 16 << 10;
+    
 
     private final SocketChannel channel;
     private final AdminHandler handler;
@@ -47,7 +46,7 @@ final class AdminCall {
         this.toCaller = new ChannelOutput(channel);
     }
 
-    /** Output stream that blocks until the channel has accepted every byte. */
+    /** Output stream that blocks until the channel has accepted every byte. Thread-safe. */
     private static final class ChannelOutput extends OutputStream {
         private final SocketChannel channel;
 
@@ -61,7 +60,7 @@ final class AdminCall {
         }
 
         @Override
-        public void write(byte[] bytes, int from, int length) throws IOException {
+        public synchronized void write(byte[] bytes, int from, int length) throws IOException {
             ByteBuffer buffer = ByteBuffer.wrap(bytes, from, length);
             while (buffer.hasRemaining()) {
                 int _ = channel.write(buffer);
@@ -103,8 +102,6 @@ final class AdminCall {
         } finally {
             toInterrupt.set(null);
         }
-        caller.out().flush();
-        caller.err().flush();
         Frame.of(Frame.Kind.EXIT, Integer.toString(code)).write(toCaller);
     }
 
@@ -149,8 +146,8 @@ final class AdminCall {
                             new Frame(kind, content).write(toCaller);
                         }
                     };
-            return new PrintStream(
-                    new BufferedOutputStream(framed, BUFFER_BYTES), false, StandardCharsets.UTF_8);
+            // Nothing is buffered, so that the client shows progress as it happens.
+            return new PrintStream(framed, true, StandardCharsets.UTF_8);
         }
 
         @Override
@@ -160,19 +157,15 @@ final class AdminCall {
 
         @Override
         public PrintStream out() {
-            err.flush();
             return out;
         }
 
         @Override
         public PrintStream err() {
-            out.flush();
             return err;
         }
 
         private Frame ask(Frame outgoing) throws IOException {
-            out.flush();
-            err.flush();
             outgoing.write(toCaller);
             try {
                 Frame answer = replies.take();

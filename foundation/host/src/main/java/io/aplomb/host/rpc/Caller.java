@@ -16,7 +16,7 @@ public interface Caller {
     /** Returns the client's standard output. */
     PrintStream out();
 
-    /** Returns the client's standard error. */
+    /** Returns the client's standard error. Progress that is printed here needs no flush. */
     PrintStream err();
 
     /**

@@ -64,6 +64,27 @@ class AdminSocketTest {
     }
 
     @Test
+    void progress_reachesTheClientWhileTheCommandRuns() throws Exception {
+        CountDownLatch seen = new CountDownLatch(1);
+        try (AdminServer _ =
+                        AdminServer.open(
+                                socket(),
+                                caller -> {
+                                    caller.err().println("copying");
+                                    seen.await();
+                                    return 0;
+                                });
+                SocketChannel channel = SocketChannel.open(address())) {
+            Frame.request(request()).write(Channels.newOutputStream(channel));
+
+            Frame first = Frame.read(Channels.newInputStream(channel));
+            seen.countDown();
+
+            assertThat(first).extracting(Frame::text).asString().startsWith("copying");
+        }
+    }
+
+    @Test
     void files_areReadAndWrittenByTheCaller() throws Exception {
         try (AdminServer _ =
                 AdminServer.open(
