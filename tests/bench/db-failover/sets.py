@@ -94,7 +94,8 @@ class Aplomb(ReplicaSet):
         return status["phase"] == "serving" and status["protectedByReplica"] and len(voters) == 2
 
     def switch_over(self):
-        self._run("db", "switchover", "app")
+        replica = next(each["node"] for each in self._status()["members"] if each["state"] == "streaming")
+        self._run("db", "switchover", "app", replica)
 
 
 class Patroni(ReplicaSet):

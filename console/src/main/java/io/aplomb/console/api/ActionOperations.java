@@ -317,7 +317,7 @@ final class ActionOperations {
             case DISABLE -> "Stops the resource.";
             case RESTART -> "Restarts the resource on the same node.";
             case SWITCHOVER ->
-                    "Makes the named replica of a database, or the best one, its primary.";
+                    "Makes the named replica of a database its primary.";
         };
     }
 

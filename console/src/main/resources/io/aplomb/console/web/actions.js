@@ -77,8 +77,8 @@ export function databaseActions(database) {
     consequences: [t('database.switchover.what', database.primary), lastCost([database.name])],
     verb: t('database.switchover'),
     fields: () => html`<label class="field">${t('resource.to')}
-      <select name="toNode" data-first><option value="">${t('resource.anywhere')}</option>${replicas.map(one => html`<option>${one.node}</option>`)}</select></label>`,
-    run: values => callApi('POST', path('resources', database.name, 'switchover'), values.get('toNode') ? {toNode: values.get('toNode')} : {}),
+      <select name="toNode" data-first>${replicas.map(one => html`<option>${one.node}</option>`)}</select></label>`,
+    run: values => callApi('POST', path('resources', database.name, 'switchover'), {toNode: values.get('toNode')}),
   }));
 }
 

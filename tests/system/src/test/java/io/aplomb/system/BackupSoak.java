@@ -127,7 +127,7 @@ class BackupSoak {
             }
             begin(lab, Engine.GALERA);
             lab.execute("INSERT INTO marks VALUES (1)");
-            lab.databases().db("switchover main");
+            lab.databases().db(lab.databases().switchover());
             Instant target = markAround(lab);
 
             lab.backup("restore main --time %s --overwrite db:main".formatted(target));
@@ -146,7 +146,7 @@ class BackupSoak {
                     Engine.MYSQL,
                     " --data-directory /var/lib/mysql84 --program-directory " + programs);
             lab.execute("INSERT INTO marks VALUES (1)");
-            lab.databases().db("switchover main");
+            lab.databases().db(lab.databases().switchover());
             Instant target = markAround(lab);
 
             lab.backup("restore main --time %s --overwrite db:main".formatted(target));
@@ -172,7 +172,7 @@ class BackupSoak {
             assertThat(lab.attempt("a3", restore).text())
                     .contains("is replicated between two sites");
 
-            lab.run("b1", "site switchover");
+            lab.run("b1", "site switchover --to cerist");
             lab.awaitHealthy("b1");
             assertThat(lab.attempt("a3", "backup create main").text())
                     .contains("has no primary at this site");

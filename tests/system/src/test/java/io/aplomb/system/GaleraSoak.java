@@ -439,9 +439,9 @@ class GaleraSoak {
                 Statement statement = connection.createStatement()) {
             connection.setAutoCommit(false);
             statement.execute("INSERT INTO writes VALUES (-1)");
-            assertThat(lab.tryDb("switchover main --drain 1").text())
+            assertThat(lab.tryDb(lab.switchover() + " --drain 1").text())
                     .contains("transactions were still open");
-            lab.db("switchover main --drain 1 --cut");
+            lab.db(lab.switchover() + " --drain 1 --cut");
             assertThatThrownBy(connection::commit).isInstanceOf(SQLException.class);
         }
         assertThat(sql(lab.primary(), "SELECT COUNT(*) FROM app.writes WHERE id = -1"))

@@ -152,7 +152,7 @@ class MirrorSoak {
         sh(a, "mount -t tmpfs none $D");
         awaitAlert("has no mark");
         assertThat(refused("mark NAME a:/srv/NAME")).contains("is empty");
-        assertThat(refused("switchover NAME")).contains("no mark");
+        assertThat(refused("switchover NAME --to b")).contains("no mark");
         assertThat(contents(b)).isEqualTo(before);
 
         sh(a, "umount $D");
@@ -182,7 +182,7 @@ class MirrorSoak {
         lab.isolate(a);
         awaitStatus("is offline");
         sh(a, "echo late > $D/late; echo old > $D/sub/1");
-        mirror("failover NAME --force");
+        mirror("failover NAME --to b --force");
         sh(b, "echo new > $D/sub/1; echo new > $D/new");
         String expected = contents(b);
 
@@ -241,7 +241,7 @@ class MirrorSoak {
         create("");
         LabProcess holder = a.start("sh", "-c", "exec sleep 600 >>/srv/%s/log".formatted(name));
         awaitTrue(a, "[ -e $D/log ]");
-        assertThat(refused("switchover NAME --timeout 10")).contains("sleep", "is writing to");
+        assertThat(refused("switchover NAME --to b --timeout 10")).contains("sleep", "is writing to");
         awaitTrue(a, "touch $D/again 2>/dev/null");
         holder.signal(Signal.KILL);
 
@@ -249,14 +249,14 @@ class MirrorSoak {
                 "for i in $(seq 9000); do echo $i > $0/w$i && sync $0/w$i || break; echo $i > $0.acknowledged; sleep 0.02; done";
         LabProcess writing = a.start("sh", "-c", writer, "/srv/" + name);
         awaitTrue(b, "[ -e $D/w5 ]");
-        mirror("switchover NAME");
+        mirror("switchover NAME --to b");
         lab.await("the writer is refused", () -> !writing.isAlive());
 
         String last = sh(a, "cat $D.acknowledged");
         assertThat(sh(b, "cat $D/w" + last)).isEqualTo(last);
         assertThat(contents(b)).isEqualTo(contents(a));
         sh(b, "echo back > $D/back");
-        mirror("switchover NAME");
+        mirror("switchover NAME --to a");
         assertThat(sh(a, "cat $D/back; touch $D/writable")).isEqualTo("back\n");
     }
 
@@ -272,7 +272,7 @@ class MirrorSoak {
         lab.restartDaemon(b, Signal.KILL);
         sh(a, "echo 1 > $D/restarted");
         awaitTrue(b, "[ -e $D/restarted ] && ! touch $D/x 2>/dev/null");
-        mirror("switchover NAME");
+        mirror("switchover NAME --to b");
 
         lab.await("the move", () -> ClusterLab.status(c).matches("(?s).*Dummy\\):\\s+Started b.*"));
         lab.pcs(c, "resource delete user");

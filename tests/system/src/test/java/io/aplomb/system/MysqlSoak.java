@@ -91,9 +91,10 @@ class MysqlSoak {
     @Test
     void switchover_whileCommitsWait_isUndone() throws Exception {
         SetStatus before = lab.status();
+        String switchover = lab.switchover();
         LabMachine primary = blockCommits();
         long cutNs = System.nanoTime();
-        assertThat(lab.tryDb("switchover main --drain 1 --cut").errors())
+        assertThat(lab.tryDb(switchover + " --drain 1 --cut").errors())
                 .contains("waiting for a replica");
         assertThat(lab.writesSince(primary, cutNs)).isZero();
         mysql.reconnectReplicas();
@@ -105,7 +106,7 @@ class MysqlSoak {
         LabMachine old = lab.primary();
         mysql.sql(old, "CREATE USER admin IDENTIFIED BY 'admin'; GRANT ALL ON *.* TO admin");
         try (Connection idle = mysql.connectWithTls(old, "admin")) {
-            lab.db("switchover main");
+            lab.db(lab.switchover());
             assertThat(idle.isValid(5)).isFalse();
         }
     }
@@ -390,7 +391,7 @@ class MysqlSoak {
             open.setAutoCommit(false);
             insert.setInt(1, 30);
             insert.execute();
-            assertThat(lab.tryDb("switchover main --drain 1").errors()).contains("still open");
+            assertThat(lab.tryDb(lab.switchover() + " --drain 1").errors()).contains("still open");
             assertThat(open.isValid(5)).isTrue();
         }
         try (Connection open = lab.connect(old);
@@ -407,7 +408,7 @@ class MysqlSoak {
             }
             open.setAutoCommit(false);
             statement.execute("INSERT INTO notes VALUES (32, '')");
-            lab.db("switchover main --drain 1 --cut");
+            lab.db(lab.switchover() + " --drain 1 --cut");
             assertThatThrownBy(open::commit).isInstanceOf(SQLException.class);
         }
         lab.awaitHealthy();

@@ -502,9 +502,9 @@ class PostgresqlSoak {
         try (Connection open = lab.connect(old);
                 Statement statement = open.createStatement()) {
             statement.execute("BEGIN; SELECT 1");
-            assertThat(lab.tryDb("switchover main --drain 1").errors()).contains("did not end");
+            assertThat(lab.tryDb(lab.switchover() + " --drain 1").errors()).contains("did not end");
             statement.execute("SELECT 2");
-            lab.db("switchover main --drain 1 --cut");
+            lab.db(lab.switchover() + " --drain 1 --cut");
             assertThat(lab.primary()).isNotSameAs(old);
         }
     }

@@ -12,6 +12,9 @@ final class Requests {
 
     static ReplicaSet switchover(ReplicaSet set, Change.Switchover it, Facts facts)
             throws RefusedException {
+        if (isHeadedFor(set, it.target())) {
+            return set;
+        }
         requireManaged(set, facts);
         if (!(set.phase() instanceof Phase.Serving)) {
             throw new RefusedException(
@@ -26,6 +29,18 @@ final class Requests {
         }
         return set.with(new Phase.SwitchingOver(target, it.drainMs(), it.cut()))
                 .withEvent(facts.nowMs(), Kind.SWITCHOVER_STARTED, set.primary(), "to " + target);
+    }
+
+    /** Returns whether a node is the primary, or a move to it is under way. */
+    private static boolean isHeadedFor(ReplicaSet set, String node) {
+        return !node.isEmpty()
+                && switch (set.phase()) {
+                    case Phase.Promoting _, Phase.Serving _ -> set.primary().equals(node);
+                    case Phase.SwitchingOver it -> it.target().equals(node);
+                    case Phase.Electing it ->
+                            it.cause() == Phase.Cause.SWITCHOVER && it.preferred().equals(node);
+                    case Phase.Initializing _, Phase.Suspended _, Phase.Standby _ -> false;
+                };
     }
 
     private static String bestTarget(ReplicaSet set) throws RefusedException {
@@ -53,9 +68,12 @@ final class Requests {
         if (set.isPassive()) {
             throw new RefusedException("this site is not the active one; see: aplomb site status");
         }
+        if (!(set.phase() instanceof Phase.Electing) && isHeadedFor(set, it.target())) {
+            return set;
+        }
         if (!(set.phase() instanceof Phase.Electing known) || it.epoch() != set.epoch()) {
             throw new RefusedException(
-                    "the set has a primary; to move it: aplomb db switchover %s"
+                    "the set has a primary; to move it: aplomb db switchover %s NODE"
                             .formatted(set.name()));
         }
         if (set.isGalera()) {

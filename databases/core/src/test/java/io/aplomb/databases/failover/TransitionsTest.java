@@ -3,6 +3,7 @@ package io.aplomb.databases.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import io.aplomb.api.route.Route;
 import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.HistoryEntry;
@@ -162,5 +163,23 @@ class TransitionsTest {
         freeze("c", 9);
         freeze("b", 8);
         assertThat(set.primary()).isEqualTo("c");
+    }
+
+    @Test
+    void switchover_repeatedAtEachStep_changesNothing() throws Exception {
+        Change request = new Change.Switchover("b", 0, false);
+        for (Change step :
+                List.of(
+                        request,
+                        new Change.HandedOver(1, new Position(9, "", 0)),
+                        new Change.Frozen("b", 1, new Position(9, "", 0)),
+                        new Change.Opened(2))) {
+            apply(step);
+            ReplicaSet before = set;
+            apply(request);
+            assertThat(set).isEqualTo(before);
+        }
+        assertThat(set.primary()).isEqualTo("b");
+        assertThat(set.phase()).isEqualTo(new Phase.Serving());
     }
 }

@@ -18,8 +18,8 @@ public final class DatabaseUsage {
               status [NAME]                 show roles, positions and lag
               explain NAME                  say what would happen in a failure, or what is awaited
               history NAME                  list the failovers and other events
-              switchover NAME [NODE] [--drain SECONDS] [--cut]
-                                            move the primary, after its transactions have ended
+              switchover NAME NODE [--drain SECONDS] [--cut]
+                                            move the primary there, after its transactions have ended
               failover NAME [NODE] [--force] [--confirm NODE]
                                             end an election that is waiting, even with a loss
               create NAME DATABASE --password-secret SECRET

@@ -1,5 +1,7 @@
 package io.aplomb.databases.cli;
 
+import io.aplomb.databases.model.Member;
+import java.util.List;
 import io.aplomb.cluster.cli.Arguments;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.databases.cli.Invocation.Operands;
@@ -35,24 +37,50 @@ final class RoleCommands {
             throw CommandFailure.because("--drain takes a number of seconds, up to 999");
         }
         SetStore store = it.store(arguments.operands().getFirst());
+        if (node(arguments).isEmpty()) {
+            throw missingTarget(store.set());
+        }
         long drainMs = TimeUnit.SECONDS.toMillis(Long.parseLong(seconds));
         switchOver(
                 it, store, new Change.Switchover(node(arguments), drainMs, arguments.has("--cut")));
         return it.finish(store);
     }
 
-    /** Moves the primary, and waits until the new one serves. */
+    /** Without a target, a repeated command would move the primary back. */
+    private static CommandFailure missingTarget(ReplicaSet set) {
+        List<String> streaming =
+                set.replicas().stream()
+                        .filter(each -> each.tags().promotable())
+                        .filter(each -> each.state() == Member.State.STREAMING)
+                        .map(Member::node)
+                        .toList();
+        return CommandFailure.because(
+                "name the node that is to be the primary",
+                streaming.isEmpty()
+                        ? "  no promotable replica is streaming; see: aplomb db status " + set.name()
+                        : "  aplomb db switchover %s %s"
+                                .formatted(set.name(), String.join("|", streaming)));
+    }
+
+    /** Moves the primary, or joins the move that is under way, and waits until the new one serves. */
     static void switchOver(Invocation it, SetStore store, Change.Switchover request)
             throws CommandFailure, RefusedException, IOException, InterruptedException {
         ReplicaSet before = store.set();
-        if (before.phase() instanceof Phase.Serving && !store.isPaused()) {
+        boolean arrived = before.primary().equals(request.target());
+        if (before.phase() instanceof Phase.Serving && !store.isPaused() && !arrived) {
             it.peers().prepareHandOver(before.primary(), before.name());
         }
         boolean _ = store.commit(request);
+        if (!request.target().isEmpty()) {
+            it.progress(
+                    arrived
+                            ? request.target() + " is the primary already"
+                            : "switching over to " + request.target());
+        }
         Duration limit = PROMOTION_LIMIT.plusMillis(request.drainMs());
         it.await(store, limit, RoleCommands::completesCommits);
         ReplicaSet after = store.set();
-        if (after.primary().equals(before.primary())) {
+        if (!arrived && after.primary().equals(before.primary())) {
             String reason =
                     after.history().reversed().stream()
                             .filter(each -> each.number() > before.history().getLast().number())

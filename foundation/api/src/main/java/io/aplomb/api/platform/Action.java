@@ -78,7 +78,7 @@ public sealed interface Action {
         DISABLE,
         /** Stops the resource, then starts it on the same node. */
         RESTART,
-        /** Makes the named replica of a database, or the best one, its primary. */
+        /** Makes the named replica of a database its primary. */
         SWITCHOVER
     }
 

@@ -1,5 +1,6 @@
 package io.aplomb.platform.trial;
 
+import java.util.Comparator;
 import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.platform.apply.Cluster;
 import io.aplomb.platform.compile.Desired;
@@ -49,6 +50,16 @@ record Site(Desired desired, Cluster cluster, Optional<Power> power) {
                 .filter(DatabaseStatus::hasPrimary)
                 .orElseThrow(() -> new IOException("the database has no primary"))
                 .primary();
+    }
+
+    /** Returns a replica that can take over, by preference one that acknowledges writes. */
+    String replica() throws IOException {
+        return Health.database(cluster.snapshot()).stream()
+                .flatMap(each -> each.members().stream())
+                .filter(each -> each.state().equals("streaming"))
+                .max(Comparator.comparing(DatabaseStatus.DatabaseMember::voter))
+                .orElseThrow(() -> new IOException("no replica of the database is streaming"))
+                .node();
     }
 
     String location(String resource) throws IOException {

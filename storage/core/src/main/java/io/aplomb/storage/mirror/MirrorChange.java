@@ -53,8 +53,8 @@ public sealed interface MirrorChange {
     /** An administrator has marked a new directory as the target. */
     record TargetReplaced() implements MirrorChange {}
 
-    /** An administrator reverses the direction, without loss. */
-    record Switchover(long timeoutSeconds) implements MirrorChange {}
+    /** An administrator makes the end of a node the source, without loss. It may be repeated. */
+    record Switchover(String node, long timeoutSeconds) implements MirrorChange {}
 
     /** An administrator reverses the direction of an epoch, without waiting for the source. */
     record Failover(long epoch) implements MirrorChange {}

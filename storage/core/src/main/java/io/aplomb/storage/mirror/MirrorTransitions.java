@@ -86,7 +86,7 @@ public final class MirrorTransitions {
                     settings = settings.with(options);
             case MirrorChange.Resume(long allowed) -> resume(allowed);
             case MirrorChange.TargetReplaced() -> replaceTarget();
-            case MirrorChange.Switchover(long timeoutSeconds) -> switchOver(timeoutSeconds);
+            case MirrorChange.Switchover(String node, long timeoutSeconds) -> switchOver(node, timeoutSeconds);
             case MirrorChange.Failover(long known) -> failOver(known);
         }
     }
@@ -233,10 +233,18 @@ public final class MirrorTransitions {
         phase = new Rejoining();
     }
 
-    private void switchOver(long timeoutSeconds) throws MirrorRefusedException {
+    private void switchOver(String node, long timeoutSeconds) throws MirrorRefusedException {
         require(
                 remote.isEmpty(),
                 "the direction follows the active site; use: aplomb site switchover");
+        if (source.nodes().contains(node)) {
+            require(!state().isReversing(), "a move to %s is under way".formatted(target.label()));
+            return;
+        }
+        require(target.nodes().contains(node), node + " is not a node of the mirror");
+        if (phase instanceof SwitchingOver) {
+            return;
+        }
         require(
                 phase instanceof Following,
                 "the mirror is %s; it must be following".formatted(phase.label()));

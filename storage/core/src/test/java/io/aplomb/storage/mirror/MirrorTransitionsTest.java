@@ -45,7 +45,7 @@ class MirrorTransitionsTest {
     }
 
     private long startSwitchover() throws MirrorRefusedException {
-        apply(new Switchover(60));
+        apply(new Switchover("b1", 60));
         return ((MirrorPhase.SwitchingOver) mirror.phase()).attempt();
     }
 
@@ -77,6 +77,23 @@ class MirrorTransitionsTest {
     }
 
     @Test
+    void switchover_repeated_neverMovesBack() throws MirrorRefusedException {
+        long attempt = startSwitchover();
+        assertThat(startSwitchover()).isEqualTo(attempt);
+        assertThatThrownBy(() -> apply(new Switchover("a1", 60))).hasMessageContaining("under way");
+        apply(new MirrorChange.Frozen("a1", attempt));
+        apply(new MirrorChange.Frozen("a2", attempt));
+        apply(new Completed(due(), 0, 0));
+        apply(new Claim(new Mirror.Receiver("a1", 1)));
+        Mirror moved = mirror;
+
+        apply(new Switchover("b1", 60));
+
+        assertThat(mirror).isEqualTo(moved);
+        assertThat(mirror.source().nodes()).contains("b1");
+    }
+
+    @Test
     void failover_waitsUntilTheReceiverHasStopped() throws MirrorRefusedException {
         apply(new MirrorChange.Failover(1));
         assertThat(Run.due(mirror, "b1", sessions)).isEmpty();
@@ -89,7 +106,7 @@ class MirrorTransitionsTest {
         assertThat(mirror.phase()).isEqualTo(new MirrorPhase.Rejoining());
         assertThatThrownBy(() -> apply(new MirrorChange.Failover(1)))
                 .hasMessageContaining("changed");
-        assertThatThrownBy(() -> apply(new Switchover(60))).hasMessageContaining("rejoining");
+        assertThatThrownBy(() -> apply(new Switchover("a1", 60))).hasMessageContaining("rejoining");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.aplomb.storage.rsync;
 
+import io.aplomb.base.Suggestions;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.storage.mirror.End;
 import io.aplomb.storage.mirror.Mark;
@@ -62,18 +63,58 @@ final class CopyCommands {
         return lagMs >= 0 && lagMs <= elapsedMs;
     }
 
+    /** Returns the node that {@code --to} names. Without it, a repeated move would go back. */
+    private static String destination(MirrorCall it, Mirror mirror, String command)
+            throws CommandFailure {
+        if (mirror.remote().isPresent()) {
+            throw CommandFailure.because(
+                    "the direction follows the active site; use: aplomb site " + command);
+        }
+        Optional<String> node = it.arguments().value("--to");
+        if (node.isEmpty()) {
+            throw CommandFailure.because(
+                    "name a node of the end that is to be the source",
+                    "  aplomb mirror %s %s --to %s"
+                            .formatted(command, mirror.name(), mirror.target().nodes().getFirst()));
+        }
+        if (!mirror.nodes().contains(node.get())) {
+            throw CommandFailure.because(
+                    "'%s' is not a node of the mirror".formatted(node.get()),
+                    "  " + Suggestions.advice(node.get(), mirror.nodes()));
+        }
+        return node.get();
+    }
+
+    /** Ends a move whose destination is the source. */
+    private static int finishUnchanged(MirrorCall it, MirrorStore store, Mirror mirror)
+            throws CommandFailure, IOException, InterruptedException {
+        if (mirror.isReversing()) {
+            throw CommandFailure.because(
+                    "a move to %s is under way".formatted(mirror.target().label()),
+                    "  wait for its end; see: aplomb mirror status " + mirror.name());
+        }
+        it.call().warn(List.of(mirror.source().label() + " is the source already"));
+        return finishReversal(it, store);
+    }
+
     static int switchover(MirrorCall it) throws CommandFailure, IOException, InterruptedException {
         MirrorStore store = it.store();
+        Mirror before = store.mirror();
+        String node = destination(it, before, "switchover");
+        if (before.source().nodes().contains(node)) {
+            return finishUnchanged(it, store, before);
+        }
         List<String> problems = MirrorStatuses.collect(store, it.peers()).problems();
-        if (!problems.isEmpty()) {
+        if (!problems.isEmpty() && !before.isReversing()) {
             throw CommandFailure.because(
                     String.join("; ", problems),
-                    "  if the source is lost: aplomb mirror failover " + store.name());
+                    "  if the source is lost: aplomb mirror failover %s --to %s"
+                            .formatted(store.name(), node));
         }
         long startNs = System.nanoTime();
-        Mirror started =
-                store.commit(
-                        new MirrorChange.Switchover(it.number("--timeout", SWITCHOVER_TIMEOUT_S)));
+        long timeoutS = it.number("--timeout", SWITCHOVER_TIMEOUT_S);
+        Mirror started = store.commit(new MirrorChange.Switchover(node, timeoutS));
+        it.call().warn(List.of("switching over to " + before.target().label()));
         it.await(store, () -> !store.mirror().isReversing());
         Optional<MirrorEvent> cancelled =
                 MirrorCall.eventSince(
@@ -90,9 +131,9 @@ final class CopyCommands {
         MirrorStore store = it.store();
         MirrorStore.View view = store.view();
         Mirror mirror = view.mirror();
-        if (mirror.remote().isPresent()) {
-            throw CommandFailure.because(
-                    "the direction follows the active site; use: aplomb site failover");
+        String node = destination(it, mirror, "failover");
+        if (mirror.source().nodes().contains(node)) {
+            return finishUnchanged(it, store, mirror);
         }
         String loss = loss(it, view);
         if (!it.arguments().has("--force")) {
@@ -101,8 +142,7 @@ final class CopyCommands {
             throw CommandFailure.because(
                     loss,
                     sourceUp
-                            ? "  the source is online; if it is intact, this loses nothing: aplomb mirror switchover "
-                                    + store.name()
+                            ? "  the source is online; if it is intact, this loses nothing: aplomb mirror switchover %s --to %s".formatted(store.name(), node)
                             : "  when the source returns, the files that only it has are set aside",
                     "  to go on, add: --force");
         }

@@ -42,8 +42,8 @@ public final class MirrorTool implements Tool {
         add("kept NAME [TEXT]", ReportCommands::kept);
         add("verify NAME", CopyCommands::verify);
         add("resume NAME [--allow-deletions N]", CopyCommands::resume);
-        add("switchover NAME [--timeout SECONDS]", CopyCommands::switchover);
-        add("failover NAME [--force]", CopyCommands::failover);
+        add("switchover NAME --to NODE [--timeout SECONDS]", CopyCommands::switchover);
+        add("failover NAME --to NODE [--force]", CopyCommands::failover);
     }
 
     private void add(String synopsis, Body body) {

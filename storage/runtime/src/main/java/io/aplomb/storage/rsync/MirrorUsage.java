@@ -18,9 +18,10 @@ public final class MirrorUsage {
               verify NAME                   compare all contents now, and repair the copy
               resume NAME [--allow-deletions N]
                                             go on after a mass deletion
-              switchover NAME [--timeout SECONDS]
+              switchover NAME --to NODE [--timeout SECONDS]
                                             make the source read-only, copy the rest, reverse the direction
-              failover NAME [--force]       reverse the direction without the source; shows the loss first
+              failover NAME --to NODE [--force]
+                                            reverse the direction without the source; shows the loss first
               mark NAME END [--overwrite END]
                                             accept a directory whose disk was replaced
               set NAME OPTION=VALUE...      change an option

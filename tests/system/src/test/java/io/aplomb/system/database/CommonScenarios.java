@@ -87,6 +87,7 @@ public record CommonScenarios(DatabaseLab lab) {
     public void switchover() throws Exception {
         String target = lab.replicas().getFirst().name();
         lab.db("switchover main " + target);
+        lab.db("switchover main " + target); // a repetition changes nothing
         assertThat(lab.awaitHealthy().primary()).isEqualTo(target);
     }
 

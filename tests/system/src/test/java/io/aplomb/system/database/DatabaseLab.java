@@ -126,6 +126,16 @@ public final class DatabaseLab implements AutoCloseable {
         return result.output();
     }
 
+    /** Returns the arguments that move the primary to a replica that is streaming. */
+    public String switchover() throws IOException {
+        return "switchover main "
+                + status().members().stream()
+                        .filter(each -> each.state().equals("streaming"))
+                        .findFirst()
+                        .orElseThrow()
+                        .node();
+    }
+
     /** Runs {@code aplomb db} on a machine that has quorum. */
     public Result tryDb(String arguments) throws IOException {
         return AdminSocket.of(memberWithQuorum())
