@@ -59,7 +59,7 @@ def losses(site):
 
 def planned(command, target):
     start = time.time()
-    lab("exec", SITES[target][0], "aplomb", "site", command)
+    lab("exec", SITES[target][0], "aplomb", "site", command, *(["--to", target] if command == "switchover" else []))
     await_registration(time.time())
     ends = sorted(end for _, end, _ in acknowledged if end > start - 1)
     outage = max(later - earlier for earlier, later in zip(ends, ends[1:]))

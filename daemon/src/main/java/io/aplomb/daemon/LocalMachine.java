@@ -1,5 +1,6 @@
 package io.aplomb.daemon;
 
+import io.aplomb.cluster.agent.Mounts;
 import io.aplomb.cluster.controller.IncompatibleVersionException;
 import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.controller.Membership;
@@ -215,11 +216,18 @@ final class LocalMachine implements EnrolHandler {
         try (var entries = Files.newDirectoryStream(state.path())) {
             for (Path entry : entries) {
                 String file = entry.getFileName() == null ? "" : entry.getFileName().toString();
-                if (!PRESERVED_ENTRIES.contains(file) && !file.matches(WATCHDOG_SOCKETS)) {
+                // A mount leads to the user's data, such as a directory of a site.
+                if (!PRESERVED_ENTRIES.contains(file)
+                        && !file.matches(WATCHDOG_SOCKETS)
+                        && !containsMount(entry)) {
                     remove(entry);
                 }
             }
         }
+    }
+
+    private static boolean containsMount(Path entry) throws IOException {
+        return !Mounts.read().under(entry.toAbsolutePath()).isEmpty();
     }
 
     private static void remove(Path tree) throws IOException {

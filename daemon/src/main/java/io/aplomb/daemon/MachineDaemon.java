@@ -18,6 +18,7 @@ import io.aplomb.host.control.RuntimeDirectory;
 import io.aplomb.host.process.ChildEnvironment;
 import io.aplomb.monitoring.node.NodeAttributes;
 import io.aplomb.sites.node.Services;
+import io.aplomb.sites.node.SiteGate;
 import io.aplomb.sites.node.Sites;
 import io.aplomb.storage.backup.node.BackupClient;
 import io.aplomb.storage.backup.node.Backups;
@@ -81,6 +82,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
         Path launcher = Path.of(System.getProperty("aplomb.program", "aplomb"));
         this.databases = new Databases(state);
         this.mirrors = new Mirrors(state);
+        mirrors.protectSiteDirectories(this::hasNode);
         this.sites = new Sites(state);
         NodeSettings node =
                 NodeSettings.defaults(launcher)
@@ -104,18 +106,13 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
                         InstantSource.system());
         cluster.lifecycle().followRoutes(components::routes);
         caches.start(cluster.peers());
-        cluster.lifecycle().followNodes(databases::attach);
+        cluster.lifecycle()
+                .followNodes(
+                        started ->
+                                databases.attach(started, new SiteGate(started, state)::database));
         cluster.lifecycle().followNodes(drbd::attach);
         volumes.start(cluster.lifecycle()::node, cluster.volumeServers());
-        cluster.lifecycle()
-                .followNodes(started -> mirrors.attach(started, sites.streams(cluster.streams())));
-        Services forSites =
-                new Services(
-                        state,
-                        cluster.pooledTransport(settings.name()),
-                        databases,
-                        cluster.documents()::replace);
-        cluster.lifecycle().followNodes(started -> sites.attach(started, forSites));
+        followSites(state, settings.name());
         followBackups(state, configuration);
         cluster.documents().host(components);
         this.socket = ControlSocket.openHosted(environment, "cluster", new ClusterDaemonService());
@@ -138,6 +135,23 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
                         _ ->
                                 PlatformJson.write(
                                         components.statuses().toArray(ComponentStatus[]::new)));
+    }
+
+    private void followSites(Path state, String machine) {
+        cluster.lifecycle()
+                .followNodes(
+                        started ->
+                                mirrors.attach(
+                                        started,
+                                        sites.streams(cluster.streams()),
+                                        new SiteGate(started, state)::directory));
+        Services forSites =
+                new Services(
+                        state,
+                        cluster.pooledTransport(machine),
+                        databases,
+                        cluster.documents()::replace);
+        cluster.lifecycle().followNodes(started -> sites.attach(started, forSites));
     }
 
     private void followBackups(Path state, Path configuration) {

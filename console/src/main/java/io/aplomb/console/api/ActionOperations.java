@@ -316,8 +316,7 @@ final class ActionOperations {
             case ENABLE -> "Allows the resource to run.";
             case DISABLE -> "Stops the resource.";
             case RESTART -> "Restarts the resource on the same node.";
-            case SWITCHOVER ->
-                    "Makes the named replica of a database its primary.";
+            case SWITCHOVER -> "Makes the named replica of a database its primary.";
         };
     }
 

@@ -136,7 +136,8 @@ class DatabaseRoutingSoak {
     @Test
     void reloads_duringASwitchover_keepTheRoutes() throws Exception {
         LabMachine target = lab.replicas().getFirst();
-        FutureTask<String> switchover = new FutureTask<>(() -> lab.db("switchover main " + target.name()));
+        FutureTask<String> switchover =
+                new FutureTask<>(() -> lab.db("switchover main " + target.name()));
         Thread _ = Thread.ofPlatform().daemon().start(switchover);
         while (!switchover.isDone()) {
             reload();

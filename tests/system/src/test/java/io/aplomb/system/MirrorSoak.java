@@ -241,7 +241,8 @@ class MirrorSoak {
         create("");
         LabProcess holder = a.start("sh", "-c", "exec sleep 600 >>/srv/%s/log".formatted(name));
         awaitTrue(a, "[ -e $D/log ]");
-        assertThat(refused("switchover NAME --to b --timeout 10")).contains("sleep", "is writing to");
+        assertThat(refused("switchover NAME --to b --timeout 10"))
+                .contains("sleep", "is writing to");
         awaitTrue(a, "touch $D/again 2>/dev/null");
         holder.signal(Signal.KILL);
 

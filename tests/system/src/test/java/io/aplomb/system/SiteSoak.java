@@ -2,12 +2,16 @@ package io.aplomb.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.databases.cli.SetStatus;
+import io.aplomb.host.control.PlatformJson;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.Signal;
+import io.aplomb.system.cluster.HookReceiver;
 import io.aplomb.system.site.SiteLab;
 import io.aplomb.system.site.SiteWrites;
 import io.aplomb.system.site.SiteWrites.Write;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +20,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,6 +34,8 @@ class SiteSoak {
 
     private static final Pattern SHOWN_LAG =
             Pattern.compile("The copy of (database|directory) \\w+ may lack .*, ([\\d.]+) s ago");
+
+    private static final int HOOK_PORT = 8099;
 
     private SiteLab lab;
     private SiteWrites writes;
@@ -56,12 +63,12 @@ class SiteSoak {
     /** Storage scenario 16. */
     @Test
     void plannedMoves_loseNothing_whateverInterruptsThem() throws Exception {
-        lab.run("a1", "db switchover progres");
+        lab.run("a1", "db switchover progres a2");
         lab.awaitHealthy("a1");
         assertThat(lab.run("b1", "site drill")).contains("passed");
         lab.awaitHealthy("a1");
         cancelledByAnOpenFile();
-        lab.run("b1", "site switchover");
+        lab.run("b1", "site switchover --to cerist");
         writes.awaitWrites(false);
         assertThat(lab.cluster().daemon(lab.cluster().machine("b1")).log())
                 .containsPattern("the last run has copied \\d+ changes in \\d+ ms\\R");
@@ -89,7 +96,12 @@ class SiteSoak {
 
     /** The recovery site must be able to follow a server that has joined after the failback. */
     private void switchOverTheMainDatabase() throws Exception {
-        lab.repeat("a1", "db switchover progres");
+        String primary =
+                PlatformJson.read(
+                                lab.attempt("a1", "db status progres --json").output(),
+                                SetStatus.class)
+                        .primary();
+        lab.repeat("a1", "db switchover progres " + (primary.equals("a1") ? "a2" : "a1"));
         long sinceNs = System.nanoTime();
         lab.await(
                 "b1",
@@ -113,7 +125,7 @@ class SiteSoak {
                 lab.cluster()
                         .machine("a3")
                         .start("sh", "-c", "exec sleep 600 >/srv/documents/open");
-        assertThat(lab.attempt("a1", "site switchover").text())
+        assertThat(lab.attempt("a1", "site switchover --to cerist").text())
                 .contains("the switchover was cancelled");
         holder.killAll();
         lab.run("a1", "site set switchover-timeout=120");
@@ -130,6 +142,7 @@ class SiteSoak {
         command.join();
         lab.await("a2", "the main site has the ticket", it -> it.holder().equals("mesrs"));
         lab.cluster().restartDaemon(lab.cluster().machine("a1"), Signal.KILL);
+        lab.repeat("b1", "site failback");
     }
 
     /** Storage scenarios 13, 17 and 18, and database scenario 28. */
@@ -147,6 +160,7 @@ class SiteSoak {
         assertLossWithinShownLag(shown, commandNs);
 
         lab.cluster().heal();
+        acknowledgeTwoWriters();
         lab.awaitHealthy("b1");
         long followedNs = System.nanoTime();
         writes.awaitWrites(false);
@@ -172,6 +186,131 @@ class SiteSoak {
         lab.run("a1", "site failback");
         writes.awaitWrites(true);
         assertThat(writes.lost(true)).containsExactlyElementsOf(lost);
+    }
+
+    private void acknowledgeTwoWriters() throws Exception {
+        String[] report = {
+            "both sites accepted writes from",
+            "database progres on a",
+            "a3:/srv/documents/.aplomb-mirror/diverged/2"
+        };
+        for (String node : List.of("a1", "b1")) {
+            lab.await(
+                    node,
+                    "the report of two writers",
+                    it -> Stream.of(report).allMatch(it.problems().toString()::contains));
+            assertThat(lab.run(node, "site history")).contains(report);
+            assertThat(lab.cluster().run(lab.cluster().machine(node), "status").output())
+                    .contains(report);
+        }
+        lab.run("a1", "site acknowledge");
+    }
+
+    @Test
+    void supersededSite_bootsWhileCut_writesNothing_andBothSitesReportItsEarlierWrites()
+            throws Exception {
+        List<LabMachine> main = lab.cluster().machines().subList(0, 3);
+        try (HookReceiver hooks = lab.cluster().receiveWebhooks(HOOK_PORT)) {
+            for (String node : List.of("a1", "b1")) {
+                lab.run(node, "pcs alert create id=hook path=aplomb:webhook");
+                lab.run(
+                        node,
+                        "pcs alert recipient add hook value=http://192.168.1.200:%d/"
+                                .formatted(HOOK_PORT));
+            }
+            Files.writeString(lab.documents("a3").resolve("first"), "kept");
+
+            lab.cutMainSiteFrom("b1");
+            lab.run("b1", "site failover --confirm-off mesrs");
+            long silentMs = lab.status("b1").silentMs();
+            lab.await("b1", "10 s of two writers", it -> it.silentMs() >= silentMs + 10_000);
+            for (LabMachine each : main) {
+                each.powerOff();
+            }
+            bootWhileCut(main);
+            assertThat(lab.documents("a3").resolve("first")).hasContent("kept");
+
+            lab.cluster().heal();
+            acknowledgeTwoWriters();
+            lab.awaitHealthy("b1");
+
+            assertThat(lab.run("a1", "db history progres")).doesNotContain("failover");
+            lab.cluster()
+                    .await(
+                            "the alerts of both sites",
+                            () ->
+                                    hooks.bodies().stream()
+                                                    .filter(
+                                                            each ->
+                                                                    each.contains(
+                                                                            "site-both-wrote"))
+                                                    .count()
+                                            >= 2);
+        }
+    }
+
+    /** The directory is read-only before the cluster has a quorum. */
+    private void bootWhileCut(List<LabMachine> main) throws Exception {
+        long bootNs = System.nanoTime();
+        for (LabMachine each : main) {
+            each.boot();
+        }
+        lab.cutMainSiteFrom("b1");
+        lab.cluster().startDaemons(List.of(main.getLast()));
+        lab.cluster()
+                .await(
+                        "the write protection",
+                        () ->
+                                main.getLast().run(List.of("touch", "/srv/documents")).exitCode()
+                                        != 0);
+        long protectedNs = System.nanoTime();
+        lab.cluster().startDaemons(main.subList(0, 2));
+        lab.await("a1", "the suspension", it -> it.step().equals("suspended"));
+        awaitStartupCheck();
+        long silentMs = lab.status("b1").silentMs();
+        lab.await("b1", "the time for a start", it -> it.silentMs() >= silentMs + 15_000);
+
+        assertThat(writes.all())
+                .noneMatch(
+                        each ->
+                                each.atMainSite()
+                                        && each.beginNs() > (each.row() ? bootNs : protectedNs));
+        for (LabMachine each : main) {
+            assertThat(lab.cluster().daemon(each).log()).doesNotContain("portal_start_0");
+        }
+    }
+
+    @Test
+    void mainSite_bootsWithoutTheOther_servesOnlyWhenConfirmed() throws Exception {
+        for (LabMachine each : lab.cluster().machines().subList(0, 4)) {
+            each.powerOff();
+        }
+        for (LabMachine each : lab.cluster().machines().subList(0, 3)) {
+            lab.cluster().bootAgain(each);
+        }
+        lab.await(
+                "a1",
+                "the advice",
+                it -> it.problems().toString().contains("--confirm-off cerist"));
+
+        lab.run("a1", "site failover --confirm-off cerist");
+        writes.awaitWrites(true);
+
+        lab.cluster().restartDaemon(lab.cluster().machine("a1"), Signal.KILL);
+        lab.cluster().machine("a3").powerOff();
+        lab.cluster().bootAgain(lab.cluster().machine("a3"));
+        lab.await("a3", "the return of a3", it -> it.step().equals("active"));
+        awaitStartupCheck();
+        writes.awaitWrites(true);
+        assertThat(lab.run("a1", "site history")).containsOnlyOnce("suspended");
+    }
+
+    private void awaitStartupCheck() throws Exception {
+        Pattern started = Pattern.compile("site-check-clone.*\\R.*Started: \\[ a1 a2 a3 ]");
+        lab.cluster()
+                .await(
+                        "the end of the check",
+                        () -> started.matcher(lab.attempt("a3", "pcs status").text()).find());
     }
 
     private void assertLossWithinShownLag(String shown, long commandNs) throws Exception {
@@ -279,7 +418,7 @@ class SiteSoak {
                         .machine("a3")
                         .start("sh", "-c", "exec sleep 600 >/srv/documents/open");
         FutureTask<String> command =
-                new FutureTask<>(() -> lab.attempt("a1", "site switchover").text());
+                new FutureTask<>(() -> lab.attempt("a1", "site switchover --to cerist").text());
         Thread _ = Thread.ofVirtual().start(command);
         lab.await("a1", "the freeze", it -> it.step().equals("freezing"));
         applyFile("a3", text);

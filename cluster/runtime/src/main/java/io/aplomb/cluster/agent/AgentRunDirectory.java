@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
  * Directory for agents' state files and PID files. If it is on disk, it is emptied once per boot to
  * behave like {@code /run}, because a PID from a previous boot may now belong to any process.
  */
-final class AgentRunDirectory {
+public final class AgentRunDirectory {
     private static final String MARK = ".boot";
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
     private AgentRunDirectory() {}
 
-    /** Prepares a node's run directory. The system's {@code /run} is never emptied. */
-    static void prepare(AgentPaths paths) throws IOException {
+    /** Prepares a node's run directory. The system's {@code /run} is never emptied. Thread-safe. */
+    public static synchronized void prepare(AgentPaths paths) throws IOException {
         Files.createDirectories(paths.run());
         if (paths.run().startsWith(paths.state())) {
             emptyOnce(paths.run(), Files.readString(BOOT_ID).strip());

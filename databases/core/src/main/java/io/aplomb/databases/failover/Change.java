@@ -75,7 +75,8 @@ public sealed interface Change {
     record SwitchoverCancelled(long epoch, String reason) implements Change {}
 
     /**
-     * Requests a {@link Phase.SwitchingOver switchover}. It changes nothing if the target is the primary, or is about to be.
+     * Requests a {@link Phase.SwitchingOver switchover}. It changes nothing if the target is the
+     * primary, or is about to be.
      *
      * @param target empty for the best replica
      */

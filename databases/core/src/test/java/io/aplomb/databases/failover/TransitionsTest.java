@@ -3,7 +3,6 @@ package io.aplomb.databases.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.List;
 import io.aplomb.api.route.Route;
 import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.HistoryEntry;
@@ -16,6 +15,7 @@ import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.Settings;
 import io.aplomb.databases.model.Voters;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;

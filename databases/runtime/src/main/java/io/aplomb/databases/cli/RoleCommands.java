@@ -1,7 +1,5 @@
 package io.aplomb.databases.cli;
 
-import io.aplomb.databases.model.Member;
-import java.util.List;
 import io.aplomb.cluster.cli.Arguments;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.databases.cli.Invocation.Operands;
@@ -10,11 +8,13 @@ import io.aplomb.databases.failover.Change;
 import io.aplomb.databases.failover.Explanation;
 import io.aplomb.databases.failover.RefusedException;
 import io.aplomb.databases.model.HistoryEntry;
+import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.node.SetStore;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -57,12 +57,15 @@ final class RoleCommands {
         return CommandFailure.because(
                 "name the node that is to be the primary",
                 streaming.isEmpty()
-                        ? "  no promotable replica is streaming; see: aplomb db status " + set.name()
+                        ? "  no promotable replica is streaming; see: aplomb db status "
+                                + set.name()
                         : "  aplomb db switchover %s %s"
                                 .formatted(set.name(), String.join("|", streaming)));
     }
 
-    /** Moves the primary, or joins the move that is under way, and waits until the new one serves. */
+    /**
+     * Moves the primary, or joins the move that is under way, and waits until the new one serves.
+     */
     static void switchOver(Invocation it, SetStore store, Change.Switchover request)
             throws CommandFailure, RefusedException, IOException, InterruptedException {
         ReplicaSet before = store.set();

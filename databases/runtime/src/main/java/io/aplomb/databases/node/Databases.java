@@ -1,5 +1,6 @@
 package io.aplomb.databases.node;
 
+import io.aplomb.api.platform.WritePermission;
 import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.cluster.agent.ResourceAgent;
 import io.aplomb.cluster.controller.ClusterState;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,6 +51,7 @@ public final class Databases implements AutoCloseable {
     private volatile boolean caughtUp;
 
     private volatile @Nullable Arbitrators arbitrators;
+    private volatile Function<String, WritePermission> permissions = _ -> WritePermission.UNKNOWN;
 
     /** Creates the object for a state directory, without touching it. */
     public Databases(Path state) {
@@ -60,9 +63,14 @@ public final class Databases implements AutoCloseable {
         return new DatabaseAgent(this);
     }
 
-    /** Follows a node that has just started, in place of any earlier one. */
-    public void attach(ClusterNode started) {
+    /**
+     * Follows a node that has just started, in place of any earlier one.
+     *
+     * @param site gives the site's permission for a set, by its name
+     */
+    public void attach(ClusterNode started, Function<String, WritePermission> site) {
         close();
+        permissions = site;
         resumedSession.set(0);
         caughtUp = false;
         node = started;
@@ -168,7 +176,7 @@ public final class Databases implements AutoCloseable {
             members.remove(name);
             known.close();
         }
-        LocalMember member = new LocalMember(node(), paths(), name, session());
+        LocalMember member = new LocalMember(node(), paths(), name, session(), permissions);
         AtomicFile.write(
                 marker(name),
                 Long.toString(member.session()).getBytes(StandardCharsets.US_ASCII),
@@ -185,7 +193,7 @@ public final class Databases implements AutoCloseable {
             boolean started = Files.deleteIfExists(marker(name));
             member = members.get(name);
             if (member == null && started && hasMember(name)) {
-                member = new LocalMember(node(), paths(), name, session());
+                member = new LocalMember(node(), paths(), name, session(), permissions);
             }
         }
         if (member != null) {

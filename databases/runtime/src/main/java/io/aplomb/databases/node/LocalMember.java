@@ -1,6 +1,7 @@
 package io.aplomb.databases.node;
 
 import io.aplomb.api.platform.DatabaseStatus.DatabaseLoad;
+import io.aplomb.api.platform.WritePermission;
 import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.databases.endpoint.NodeRole;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,10 +73,15 @@ final class LocalMember {
      *
      * @throws IOException if the server is not installed
      */
-    LocalMember(ClusterNode node, AgentPaths paths, String name, long session)
+    LocalMember(
+            ClusterNode node,
+            AgentPaths paths,
+            String name,
+            long session,
+            Function<String, WritePermission> permissions)
             throws IOException, InterruptedException {
         this.node = node;
-        this.store = new SetStore(node, name);
+        this.store = new SetStore(node, name, permissions);
         this.session = session;
         this.environment =
                 new NodeEnvironment(

@@ -1,5 +1,6 @@
 package io.aplomb.databases.node;
 
+import io.aplomb.api.platform.WritePermission;
 import io.aplomb.api.route.Route;
 import io.aplomb.cluster.alert.AlertEvent.ResourceNotice;
 import io.aplomb.cluster.controller.ClusterState;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The committed state of one replica set, in the cluster's store. Thread-safe. */
@@ -37,6 +39,7 @@ public final class SetStore {
 
     private final ClusterNode node;
     private final String name;
+    private final Function<String, WritePermission> permissions;
 
     // The following fields are guarded by this.
     private @Nullable Decoded decoded;
@@ -49,6 +52,12 @@ public final class SetStore {
 
     /** Creates the view of a set that exists, or is about to be {@linkplain #create created}. */
     public SetStore(ClusterNode node, String name) {
+        this(node, name, _ -> WritePermission.GRANTED);
+    }
+
+    /** Creates the view of a member, which decides nothing that its site does not permit. */
+    SetStore(ClusterNode node, String name, Function<String, WritePermission> permissions) {
+        this.permissions = permissions;
         this.node = node;
         this.name = name;
     }
@@ -79,7 +88,14 @@ public final class SetStore {
 
     /** Returns whether nothing may happen automatically in the whole set. */
     public synchronized boolean isPaused() {
-        return isPausedOn(set().primary());
+        return isPausedOn(set().primary()) || permissions.apply(name) == WritePermission.UNKNOWN;
+    }
+
+    /**
+     * Returns whether a set still has a primary or an election, although its site may not write.
+     */
+    boolean mustSuspend(ReplicaSet set) {
+        return !set.isPassive() && permissions.apply(name) == WritePermission.DENIED;
     }
 
     /** Returns whether the set's resource, or a node, is in maintenance. */
@@ -130,7 +146,13 @@ public final class SetStore {
             synchronized (this) {
                 ClusterState state = node.state();
                 known = current(state);
-                next = Transitions.apply(known.set(), change, facts(state, known.set()));
+                Facts facts = facts(state, known.set());
+                // A primary that is killed because of the ticket must not cause an election.
+                ReplicaSet base =
+                        mustSuspend(known.set())
+                                ? Transitions.apply(known.set(), new Change.Suspend(false), facts)
+                                : known.set();
+                next = Transitions.apply(base, change, facts);
             }
             if (!always && next.equals(known.set())) {
                 return false;
@@ -154,7 +176,9 @@ public final class SetStore {
             }
         }
         long ageMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - phaseSinceNs);
-        return new Facts(sessions, isPausedOn(set.primary()), System.currentTimeMillis(), ageMs);
+        boolean paused =
+                isPausedOn(set.primary()) || permissions.apply(name) == WritePermission.UNKNOWN;
+        return new Facts(sessions, paused, System.currentTimeMillis(), ageMs);
     }
 
     /**

@@ -137,6 +137,9 @@ final class Worker {
                 server.kill(); // the main process may have left others that still serve clients
             }
             ReplicaSet set = store.set();
+            if (store.mustSuspend(set)) {
+                return store.commit(new Change.Advance());
+            }
             if (!lastCopy().isDone()) {
                 copyData(set);
                 return true;

@@ -23,7 +23,6 @@ import org.slf4j.LoggerFactory;
  */
 final class AdminCall {
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.admin");
-    
 
     private final SocketChannel channel;
     private final AdminHandler handler;

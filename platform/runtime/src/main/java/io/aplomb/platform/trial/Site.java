@@ -1,6 +1,5 @@
 package io.aplomb.platform.trial;
 
-import java.util.Comparator;
 import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.platform.apply.Cluster;
 import io.aplomb.platform.compile.Desired;
@@ -11,6 +10,7 @@ import io.aplomb.platform.plan.Health;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 

@@ -93,7 +93,11 @@ final class Trial implements AutoCloseable {
         return switch (fault.kind()) {
             case SWITCHOVER ->
                     command(
-                            "move the primary from " + site.primary(), "db", "switchover", Database.SET, site.replica());
+                            "move the primary from " + site.primary(),
+                            "db",
+                            "switchover",
+                            Database.SET,
+                            site.replica());
             case ADDRESS ->
                     command(
                             "move the address from " + site.location(address),

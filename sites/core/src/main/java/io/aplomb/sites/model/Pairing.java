@@ -21,6 +21,7 @@ public record Pairing(
         Progress progress,
         Configuration configuration,
         Set<Kind> alerts,
+        Writes writes,
         List<SiteEvent> history) {
 
     /** The history is part of every commit, so it is short. */
@@ -41,6 +42,7 @@ public record Pairing(
                 Progress.of(link.main() ? Step.ACTIVE : Step.STANDBY),
                 new Configuration(Optional.empty(), List.of(), Map.of()),
                 Set.of(),
+                Writes.NONE,
                 List.of(
                         new SiteEvent(
                                 1, nowMs, Kind.CONFIGURED, "linked to " + link.peer().name())));
@@ -79,29 +81,34 @@ public record Pairing(
     /** Returns a copy with other machines. */
     public Pairing withSites(Site local, Site peer) {
         Link changed = new Link(link.identity(), link.main(), local, peer);
-        return new Pairing(changed, ticket, progress, configuration, alerts, history);
+        return new Pairing(changed, ticket, progress, configuration, alerts, writes, history);
     }
 
     /** Returns a copy with another ticket. */
     public Pairing with(Ticket changed) {
-        return new Pairing(link, changed, progress, configuration, alerts, history);
+        return new Pairing(link, changed, progress, configuration, alerts, writes, history);
     }
 
     /** Returns a copy at another step. */
     public Pairing with(Progress changed) {
-        return new Pairing(link, ticket, changed, configuration, alerts, history);
+        return new Pairing(link, ticket, changed, configuration, alerts, writes, history);
     }
 
     /** Returns a copy with other settings. */
     public Pairing with(Configuration changed) {
-        return new Pairing(link, ticket, progress, changed, alerts, history);
+        return new Pairing(link, ticket, progress, changed, alerts, writes, history);
+    }
+
+    /** Returns a copy with another record of the writes. */
+    public Pairing with(Writes changed) {
+        return new Pairing(link, ticket, progress, configuration, alerts, changed, history);
     }
 
     /** Returns a copy in which an alert applies or not. */
     public Pairing withAlert(Kind alert, boolean applies) {
         Set<Kind> all = new HashSet<>(alerts);
         boolean _ = applies ? all.add(alert) : all.remove(alert);
-        return new Pairing(link, ticket, progress, configuration, all, history);
+        return new Pairing(link, ticket, progress, configuration, all, writes, history);
     }
 
     /** Returns a copy with one more event. */
@@ -114,6 +121,7 @@ public record Pairing(
                 progress,
                 configuration,
                 alerts,
+                writes,
                 all.subList(Math.max(0, all.size() - MAX_HISTORY), all.size()));
     }
 }

@@ -22,6 +22,7 @@ public final class PairingCodec {
                         .setPeer(write(it.link().peer()))
                         .setTicket(write(it.ticket()))
                         .setProgress(write(it.progress()))
+                        .setWrites(write(it.writes()))
                         .putAllOptions(new TreeMap<>(it.configuration().options()))
                         .addAllAlerts(it.alerts().stream().map(Enum::name).sorted().toList());
         it.configuration().arbitration().ifPresent(each -> out.setArbitration(write(each)));
@@ -73,7 +74,47 @@ public final class PairingCodec {
                 it.getAlertsList().stream()
                         .map(SiteEvent.Kind::valueOf)
                         .collect(Collectors.toSet()),
+                read(it.getWrites()),
                 it.getHistoryList().stream().map(PairingCodec::read).toList());
+    }
+
+    private static PairingProto.Writes.Builder write(Writes it) {
+        return PairingProto.Writes.newBuilder()
+                .setEpoch(it.epoch())
+                .setSinceMs(it.sinceMs())
+                .setUntilMs(it.untilMs())
+                .addAllDivergences(it.divergences().stream().map(PairingCodec::write).toList());
+    }
+
+    private static Writes read(PairingProto.Writes it) {
+        return new Writes(
+                it.getEpoch(),
+                it.getSinceMs(),
+                it.getUntilMs(),
+                it.getDivergencesList().stream().map(PairingCodec::read).toList());
+    }
+
+    private static PairingProto.Divergence write(Divergence it) {
+        return PairingProto.Divergence.newBuilder()
+                .setSite(it.site())
+                .setEpoch(it.epoch())
+                .setFoundAtMs(it.foundAtMs())
+                .setFromMs(it.fromMs())
+                .setUntilMs(it.untilMs())
+                .setState(it.state().name())
+                .putAllPlaces(it.places())
+                .build();
+    }
+
+    private static Divergence read(PairingProto.Divergence it) {
+        return new Divergence(
+                it.getSite(),
+                it.getEpoch(),
+                it.getFoundAtMs(),
+                it.getFromMs(),
+                it.getUntilMs(),
+                Divergence.State.valueOf(it.getState()),
+                it.getPlacesMap());
     }
 
     private static SiteEvent read(PairingProto.SiteEvent it) {

@@ -21,10 +21,16 @@ public record SiteEvent(long number, long timeMs, Kind kind, String text) {
         GRANTED,
         /** The site serves. */
         ACTIVE,
-        /** The site's lease has expired. */
+        /** The site's lease has expired, or it has been down and the other does not answer. */
         SUSPENDED,
         /** The site has found that the other has taken the ticket. */
         SUPERSEDED,
+        /** Both sites have accepted writes at the same time. */
+        BOTH_WROTE,
+        /** A site has saved data that the other lacks. */
+        SET_ASIDE,
+        /** An administrator has acknowledged that both sites have accepted writes. */
+        ACKNOWLEDGED,
         UNREACHABLE,
         REACHABLE,
         LAGGING,
@@ -39,7 +45,10 @@ public record SiteEvent(long number, long timeMs, Kind kind, String text) {
 
         /** Returns whether an alert is sent. */
         public boolean isAlert() {
-            return this != CONFIGURED && this != SWITCHOVER_STARTED && this != DRILL;
+            return this != CONFIGURED
+                    && this != SWITCHOVER_STARTED
+                    && this != ACKNOWLEDGED
+                    && this != DRILL;
         }
     }
 }

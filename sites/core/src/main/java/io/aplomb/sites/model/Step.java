@@ -9,7 +9,7 @@ import java.util.Locale;
  * holder:   ACTIVATING --&gt; STARTING --&gt; ACTIVE --switchover--&gt; STOPPING --&gt; FREEZING
  *            ^  ^  ^                                               |            |  |
  *            |  |  '-----------------------------timeout-----------'------------'  |
- *            |  '--renewal-- SUSPENDED &lt;--the lease expires, in any step above     |
+ *            |  '--an answer-- SUSPENDED &lt;--no lease or a boot, in any step above  |
  *            |                                                                     |
  *            | a later ticket of this site            a later ticket of the other site
  *            |                                                                     v
@@ -27,7 +27,10 @@ public enum Step {
     STOPPING,
     /** The databases and the directories end their writes, and the other site receives the rest. */
     FREEZING,
-    /** The site has the ticket but no lease, and writes nothing. */
+    /**
+     * The site has the ticket but writes nothing, because its lease has expired, or because it has
+     * been down and the other site has not answered since.
+     */
     SUSPENDED,
     /** The site receives the other's data, and renews the other's lease. */
     STANDBY,
@@ -46,6 +49,11 @@ public enum Step {
     /** Returns whether a database may still accept writes in this step. */
     public boolean mayWrite() {
         return compareTo(FREEZING) <= 0;
+    }
+
+    /** Returns whether the site is giving the ticket to the other in this step. */
+    public boolean isHandingOver() {
+        return this == STOPPING || this == FREEZING;
     }
 
     /** Returns whether the application runs in this step. */

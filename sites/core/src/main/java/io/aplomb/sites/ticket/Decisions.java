@@ -48,7 +48,15 @@ public final class Decisions {
      * @param nowMs the time for the history, in milliseconds since 1970
      */
     public static Pairing next(Pairing site, Situation now, long nowMs) {
-        return new Decisions(site, now, nowMs).next();
+        Pairing known =
+                now.peer()
+                        .filter(each -> each.ticket().equals(site.ticket()))
+                        .map(each -> Divergences.merged(site, each, nowMs))
+                        .orElse(site);
+        if (now.lease() == LeaseState.VALID) {
+            known = Divergences.stampedIfDue(known, now.silentMs(), nowMs);
+        }
+        return new Decisions(known, now, nowMs).next();
     }
 
     /** Returns whether a site renews the lease of the ticket that the other has presented. */
@@ -57,8 +65,12 @@ public final class Decisions {
                 && presented.epoch() == site.ticket().epoch();
     }
 
-    /** Returns the state after a site has heard of a ticket, from anybody. */
-    public static Pairing learned(Pairing site, Ticket ticket, long nowMs) {
+    /**
+     * Returns the state after a site has heard of a ticket, from anybody.
+     *
+     * @param running whether the site is known to act on its step, which one that boots does not
+     */
+    public static Pairing learned(Pairing site, Ticket ticket, boolean running, long nowMs) {
         if (!ticket.supersedes(site.ticket())) {
             return site;
         }
@@ -71,7 +83,10 @@ public final class Decisions {
                     : next.with(Progress.of(Step.STANDBY));
         }
         if (!holds) {
-            return next.with(Progress.of(Step.STANDBY))
+            Pairing last = running ? Divergences.stamped(site, nowMs) : site;
+            return Divergences.opened(last, nowMs)
+                    .with(ticket)
+                    .with(Progress.of(Step.STANDBY))
                     .withEvent(
                             nowMs,
                             Kind.SUPERSEDED,
@@ -84,6 +99,7 @@ public final class Decisions {
                         ? "without loss"
                         : "without the last writes of " + site.peerName();
         return next.with(new Progress(Step.ACTIVATING, 0, ticket.lossless(), floors))
+                .with(site.writes().withPeriod(ticket.epoch(), nowMs, 0))
                 .withEvent(
                         nowMs,
                         Kind.GRANTED,
@@ -92,6 +108,35 @@ public final class Decisions {
 
     /** Returns the state after a node has found that the lease has expired. */
     public static Pairing expired(Pairing site, long nowMs) {
+        return suspended(
+                site,
+                "neither the arbitrator nor %s has renewed the lease".formatted(site.peerName()),
+                nowMs);
+    }
+
+    /**
+     * Returns whether a site that has been down may act on its committed step. One that may not
+     * write leaves that step only with a new ticket or an answer.
+     *
+     * @param renewed whether it has a valid renewal of its lease
+     * @param peer see {@link Situation#peer}
+     */
+    public static boolean isCurrent(Pairing site, boolean renewed, Optional<Situation.Peer> peer) {
+        return !site.step().mayWrite()
+                || renewed
+                || peer.filter(each -> each.ticket().equals(site.ticket())).isPresent();
+    }
+
+    /** Returns the state of a site that has been down, and has not heard from the other since. */
+    public static Pairing restarted(Pairing site, long nowMs) {
+        return suspended(
+                site,
+                "the site has been down, and does not know whether %s has taken over"
+                        .formatted(site.peerName()),
+                nowMs);
+    }
+
+    private static Pairing suspended(Pairing site, String reason, long nowMs) {
         if (!site.step().mayWrite()) {
             return site;
         }
@@ -101,11 +146,7 @@ public final class Decisions {
                                 site.nextAttempt(),
                                 false,
                                 site.progress().floors()))
-                .withEvent(
-                        nowMs,
-                        Kind.SUSPENDED,
-                        "neither the arbitrator nor %s has renewed the lease"
-                                .formatted(site.peerName()));
+                .withEvent(nowMs, Kind.SUSPENDED, reason);
     }
 
     private Pairing next() {
@@ -122,7 +163,10 @@ public final class Decisions {
             case ACTIVE -> active();
             case STOPPING -> stopping();
             case FREEZING -> freezing();
-            case SUSPENDED -> leased ? site.with(progress.then(Step.ACTIVATING)) : site;
+            case SUSPENDED ->
+                    leased && (site.ticket().lease().isPresent() || peer.isPresent())
+                            ? site.with(progress.then(Step.ACTIVATING))
+                            : site;
             case STANDBY, DRAINED -> standby();
             case CLAIMING -> claiming();
             case REQUESTING ->
@@ -163,11 +207,13 @@ public final class Decisions {
         if (now.done() && (drained || !progress.lossless())) {
             Ticket next =
                     site.nextTicket(site.peerName(), progress.lossless(), site.ticket().lease());
-            return event(
-                            progress.then(Step.STANDBY),
+            Pairing known = progress.lossless() ? site : Divergences.opened(site, nowMs);
+            return known.with(next)
+                    .with(progress.then(Step.STANDBY))
+                    .withEvent(
+                            nowMs,
                             Kind.HANDED_OVER,
-                            "%s has the ticket of epoch %d".formatted(next.holder(), next.epoch()))
-                    .with(next);
+                            "%s has the ticket of epoch %d".formatted(next.holder(), next.epoch()));
         }
         if (!isLate()) {
             return site;

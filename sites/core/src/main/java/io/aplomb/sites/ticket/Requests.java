@@ -14,14 +14,18 @@ public final class Requests {
     private Requests() {}
 
     /**
-     * Begins to give the ticket to the other site.
+     * Begins to give the ticket to the other site. It changes nothing if that has the ticket, or if
+     * a move that is at least as urgent is under way, so it may be repeated.
      *
      * @param lossless whether that first receives everything
      */
     public static Pairing handOver(Pairing site, boolean lossless, long nowMs)
             throws RefusedException {
-        boolean allowed = lossless ? site.step().runsApplication() : site.step().holdsTicket();
-        if (!allowed) {
+        if (!site.step().holdsTicket()
+                || (site.step().isHandingOver() && (lossless || !site.progress().lossless()))) {
+            return site;
+        }
+        if (lossless && !site.step().runsApplication()) {
             throw new RefusedException(
                     "%s is %s, not active".formatted(site.name(), site.step().label()));
         }
@@ -53,8 +57,22 @@ public final class Requests {
         if (site.step().mayWrite() || site.ticket().epoch() != epoch) {
             throw new RefusedException("the ticket has moved meanwhile; see: aplomb site status");
         }
-        return Decisions.learned(
-                site, site.nextTicket(site.name(), false, Optional.empty()), nowMs);
+        Ticket ticket = site.nextTicket(site.name(), false, Optional.empty());
+        return site.step() == Step.SUSPENDED
+                ? site.with(ticket)
+                        .with(
+                                site.writes()
+                                        .withPeriod(
+                                                ticket.epoch(),
+                                                site.writes().sinceMs(),
+                                                site.writes().untilMs()))
+                        .with(site.progress().then(Step.ACTIVATING))
+                        .withEvent(
+                                nowMs,
+                                SiteEvent.Kind.GRANTED,
+                                "resumes in epoch %d, without an answer from %s"
+                                        .formatted(ticket.epoch(), site.peerName()))
+                : Decisions.learned(site, ticket, false, nowMs);
     }
 
     /** Returns what a site sends to the arbitrator: a renewal, a question or a claim. */

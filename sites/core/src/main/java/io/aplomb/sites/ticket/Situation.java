@@ -4,6 +4,7 @@ import io.aplomb.sites.model.Arbitration;
 import io.aplomb.sites.model.Pairing;
 import io.aplomb.sites.model.Progress;
 import io.aplomb.sites.model.Ticket;
+import io.aplomb.sites.model.Writes;
 import java.util.Map;
 import java.util.Optional;
 
@@ -30,11 +31,16 @@ public record Situation(
         boolean complete) {
 
     /** The other site's committed state. */
-    public record Peer(Ticket ticket, Progress progress, Optional<Arbitration> arbitration) {
+    public record Peer(
+            Ticket ticket, Progress progress, Optional<Arbitration> arbitration, Writes writes) {
 
         /** Returns the part of a site's state that the other needs. */
         public static Peer of(Pairing site) {
-            return new Peer(site.ticket(), site.progress(), site.configuration().arbitration());
+            return new Peer(
+                    site.ticket(),
+                    site.progress(),
+                    site.configuration().arbitration(),
+                    site.writes());
         }
     }
 }

@@ -11,6 +11,7 @@ import io.aplomb.sites.model.Site;
 import io.aplomb.sites.model.Step;
 import io.aplomb.sites.model.Ticket;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -28,8 +29,9 @@ class RequestsTest {
     void forcedTicket_whenTheSitesMeet_stopsTheOlderEpoch() throws RefusedException {
         Pairing forced = Requests.force(recovery, 1, 0);
 
-        assertThat(Decisions.learned(main, forced.ticket(), 0).step()).isEqualTo(Step.STANDBY);
-        assertThat(Decisions.learned(forced, main.ticket(), 0)).isEqualTo(forced);
+        assertThat(Decisions.learned(main, forced.ticket(), true, 0).step())
+                .isEqualTo(Step.STANDBY);
+        assertThat(Decisions.learned(forced, main.ticket(), true, 0)).isEqualTo(forced);
     }
 
     @Test
@@ -45,9 +47,9 @@ class RequestsTest {
         Ticket handedOver = main.nextTicket("cerist", true, Optional.empty());
         Pairing forced = Requests.force(recovery, 1, 0);
 
-        assertThat(Decisions.learned(main.with(handedOver), forced.ticket(), 0).ticket())
+        assertThat(Decisions.learned(main.with(handedOver), forced.ticket(), true, 0).ticket())
                 .isEqualTo(forced.ticket());
-        assertThat(Decisions.learned(forced, handedOver, 0)).isEqualTo(forced);
+        assertThat(Decisions.learned(forced, handedOver, true, 0)).isEqualTo(forced);
     }
 
     @Test
@@ -83,5 +85,69 @@ class RequestsTest {
         assertThat(Decisions.next(main, silence, 0)).isEqualTo(main);
         assertThat(Decisions.next(recovery, silence, 0)).isEqualTo(recovery);
         assertThatThrownBy(() -> Requests.claim(recovery)).hasMessageContaining("no lease");
+    }
+
+    @Test
+    void handOver_repeated_joinsTheMoveOrDoesNothing() throws RefusedException {
+        Pairing stopping = Requests.handOver(main, true, 0);
+        Pairing urgent = Requests.handOver(stopping, false, 0);
+
+        assertThat(Requests.handOver(stopping, true, 1)).isEqualTo(stopping);
+        assertThat(urgent.progress().lossless()).isFalse();
+        assertThat(Requests.handOver(urgent, false, 1)).isEqualTo(urgent);
+        assertThat(Requests.handOver(recovery, true, 1)).isEqualTo(recovery);
+    }
+
+    @Test
+    void siteThatHasBeenDown_resumesOnlyWithAnAnswerOrByHand() throws RefusedException {
+        Pairing suspended = Decisions.restarted(main, 0);
+
+        assertThat(Decisions.next(suspended, seeing(Optional.empty()), 0)).isEqualTo(suspended);
+        assertThat(meet(suspended, recovery, 0).step()).isEqualTo(Step.ACTIVATING);
+        assertThat(Requests.force(suspended, 1, 0).step()).isEqualTo(Step.ACTIVATING);
+    }
+
+    @Test
+    void bothSitesWrote_isReportedAtBoth_untilEitherAcknowledges() throws RefusedException {
+        Pairing active = Requests.force(recovery, 1, 10_000);
+        Pairing former = Decisions.learned(main, active.ticket(), true, 25_000);
+        former = meet(former, active, 26_000);
+        former = Divergences.withPlaces(former, Map.of("database app on a1", "in /x"), 27_000);
+        active = meet(active, former, 28_000);
+
+        for (Pairing each : List.of(active, former)) {
+            assertThat(each.writes().unacknowledged()).hasSize(1);
+            assertThat(each.history().reversed().subList(0, 2))
+                    .allMatch(event -> event.kind().isAlert())
+                    .allMatch(
+                            event -> event.text().contains("00:00:10Z until 1970-01-01T00:00:25Z"));
+            assertThat(each.history().getLast().text()).contains("mesrs", "app on a1: in /x");
+        }
+        assertThat(meet(active, former, 29_000)).isEqualTo(active);
+
+        active = meet(Divergences.acknowledged(active, 30_000), former, 31_000);
+        assertThat(active.writes().unacknowledged()).isEmpty();
+        assertThat(meet(former, active, 31_000).writes().unacknowledged()).isEmpty();
+    }
+
+    @Test
+    void siteThatWasOffDuringTheTakeover_needsNoAcknowledgement() throws RefusedException {
+        Pairing active = Requests.force(recovery, 1, 10_000);
+        Pairing former = meet(Decisions.learned(main, active.ticket(), false, 25_000), active, 0);
+        former = Divergences.withPlaces(former, Map.of("directory docs", "in /x"), 27_000);
+        active = meet(active, former, 28_000);
+
+        assertThat(active.writes().unacknowledged()).isEmpty();
+        assertThat(active.history().getLast().text())
+                .isEqualTo("mesrs has set aside data of directory docs: in /x");
+    }
+
+    private static Pairing meet(Pairing site, Pairing other, long nowMs) {
+        return Decisions.next(site, seeing(Optional.of(Situation.Peer.of(other))), nowMs);
+    }
+
+    private static Situation seeing(Optional<Situation.Peer> peer) {
+        return new Situation(
+                LeaseState.VALID, peer, 0, Optional.empty(), 0, false, Optional.empty(), true);
     }
 }

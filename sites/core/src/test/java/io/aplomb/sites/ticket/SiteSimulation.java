@@ -2,6 +2,7 @@ package io.aplomb.sites.ticket;
 
 import io.aplomb.sites.model.Arbitration;
 import io.aplomb.sites.model.Configuration;
+import io.aplomb.sites.model.Divergence;
 import io.aplomb.sites.model.Lease;
 import io.aplomb.sites.model.Link;
 import io.aplomb.sites.model.Machine;
@@ -10,6 +11,7 @@ import io.aplomb.sites.model.PairingCodec;
 import io.aplomb.sites.model.Site;
 import io.aplomb.sites.model.Step;
 import io.aplomb.sites.model.Ticket;
+import io.aplomb.sites.model.Writes;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -31,6 +33,14 @@ final class SiteSimulation {
     /** A site learns of its lease's end at most this late, as with a daemon that is away. */
     private static final long LATE_MS = 30_000;
 
+    /** The time for which a site that boots waits for the other. */
+    private static final long CONTACT_MS = 10_000;
+
+    /** The error of a reported period: a daemon may be away just before the power is lost. */
+    private static final long TOLERANCE_MS = LATE_MS + Divergences.MAX_INTERVAL_MS + 2 * TICK_MS;
+
+    private final boolean reckless;
+    private final List<Overlap> overlaps = new ArrayList<>();
     private final Random random;
     private final List<Node> nodes;
     private final Set<String> cuts = new HashSet<>();
@@ -44,6 +54,9 @@ final class SiteSimulation {
 
     private record Delivery(long dueMs, String link, Runnable action) {}
 
+    /** A period in which a site wrote although the other had a later ticket. */
+    private record Overlap(long epoch, long fromMs, long untilMs) {}
+
     private final class Node {
         Pairing state;
         LeaseClock clock = new LeaseClock();
@@ -56,6 +69,13 @@ final class SiteSimulation {
         long pausedUntilMs;
         long log;
         boolean writing;
+        boolean confirmed = true;
+        long offUntilMs;
+        long staleFromMs;
+        long staleUntilMs;
+
+        /** The epoch of a ticket, granted by hand, that was superseded when the site booted. */
+        long outdatedEpoch;
 
         Node(Pairing state) {
             this.state = state;
@@ -65,8 +85,18 @@ final class SiteSimulation {
             return nodes.get(1 - nodes.indexOf(this));
         }
 
+        boolean isSuperseded() {
+            return other().state.step().holdsTicket()
+                    && other().state.ticket().epoch() > state.ticket().epoch();
+        }
+
+        void learn(Ticket ticket) {
+            boolean running = confirmed && clock.state(state.ticket(), nowMs) == LeaseState.VALID;
+            commit(Decisions.learned(state, ticket, running, nowMs));
+        }
+
         void commit(Pairing next) {
-            if (next.equals(state)) {
+            if (next.equals(state) || nowMs < offUntilMs) {
                 return;
             }
             Pairing decoded = PairingCodec.decode(PairingCodec.encode(next));
@@ -76,15 +106,28 @@ final class SiteSimulation {
             }
             if (!state.step().holdsTicket() && decoded.step().holdsTicket()) {
                 takeovers++;
-                if (decoded.ticket().lossless() && log != other().log) {
+                if (!reckless && decoded.ticket().lossless() && log != other().log) {
                     violations.add("a switchover has lost writes");
                 }
+            }
+            if (decoded.ticket().epoch() != state.ticket().epoch()) {
+                if (!decoded.step().holdsTicket() && staleUntilMs - staleFromMs > TOLERANCE_MS) {
+                    overlaps.add(new Overlap(state.ticket().epoch(), staleFromMs, staleUntilMs));
+                }
+                staleFromMs = 0;
+                staleUntilMs = 0;
             }
             state = decoded;
         }
     }
 
-    SiteSimulation(long seed) {
+    /**
+     * Creates the sites.
+     *
+     * @param reckless whether administrators also confirm that the other site is off when it is not
+     */
+    SiteSimulation(long seed, boolean reckless) {
+        this.reckless = reckless;
         this.random = new Random(seed);
         Site main = new Site("mesrs", List.of());
         Site recovery = new Site("cerist", List.of());
@@ -111,7 +154,31 @@ final class SiteSimulation {
                 || nodes.stream().noneMatch(each -> each.state.step() == Step.STANDBY)) {
             violations.add("no rest: " + nodes.stream().map(each -> each.state.step()).toList());
         }
+        checkReports();
         return violations.stream().distinct().toList();
+    }
+
+    private void checkReports() {
+        Writes reported = nodes.getFirst().state.writes();
+        if (!reported.divergences().equals(nodes.getLast().state.writes().divergences())) {
+            violations.add("the sites report different divergences");
+        }
+        if (!reckless && reported.divergences().stream().anyMatch(Divergence::isConcurrent)) {
+            violations.add("two writers are reported, but there were none: " + reported);
+        }
+        for (Overlap each : overlaps) {
+            if (reported.find(each.epoch())
+                    .filter(Divergence::isConcurrent)
+                    .filter(it -> it.fromMs() <= each.fromMs())
+                    .filter(it -> Math.abs(it.untilMs() - each.untilMs()) <= TOLERANCE_MS)
+                    .isEmpty()) {
+                violations.add("not reported: %s in %s".formatted(each, reported));
+            }
+        }
+    }
+
+    int overlaps() {
+        return overlaps.size();
     }
 
     int takeovers() {
@@ -121,18 +188,69 @@ final class SiteSimulation {
     private void disturb() {
         Node node = nodes.get(random.nextInt(2));
         try {
-            switch (random.nextInt(10)) {
+            switch (random.nextInt(reckless ? 14 : 11)) {
                 case 0, 1 -> cuts.add(List.of("wan", "mesrs", "cerist").get(random.nextInt(3)));
                 case 2 -> cuts.addAll(List.of("wan", node.state.name()));
                 case 3 -> cuts.clear();
-                case 4 -> node.commit(Requests.handOver(node.state, random.nextInt(4) > 0, nowMs));
+                case 4 -> handOver(node, random.nextInt(4) > 0);
                 case 5 -> node.commit(Requests.claim(node.state));
                 case 6 -> arbiter = new Arbiter(arbiter.ticket(), nowMs, random.nextLong());
                 case 7 -> restart(node);
-                default -> toggleArbitrator(node);
+                case 8, 9 -> toggleArbitrator(node);
+                case 10 -> powerOff(node);
+                case 11 -> node.commit(Divergences.acknowledged(node.state, nowMs));
+                default ->
+                        node.commit(Requests.force(node.state, node.state.ticket().epoch(), nowMs));
             }
         } catch (RefusedException _) {
             // The administrator has chosen the wrong site.
+        }
+    }
+
+    private void handOver(Node node, boolean lossless) throws RefusedException {
+        if (reckless && recent(node).isEmpty()) {
+            return; // the commands need an answer, and only this limits a report to one takeover
+        }
+        Pairing begun = Requests.handOver(node.state, lossless, nowMs);
+        if (!Requests.handOver(begun, lossless, nowMs).equals(begun)) {
+            violations.add("a repeated request has begun another move");
+        }
+        node.commit(begun);
+    }
+
+    private void powerOff(Node node) {
+        node.offUntilMs = nowMs + 10_000 + random.nextLong(60_000);
+        node.pausedUntilMs = node.offUntilMs;
+        node.writing = false;
+        node.confirmed = false;
+    }
+
+    /** Returns whether a site that has been off may act on its step, and suspends it in time. */
+    private boolean isConfirmed(Node node) {
+        Ticket ticket = node.state.ticket();
+        node.confirmed |=
+                Decisions.isCurrent(
+                        node.state,
+                        node.clock.remainingMs(ticket.epoch(), nowMs) > 0,
+                        recent(node));
+        if (!node.confirmed && ticket.lease().isEmpty() && nowMs >= node.offUntilMs + CONTACT_MS) {
+            node.commit(Decisions.restarted(node.state, nowMs));
+        }
+        return node.confirmed;
+    }
+
+    private Optional<Situation.Peer> recent(Node node) {
+        return node.peer.filter(_ -> nowMs - node.peerAtMs < 5_000);
+    }
+
+    private void noteWrite(Node node) {
+        node.log = ++writes;
+        if (node.state.ticket().epoch() == node.outdatedEpoch) {
+            violations.add("a site writes that was superseded before it booted");
+        }
+        if (node.isSuperseded()) {
+            node.staleFromMs = node.staleFromMs == 0 ? nowMs : node.staleFromMs;
+            node.staleUntilMs = nowMs;
         }
     }
 
@@ -168,12 +286,19 @@ final class SiteSimulation {
                 .filter(each -> !cuts.contains(each.link()))
                 .forEach(each -> each.action().run());
         for (Node node : nodes) {
+            if (nowMs < node.offUntilMs) {
+                node.clock = new LeaseClock();
+                boolean outdated = node.isSuperseded() && node.state.ticket().lease().isEmpty();
+                node.outdatedEpoch = outdated ? node.state.ticket().epoch() : 0;
+            }
             if (nowMs >= node.pausedUntilMs) {
                 step(node);
             }
-            node.log = node.writing ? ++writes : node.log;
+            if (node.writing) {
+                noteWrite(node);
+            }
         }
-        if (nodes.stream().allMatch(each -> each.writing)) {
+        if (!reckless && nodes.stream().allMatch(each -> each.writing)) {
             violations.add("both sites write");
         }
     }
@@ -190,6 +315,9 @@ final class SiteSimulation {
         if (lease == LeaseState.EXPIRED) {
             node.commit(Decisions.expired(node.state, nowMs));
         }
+        if (!isConfirmed(node) && lease == LeaseState.VALID) {
+            lease = LeaseState.UNKNOWN;
+        }
         Step step = node.state.step();
         boolean wanted = step.mayWrite() && step != Step.FREEZING;
         node.writing = wanted && (node.writing || lease == LeaseState.VALID);
@@ -203,7 +331,7 @@ final class SiteSimulation {
     }
 
     private Situation situation(Node node, LeaseState lease) {
-        Optional<Situation.Peer> peer = node.peer.filter(_ -> nowMs - node.peerAtMs < 5_000);
+        Optional<Situation.Peer> peer = recent(node);
         boolean follows =
                 !node.state.step().holdsTicket()
                         && peer.filter(each -> each.ticket().equals(node.state.ticket()))
@@ -235,7 +363,7 @@ final class SiteSimulation {
                     if (nowMs < other.pausedUntilMs) {
                         return;
                     }
-                    other.commit(Decisions.learned(other.state, presented, nowMs));
+                    other.learn(presented);
                     boolean renewed = Decisions.renews(other.state, presented);
                     // A site reports that it is freezing only with the end of its log.
                     Situation.Peer report =
@@ -249,7 +377,7 @@ final class SiteSimulation {
                             "wan",
                             () -> {
                                 renew(node, renewed, presented, sentAtMs);
-                                node.commit(Decisions.learned(node.state, report.ticket(), nowMs));
+                                node.learn(report.ticket());
                                 if (sentAtMs >= node.peerAtMs) {
                                     node.peer = Optional.of(report);
                                     node.peerAtMs = sentAtMs;
@@ -271,7 +399,7 @@ final class SiteSimulation {
                             node.state.name(),
                             () -> {
                                 renew(node, answer.renewed(), request.ticket(), sentAtMs);
-                                node.commit(Decisions.learned(node.state, answer.ticket(), nowMs));
+                                node.learn(answer.ticket());
                                 if (sentAtMs >= node.answerAtMs) {
                                     node.answer = Optional.of(answer);
                                     node.answerAtMs = sentAtMs;

@@ -12,10 +12,21 @@ class SiteSimulationTest {
     void randomSchedules_neverHaveTwoWriters_andComeToRest() {
         int takeovers = 0;
         for (int seed = 0; seed < SEEDS; seed++) {
-            SiteSimulation simulation = new SiteSimulation(seed);
+            SiteSimulation simulation = new SiteSimulation(seed, false);
             assertThat(simulation.run()).as("seed %d", seed).isEmpty();
             takeovers += simulation.takeovers();
         }
         assertThat(takeovers).as("the schedules move the ticket").isGreaterThan(SEEDS / 2);
+    }
+
+    @Test
+    void wrongConfirmations_areReportedAtBothSites_andNoSupersededSiteWritesAfterABoot() {
+        int overlaps = 0;
+        for (int seed = 0; seed < SEEDS / 2; seed++) {
+            SiteSimulation simulation = new SiteSimulation(seed, true);
+            assertThat(simulation.run()).as("seed %d", seed).isEmpty();
+            overlaps += simulation.overlaps();
+        }
+        assertThat(overlaps).as("the schedules have two writers").isGreaterThan(SEEDS / 20);
     }
 }

@@ -2,6 +2,7 @@ package io.aplomb.sites.cli;
 
 import io.aplomb.api.platform.SiteStatus;
 import io.aplomb.api.platform.SiteStatus.SiteCopy;
+import io.aplomb.base.Suggestions;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.sites.model.Item;
 import io.aplomb.sites.model.Pairing;
@@ -25,7 +26,10 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** The subcommands that move the ticket. The sites finish a move without the command. */
+/**
+ * The subcommands that move the ticket. The sites finish a move without the command. Each command
+ * has a fixed destination, so one that is repeated joins the move or does nothing.
+ */
 final class MoveCommands {
 
     /** The time for the start of the application, after the switchover's own timeout. */
@@ -48,22 +52,80 @@ final class MoveCommands {
 
     static int failback(SiteCall it) throws CommandFailure, IOException, InterruptedException {
         Pairing site = it.pairing();
-        if (site.step().holdsTicket() == site.link().main()) {
-            throw CommandFailure.because(
-                    "the main site, %s, has the ticket already".formatted(site.ticket().holder()));
-        }
-        return switchover(it);
+        return move(it, site, site.link().main() ? site.name() : site.peerName());
     }
 
     static int switchover(SiteCall it) throws CommandFailure, IOException, InterruptedException {
         Pairing site = it.pairing();
+        Optional<String> destination = it.arguments().value("--to");
+        if (destination.isEmpty()) {
+            throw CommandFailure.because(
+                    "name the site that is to be active; %s has the ticket now"
+                            .formatted(site.ticket().holder()),
+                    "  aplomb site switchover --to "
+                            + (site.step().holdsTicket() ? site.peerName() : site.name()));
+        }
+        List<String> names = List.of(site.name(), site.peerName());
+        if (!names.contains(destination.get())) {
+            throw CommandFailure.because(
+                    "there is no site '%s'".formatted(destination.get()),
+                    "  " + Suggestions.advice(destination.get(), names));
+        }
+        return move(it, site, destination.get());
+    }
+
+    /** Only the site that is not the destination is ever asked to hand over. */
+    private static int move(SiteCall it, Pairing site, String destination)
+            throws CommandFailure, IOException, InterruptedException {
+        if (site.ticket().holder().equals(destination)) {
+            return awaitHolder(it, site);
+        }
         requireReady(it, site);
         catchUp(it, site);
+        it.progress("switching over to " + destination);
         long attempt =
                 site.step().holdsTicket()
                         ? it.sites().handOver(true)
                         : it.sites().member().callPeer(Sites.HAND_OVER, true, Long.class);
         return awaitHandOver(it, site, attempt);
+    }
+
+    /** Changes nothing, and waits until the site that has the ticket serves. */
+    private static int awaitHolder(SiteCall it, Pairing site)
+            throws CommandFailure, IOException, InterruptedException {
+        String holder = site.ticket().holder();
+        it.progress(holder + " has the ticket already");
+        it.await(
+                START_LIMIT,
+                "the application",
+                () -> {
+                    if (hasBegun(it, site)) {
+                        throw CommandFailure.because(
+                                "another move takes the ticket from " + holder,
+                                "  wait for its end; see: aplomb site status");
+                    }
+                    Optional<Step> step =
+                            holder(it, it.store().pairing()).map(each -> each.progress().step());
+                    if (step.equals(Optional.of(Step.SUSPENDED))
+                            || (step.isEmpty()
+                                    && it.sites().member().silentMs() >= READY_LIMIT.toMillis())) {
+                        throw CommandFailure.because(
+                                holder + (step.isEmpty() ? " does not answer" : " is suspended"),
+                                "  see: aplomb site status");
+                    }
+                    return step.equals(Optional.of(Step.ACTIVE));
+                });
+        return it.finish();
+    }
+
+    /** Returns whether the holder of an earlier state is handing over, or has done so. */
+    private static boolean hasBegun(SiteCall it, Pairing before)
+            throws CommandFailure, IOException {
+        Pairing now = it.store().pairing();
+        return !now.ticket().holder().equals(before.ticket().holder())
+                || holder(it, now)
+                        .filter(each -> each.progress().step().isHandingOver())
+                        .isPresent();
     }
 
     /** Whatever is copied now does not prolong the outage. */
@@ -74,11 +136,12 @@ final class MoveCommands {
                     CATCH_UP_LIMIT,
                     "the directories to catch up",
                     () ->
-                            site.step().holdsTicket()
-                                    ? it.sites()
-                                            .member()
-                                            .callPeer(Sites.CATCH_UP, "", Boolean.class)
-                                    : it.sites().catchUp());
+                            hasBegun(it, site)
+                                    || (site.step().holdsTicket()
+                                            ? it.sites()
+                                                    .member()
+                                                    .callPeer(Sites.CATCH_UP, "", Boolean.class)
+                                            : it.sites().catchUp()));
         } catch (CommandFailure late) {
             throw CommandFailure.because(
                     "nothing was changed: the directories have not caught up within %d minutes"
@@ -90,7 +153,10 @@ final class MoveCommands {
     private static void requireReady(SiteCall it, Pairing site)
             throws CommandFailure, IOException, InterruptedException {
         try {
-            it.await(READY_LIMIT, "the copies", () -> obstacles(it, site).isEmpty());
+            it.await(
+                    READY_LIMIT,
+                    "the copies",
+                    () -> hasBegun(it, site) || obstacles(it, site).isEmpty());
         } catch (CommandFailure notReady) {
             List<String> obstacles = obstacles(it, site);
             if (!obstacles.isEmpty()) {
@@ -149,9 +215,7 @@ final class MoveCommands {
                     }
                     Progress progress = holder.get().progress();
                     boolean running =
-                            progress.attempt() == attempt
-                                    && (progress.step() == Step.STOPPING
-                                            || progress.step() == Step.FREEZING);
+                            progress.attempt() == attempt && progress.step().isHandingOver();
                     if (!running && begun.get()) {
                         throw CommandFailure.because(
                                 "the switchover was cancelled" + reason(now),
@@ -197,13 +261,14 @@ final class MoveCommands {
 
     static int failover(SiteCall it) throws CommandFailure, IOException, InterruptedException {
         Pairing site = it.pairing();
-        if (site.step().mayWrite()) {
-            throw CommandFailure.because(
-                    "this site has the ticket", "  run this at the site that is to take over");
-        }
         Optional<String> off = it.arguments().value("--confirm-off");
         if (off.isPresent() && !off.get().equals(site.peerName())) {
-            throw CommandFailure.because("the other site is named '%s'".formatted(site.peerName()));
+            throw CommandFailure.because(
+                    "the other site is named '%s'".formatted(site.peerName()),
+                    "  run this at the site that is to take over");
+        }
+        if (site.step().mayWrite()) {
+            return awaitHolder(it, site);
         }
         if (!site.step().holdsTicket()) {
             showLoss(it, site);
@@ -211,8 +276,9 @@ final class MoveCommands {
         if (!site.step().holdsTicket() && answers(it.sites().member())) {
             requireForce(
                     it,
-                    "%s answers; this loses nothing: aplomb site switchover"
-                            .formatted(site.peerName()));
+                    "%s answers; this loses nothing: aplomb site switchover --to %s"
+                            .formatted(site.peerName(), site.name()));
+            it.progress("taking over from " + site.peerName());
             return awaitHandOver(
                     it, site, it.sites().member().callPeer(Sites.HAND_OVER, false, Long.class));
         }
@@ -220,6 +286,7 @@ final class MoveCommands {
             claim(it, site);
         } else {
             confirmOff(it, site, off);
+            it.progress("taking over from " + site.peerName());
             Pairing _ =
                     it.store()
                             .commit(

@@ -49,7 +49,8 @@ public final class SiteTool implements Tool {
         add("remove KIND NAME", it -> new ItemCommands(it).remove());
         add("status [--metrics]", StatusCommands::status);
         add("history", StatusCommands::history);
-        add("switchover", MoveCommands::switchover);
+        add("acknowledge", StatusCommands::acknowledge);
+        add("switchover [--to SITE]", MoveCommands::switchover);
         add("failback", MoveCommands::failback);
         add("failover [--force] [--confirm-off SITE] [--allow-incomplete]", MoveCommands::failover);
         add("drill [--keep] [--end]", it -> new Drill(it).run());

@@ -21,7 +21,8 @@ public final class SiteUsage {
                                             make the ticket a lease from a machine in a third place
               status [--metrics]            show the ticket, each lag and any problem
               history                       list the events
-              switchover                    move everything to the other site, without loss
+              acknowledge                   end the report that both sites have accepted writes
+              switchover --to SITE          move everything to that site, without loss
               failback                      move everything back to the main site, without loss
               failover [--force] [--confirm-off SITE] [--allow-incomplete]
                                             take over at this site; shows the loss first

@@ -8,6 +8,7 @@ import io.aplomb.host.metrics.PrometheusWriter;
 import io.aplomb.sites.model.Pairing;
 import io.aplomb.sites.model.SiteEvent;
 import io.aplomb.sites.model.Step;
+import io.aplomb.sites.ticket.Divergences;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -97,5 +98,18 @@ final class StatusCommands {
                                                 each.text()))
                         .toList();
         return it.print(history.toArray(SiteEvent[]::new), TextTable.of(rows));
+    }
+
+    static int acknowledge(SiteCall it) throws CommandFailure, IOException, InterruptedException {
+        if (it.pairing().writes().unacknowledged().isEmpty()) {
+            it.progress("There is nothing to acknowledge.");
+        }
+        Pairing _ =
+                it.store()
+                        .commit(
+                                known ->
+                                        Divergences.acknowledged(
+                                                known, System.currentTimeMillis()));
+        return it.finish();
     }
 }

@@ -6,6 +6,7 @@ import io.aplomb.sites.model.SiteEvent.Kind;
 import io.aplomb.sites.model.SiteOption;
 import io.aplomb.sites.model.Step;
 import io.aplomb.sites.ticket.Decisions;
+import io.aplomb.sites.ticket.Divergences;
 import io.aplomb.sites.ticket.LeaseState;
 import io.aplomb.sites.ticket.Situation;
 import java.io.IOException;
@@ -68,7 +69,8 @@ final class Coordinator {
                                 && (site.step() != Step.STARTING || moveEntryPoint(site, problems)),
                         round.drained(),
                         member.isComplete(site));
-        Pairing next = withAlerts(Decisions.next(site, situation, System.currentTimeMillis()));
+        Pairing next =
+                withAlerts(withPlaces(Decisions.next(site, situation, System.currentTimeMillis())));
         Pairing _ = store.commit(known -> known.equals(site) ? next : known);
         if (!problems.isEmpty()) {
             throw new IOException(String.join("; ", problems));
@@ -88,6 +90,13 @@ final class Coordinator {
         }
         problems.add(entryProblem);
         return false;
+    }
+
+    private Pairing withPlaces(Pairing site) {
+        return Divergences.current(site)
+                .map(each -> member.items(site).setAsideSince(each.foundAtMs()))
+                .map(places -> Divergences.withPlaces(site, places, System.currentTimeMillis()))
+                .orElse(site);
     }
 
     private Pairing withAlerts(Pairing site) {

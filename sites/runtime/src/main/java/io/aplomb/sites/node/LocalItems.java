@@ -6,6 +6,7 @@ import io.aplomb.cluster.controller.Reply;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.ResourceStates;
 import io.aplomb.cluster.node.SecretStore;
+import io.aplomb.databases.model.HistoryEntry;
 import io.aplomb.databases.model.SetSummary;
 import io.aplomb.databases.node.SetStore;
 import io.aplomb.sites.model.Configuration;
@@ -122,6 +123,26 @@ public record LocalItems(ClusterNode node, Services services, Configuration conf
                                                         .settings()
                                                         .loginSecret()
                                                         .equals(item.name())));
+    }
+
+    /** Returns where the items have first saved data since a time, by item and node. */
+    Map<String, String> setAsideSince(long sinceMs) {
+        Map<String, String> places = new TreeMap<>();
+        for (Map.Entry<String, SiteDatabase> database : databases().entrySet()) {
+            for (HistoryEntry each : database.getValue().store().set().history()) {
+                if (each.kind() == HistoryEntry.Kind.DIVERGED && each.atMs() >= sinceMs) {
+                    places.putIfAbsent(
+                            "database %s on %s".formatted(database.getKey(), each.node()),
+                            each.text());
+                }
+            }
+        }
+        directories()
+                .forEach(
+                        (name, each) ->
+                                each.setAsideSince(sinceMs)
+                                        .ifPresent(text -> places.put("directory " + name, text)));
+        return places;
     }
 
     Map<String, SetSummary> databaseSummaries() {

@@ -49,14 +49,21 @@ public final class SiteAgent implements ResourceAgent {
     @Override
     public ActionResult start(AgentContext context) throws IOException, InterruptedException {
         long startMs = SiteMember.nowMs();
-        while (sites.isPresent()
-                && !sites.get().isSettled(context.call().resource())
-                && SiteMember.nowMs() - startMs < LIMIT_MS) {
+        while (!isSettled() && SiteMember.nowMs() - startMs < LIMIT_MS) {
             Thread.sleep(POLL_MS);
         }
         Files.createDirectories(context.paths().run());
         Path _ = Files.writeString(marker(context), "");
         return ActionResult.DONE;
+    }
+
+    /** A start that fails would hold up nothing, so an error counts as not yet. */
+    private boolean isSettled() {
+        try {
+            return sites.isEmpty() || sites.get().isSettled();
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     @Override

@@ -22,6 +22,7 @@ import io.aplomb.sites.ticket.LeaseClock;
 import io.aplomb.sites.ticket.LeaseState;
 import io.aplomb.sites.ticket.Requests;
 import io.aplomb.sites.ticket.Situation;
+import io.aplomb.storage.rsync.SiteMirror;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -52,12 +53,10 @@ public final class SiteMember {
     /** The age beyond which a report or an answer no longer shows the present. */
     private static final long RECENT_MS = 5_000;
 
-    /** The time for which a site that starts tries to reach the other before it serves. */
-    private static final long CONTACT_LIMIT_MS = 10_000;
-
     private final ClusterNode node;
     private final Services services;
     private final SiteStore store;
+    private final SiteGate gate;
     private final EnrolClient client;
     private final String fingerprint;
     private final long startedAtMs = nowMs();
@@ -67,6 +66,7 @@ public final class SiteMember {
     private final ForeignConnection toArbitrator;
     private final Loop exchange = new Loop("site-exchange", this::exchange, this::pauseMs);
     private final Loop arbitration = new Loop("site-arbitration", this::arbitrate, () -> PAUSE_MS);
+    private final Loop guarding = new Loop("site-guard", this::guard, () -> GUARD_PAUSE_MS);
     private final Loop coordination;
     private final List<Loop> loops;
     private volatile Pairing seen;
@@ -87,6 +87,7 @@ public final class SiteMember {
         this.node = node;
         this.services = services;
         this.store = new SiteStore(node);
+        this.gate = new SiteGate(node, services.state());
         this.seen = first;
         this.client = new EnrolClient(node.self(), services.state());
         this.fingerprint = HostIdentity.of(services.state()).fingerprint();
@@ -99,7 +100,11 @@ public final class SiteMember {
                         exchange,
                         arbitration,
                         coordination,
-                        new Loop("site-guard", this::guard, () -> GUARD_PAUSE_MS),
+                        guarding,
+                        new Loop(
+                                "site-startup",
+                                new StartupCheck(this, gate, services)::run,
+                                () -> GUARD_PAUSE_MS),
                         new Loop("site-members", this::askMembers, () -> PAUSE_MS),
                         new Loop("site-lag", this::measure, () -> PAUSE_MS),
                         new Loop("site-texts", this::copyTexts, () -> PAUSE_MS));
@@ -127,7 +132,7 @@ public final class SiteMember {
     void changed(Pairing now) {
         if (!now.progress().equals(seen.progress()) || !now.ticket().equals(seen.ticket())) {
             stepSinceMs = nowMs();
-            List.of(exchange, arbitration, coordination).forEach(Loop::wake);
+            List.of(guarding, exchange, arbitration, coordination).forEach(Loop::wake);
         }
         seen = now;
     }
@@ -251,8 +256,12 @@ public final class SiteMember {
                     theirs.site().name()
                             + " has been linked anew; unlink this site, and link it again");
         }
-        Pairing _ = store.learn(theirs.state().ticket());
+        learn(theirs.state().ticket());
         Pairing _ = store.commit(known -> known.withSites(known.link().local(), theirs.site()));
+    }
+
+    private void learn(Ticket ticket) throws IOException, InterruptedException {
+        Pairing _ = store.learn(ticket, lease(store.pairing().ticket()) == LeaseState.VALID);
     }
 
     private void receive(Report theirs, long atMs) throws IOException, InterruptedException {
@@ -307,7 +316,7 @@ public final class SiteMember {
         if (given.renewed()) {
             renewed(site.ticket(), sentAtMs);
         }
-        Pairing _ = store.learn(given.ticket());
+        learn(given.ticket());
         answer = Optional.of(new Timed<>(given, sentAtMs));
         coordination.wake();
     }
@@ -323,10 +332,17 @@ public final class SiteMember {
         }
     }
 
+    /**
+     * Returns the state of a ticket's lease, which is not valid before the {@link StartupCheck}.
+     */
     LeaseState lease(Ticket ticket) {
+        LeaseState state;
         synchronized (clock) {
-            return clock.state(ticket, nowMs());
+            state = clock.state(ticket, nowMs());
         }
+        return state == LeaseState.VALID && !gate.isConfirmedAndLeased()
+                ? LeaseState.UNKNOWN
+                : state;
     }
 
     long remainingLeaseMs(long epoch) {
@@ -526,8 +542,8 @@ public final class SiteMember {
     }
 
     /**
-     * Returns whether a site that starts may run its resources: it knows as well as it can whether
-     * it still has the ticket, and if not, they are passive.
+     * Returns whether a site that starts may run its resources: it knows that it still has the
+     * ticket and its directories are writable again, or else they are passive.
      */
     boolean isSettled() throws IOException {
         Pairing site = store.pairing();
@@ -537,9 +553,10 @@ public final class SiteMember {
                     && items.databases().values().stream()
                             .allMatch(each -> each.store().set().isPassive());
         }
-        return site.ticket().lease().isPresent()
-                ? lease(site.ticket()) == LeaseState.VALID
-                : report.isPresent()
-                        || (!exchange.problem().isEmpty() && silentMs() >= CONTACT_LIMIT_MS);
+        boolean settled = lease(site.ticket()) == LeaseState.VALID;
+        for (SiteMirror each : items(site).directories().values()) {
+            settled = settled && !each.isBecomingWritable();
+        }
+        return settled;
     }
 }

@@ -3,6 +3,7 @@ package io.aplomb.sites.node;
 import io.aplomb.api.platform.SiteStatus;
 import io.aplomb.api.platform.SiteStatus.SiteCopy;
 import io.aplomb.sites.model.Arbitration;
+import io.aplomb.sites.model.Divergence;
 import io.aplomb.sites.model.Item;
 import io.aplomb.sites.model.Pairing;
 import io.aplomb.sites.model.SiteOption;
@@ -25,7 +26,11 @@ public final class SiteStatuses {
                         : member.ownCopies();
         List<String> problems = new ArrayList<>(member.problems(site));
         if (site.step() == Step.SUSPENDED) {
-            problems.add("the lease has expired, so this site writes nothing");
+            problems.add(
+                    site.ticket().lease().isPresent()
+                            ? "the lease has expired, so this site writes nothing"
+                            : "this site has been down, and writes nothing until %s answers; if that is off: aplomb site failover --confirm-off %1$s"
+                                    .formatted(site.peerName()));
         } else if (site.step() == Step.STARTING) {
             member.items(site)
                     .application()
@@ -40,6 +45,12 @@ public final class SiteStatuses {
                 problems.add(
                         "%s %s: the lag is %s".formatted(each.kind(), each.name(), each.lagText()));
             }
+        }
+        for (Divergence each : site.writes().unacknowledged()) {
+            problems.add(
+                    "%s; examine what %s sets aside, and then run: aplomb site acknowledge"
+                            .formatted(each.periodText(), each.site()));
+            each.places().keySet().forEach(key -> problems.add(each.placeText(key)));
         }
         return new SiteStatus(
                 site.name(),

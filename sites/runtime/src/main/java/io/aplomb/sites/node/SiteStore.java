@@ -116,9 +116,14 @@ public record SiteStore(ClusterNode node) {
         throw new IOException("the state of the site keeps changing");
     }
 
-    /** Commits a ticket that the other site or the arbitrator has shown, if it is a later one. */
-    Pairing learn(Ticket ticket) throws IOException, InterruptedException {
-        return commit(known -> Decisions.learned(known, ticket, System.currentTimeMillis()));
+    /**
+     * Commits a ticket that the other site or the arbitrator has shown, if it is a later one.
+     *
+     * @param running see {@link Decisions#learned}
+     */
+    Pairing learn(Ticket ticket, boolean running) throws IOException, InterruptedException {
+        return commit(
+                known -> Decisions.learned(known, ticket, running, System.currentTimeMillis()));
     }
 
     private List<ResourceNotice> notices(Pairing site, List<SiteEvent> events) {
@@ -144,6 +149,9 @@ public record SiteStore(ClusterNode node) {
                     case CONFIGURED,
                             SWITCHOVER_CANCELLED,
                             HANDED_OVER,
+                            BOTH_WROTE,
+                            SET_ASIDE,
+                            ACKNOWLEDGED,
                             UNREACHABLE,
                             REACHABLE,
                             LAGGING,

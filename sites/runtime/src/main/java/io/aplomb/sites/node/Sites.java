@@ -65,6 +65,7 @@ public final class Sites implements ForeignMachines, AutoCloseable {
 
     static final String EXCHANGE = "exchange";
     static final String LEASE = "lease";
+    static final String CONFIRMED = "confirmed";
 
     private static final String STATUS = "status";
     private static final String FINGERPRINT = "fingerprint";
@@ -167,14 +168,11 @@ public final class Sites implements ForeignMachines, AutoCloseable {
         return Optional.ofNullable(attachment).flatMap(known -> new SiteStore(known.node()).find());
     }
 
-    /** A site in which the check has passed on another node has not been down. */
-    boolean isSettled(String resource) throws IOException {
+    /** See {@link SiteMember#isSettled}. */
+    boolean isSettled() throws IOException {
         Attachment known = attachment;
         SiteMember running = member;
-        return known != null
-                && (pairing().isEmpty()
-                        || new Application(known.node().state(), List.of()).serves(resource)
-                        || (running != null && running.isSettled()));
+        return known != null && (pairing().isEmpty() || (running != null && running.isSettled()));
     }
 
     private Optional<SiteStatus> ownStatus() {
@@ -211,6 +209,9 @@ public final class Sites implements ForeignMachines, AutoCloseable {
         return switch (request.getFirst()) {
             case FINGERPRINT -> HostIdentity.of(state).fingerprint();
             case LEASE -> Long.toString(member().remainingLeaseMs(Long.parseLong(request.get(1))));
+            case CONFIRMED ->
+                    Boolean.toString(
+                            new SiteGate(attachment().node(), state).isConfirmedAndLeased());
             case OWN_STATUS -> ownStatus().map(PlatformJson::write).orElse("");
             case STATUS ->
                     PlatformJson.write(
@@ -298,7 +299,9 @@ public final class Sites implements ForeignMachines, AutoCloseable {
         return ready;
     }
 
-    /** Begins to give the ticket to the other site, and returns the attempt. */
+    /**
+     * Begins to give the ticket to the other site, unless that has begun, and returns the attempt.
+     */
     public long handOver(boolean lossless) throws IOException, InterruptedException {
         return new SiteStore(attachment().node())
                 .commit(known -> Requests.handOver(known, lossless, System.currentTimeMillis()))

@@ -86,7 +86,8 @@ public final class MirrorTransitions {
                     settings = settings.with(options);
             case MirrorChange.Resume(long allowed) -> resume(allowed);
             case MirrorChange.TargetReplaced() -> replaceTarget();
-            case MirrorChange.Switchover(String node, long timeoutSeconds) -> switchOver(node, timeoutSeconds);
+            case MirrorChange.Switchover(String node, long timeoutSeconds) ->
+                    switchOver(node, timeoutSeconds);
             case MirrorChange.Failover(long known) -> failOver(known);
         }
     }
@@ -168,8 +169,9 @@ public final class MirrorTransitions {
             if (report.diverged() > 0) {
                 record(
                         Kind.DIVERGED,
-                        "%d files of %s were set aside; see: aplomb mirror kept %s"
-                                .formatted(report.diverged(), target.label(), settings.name()));
+                        "%d files were set aside in %s/.aplomb-mirror/diverged/%d; see: aplomb mirror kept %s"
+                                .formatted(
+                                        report.diverged(), target.label(), epoch, settings.name()));
             }
             record(Kind.REJOINED, target.label() + " is a complete copy");
         }
@@ -236,7 +238,7 @@ public final class MirrorTransitions {
     private void switchOver(String node, long timeoutSeconds) throws MirrorRefusedException {
         require(
                 remote.isEmpty(),
-                "the direction follows the active site; use: aplomb site switchover");
+                "the direction follows the active site; use: aplomb site switchover --to SITE");
         if (source.nodes().contains(node)) {
             require(!state().isReversing(), "a move to %s is under way".formatted(target.label()));
             return;

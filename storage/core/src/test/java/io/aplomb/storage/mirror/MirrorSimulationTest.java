@@ -53,7 +53,12 @@ class MirrorSimulationTest {
                 String node = mirror.nodes().get(random.nextInt(4));
                 switch (random.nextInt(40)) {
                     case 0 -> sessions.merge(node, 1L, Long::sum);
-                    case 1, 2, 3 -> commit(new Report(new MirrorChange.Switchover(mirror.target().nodes().getFirst(), 60), 0));
+                    case 1, 2, 3 ->
+                            commit(
+                                    new Report(
+                                            new MirrorChange.Switchover(
+                                                    mirror.target().nodes().getFirst(), 60),
+                                            0));
                     case 4 -> cancel();
                     case 5, 6, 7, 8, 9, 10 -> write(node);
                     default -> act(node);

@@ -142,7 +142,8 @@ final class CopyCommands {
             throw CommandFailure.because(
                     loss,
                     sourceUp
-                            ? "  the source is online; if it is intact, this loses nothing: aplomb mirror switchover %s --to %s".formatted(store.name(), node)
+                            ? "  the source is online; if it is intact, this loses nothing: aplomb mirror switchover %s --to %s"
+                                    .formatted(store.name(), node)
                             : "  when the source returns, the files that only it has are set aside",
                     "  to go on, add: --force");
         }

@@ -22,14 +22,15 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * One node's part in a mirror. Its thread makes the directory agree with the committed state: a
- * target is read-only and may be received into, and a source is writable except in a switchover.
- * Thread-safe.
+ * target is read-only and may be received into, and a source is writable except in a switchover, or
+ * while its site may not write. Thread-safe.
  */
 final class MirrorMember {
 
@@ -44,6 +45,7 @@ final class MirrorMember {
     private final MirrorStore store;
     private final MirrorFiles files;
     private final MachineStreams streams;
+    private final BooleanSupplier siteMayWrite;
     private final String self;
     private final MirrorDirectory directory;
     private final WriteProtection protection;
@@ -68,7 +70,12 @@ final class MirrorMember {
 
     private String copyId = "";
 
-    MirrorMember(MirrorStore store, MirrorFiles files, MachineStreams streams) {
+    MirrorMember(
+            MirrorStore store,
+            MirrorFiles files,
+            MachineStreams streams,
+            BooleanSupplier siteMayWrite) {
+        this.siteMayWrite = siteMayWrite;
         this.store = store;
         this.files = files;
         this.streams = streams;
@@ -172,6 +179,8 @@ final class MirrorMember {
             throws IOException, InterruptedException {
         if (mirror.phase() instanceof MirrorPhase.SwitchingOver switching) {
             freeze(switching);
+        } else if (!siteMayWrite.getAsBoolean()) {
+            protection.enable();
         } else if (!mirror.isReversing()) {
             awaited = "";
             protection.disable();

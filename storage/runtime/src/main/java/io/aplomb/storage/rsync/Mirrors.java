@@ -1,7 +1,10 @@
 package io.aplomb.storage.rsync;
 
+import io.aplomb.api.platform.WritePermission;
 import io.aplomb.cluster.agent.AgentPaths;
+import io.aplomb.cluster.agent.Mounts;
 import io.aplomb.cluster.agent.ResourceAgent;
+import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.host.control.MachineStreams;
 import io.aplomb.host.control.PlatformJson;
@@ -13,11 +16,14 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,16 +39,29 @@ public final class Mirrors implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Mirrors.class);
 
+    private static final long IDLE_POLL_MS = 500;
+
     private final Path state;
+    private final IdleProtection idle; // guarded by this
+    private volatile @Nullable Thread idleThread;
     private final Map<String, MirrorMember> members = new ConcurrentHashMap<>();
     private volatile @Nullable Attachment attachment;
     private volatile boolean caughtUp;
 
-    private record Attachment(ClusterNode node, MachineStreams streams) {}
+    private record Attachment(
+            ClusterNode node,
+            MachineStreams streams,
+            Function<String, WritePermission> permissions) {
+
+        boolean mayWrite(String name) {
+            return permissions.apply(name) == WritePermission.GRANTED;
+        }
+    }
 
     /** Creates the object for a state directory, without touching it. */
     public Mirrors(Path state) {
         this.state = state;
+        this.idle = new IdleProtection(AgentPaths.of("", state));
     }
 
     /** Returns the resource agent that starts and stops the members. */
@@ -50,11 +69,90 @@ public final class Mirrors implements AutoCloseable {
         return new MirrorAgent(this);
     }
 
-    /** Follows a node that has just started, and resumes the members of an earlier daemon. */
-    public void attach(ClusterNode node, MachineStreams streams) {
-        close();
+    /**
+     * Keeps the directories that follow a site's ticket read-only while their resources are not
+     * started, unless the site is known to be active. It needs no node, and lasts until {@link
+     * #close}.
+     *
+     * @param nodeRuns whether the node that was last attached is still running
+     */
+    public void protectSiteDirectories(BooleanSupplier nodeRuns) {
+        idleThread =
+                Thread.ofPlatform()
+                        .daemon()
+                        .name("mirrors-idle")
+                        .start(() -> protectRepeatedly(nodeRuns));
+    }
+
+    private void protectRepeatedly(BooleanSupplier nodeRuns) {
+        String problem = "";
+        try {
+            while (!Thread.currentThread().isInterrupted()) {
+                try {
+                    protectIdle(caughtUp && nodeRuns.getAsBoolean());
+                    problem = "";
+                } catch (IOException failed) {
+                    if (!problem.equals(failed.toString())) {
+                        problem = failed.toString();
+                        LOG.warn("cannot protect the site's directories: {}", failed.getMessage());
+                    }
+                }
+                Thread.sleep(IDLE_POLL_MS);
+            }
+        } catch (InterruptedException _) {
+            LOG.debug("the protection of the site's directories has stopped");
+        }
+    }
+
+    private synchronized void protectIdle(boolean running)
+            throws IOException, InterruptedException {
+        boolean known = running && caughtUp;
+        if (known) {
+            idle.store(siteDirectories());
+        }
+        for (Map.Entry<String, Path> each : idle.load().entrySet()) {
+            idle.set(each.getKey(), each.getValue(), known && isWritable(each.getKey()));
+        }
+    }
+
+    /** Returns this node's ends of the mirrors between sites that can stay protected, by name. */
+    private Map<String, Path> siteDirectories() throws IOException {
+        ClusterNode node = attachment().node();
+        ClusterState now = node.state();
+        Map<String, Path> all = new HashMap<>();
+        for (String name : MirrorStore.names(now)) {
+            Mirror mirror = store(name).mirror();
+            Optional<Path> directory =
+                    mirror.endOf(node.self()).map(end -> Path.of(end.directory()));
+            if (mirror.remote().isPresent()
+                    && directory.isPresent()
+                    && !IdleProtection.mayBeUnmounted(
+                            name, directory.get(), now.configuration(), Mounts.read())) {
+                all.put(name, directory.get());
+            }
+        }
+        return all;
+    }
+
+    private boolean isWritable(String name) throws IOException {
+        Mirror mirror = store(name).mirror();
+        return mirror.isRemote(mirror.target())
+                && !mirror.isReversing()
+                && attachment().mayWrite(name);
+    }
+
+    /**
+     * Follows a node that has just started, and resumes the members of an earlier daemon.
+     *
+     * @param permissions gives the site's permission for a mirror, by its name
+     */
+    public synchronized void attach(
+            ClusterNode node,
+            MachineStreams streams,
+            Function<String, WritePermission> permissions) {
+        closeMembers();
         caughtUp = false;
-        attachment = new Attachment(node, streams);
+        attachment = new Attachment(node, streams, permissions);
         AtomicBoolean resumed = new AtomicBoolean();
         var _ =
                 node.subscribeState(
@@ -119,19 +217,21 @@ public final class Mirrors implements AutoCloseable {
     synchronized void start(String name) throws IOException {
         if (!members.containsKey(name)) {
             MirrorFiles files = files(name);
-            Files.createDirectories(files.paths().run());
-            Files.createDirectories(
-                    files.staging(),
-                    PosixFilePermissions.asFileAttribute(
-                            PosixFilePermissions.fromString("rwx------")));
+            files.createStaging();
             Files.writeString(files.started(), "");
-            MirrorMember member = new MirrorMember(store(name), files, attachment().streams());
+            Attachment known = attachment();
+            MirrorMember member =
+                    new MirrorMember(
+                            store(name), files, known.streams(), () -> known.mayWrite(name));
             members.put(name, member);
             member.start();
         }
     }
 
-    /** Stops a member and removes its mounts, so that the file system can be unmounted. */
+    /**
+     * Stops a member and removes its mounts, so that the file system can be unmounted. Those of the
+     * {@link IdleProtection} stay.
+     */
     synchronized void stop(String name) throws IOException, InterruptedException {
         MirrorMember member = members.get(name);
         if (member != null) {
@@ -141,7 +241,12 @@ public final class Mirrors implements AutoCloseable {
         MirrorFiles files = files(name);
         if (Files.exists(files.started()) && hasMember(name)) {
             leave(store(name));
-            files.protection(store(name).mirror()).disable();
+            WriteProtection protection = files.protection(store(name).mirror());
+            if (idle.covers(name) && !isWritable(name) && protection.isOn()) {
+                protection.seal();
+            } else {
+                protection.disable();
+            }
         }
         boolean _ = Files.deleteIfExists(files.promoted());
         boolean _ = Files.deleteIfExists(files.started());
@@ -235,7 +340,12 @@ public final class Mirrors implements AutoCloseable {
 
     /** Ends the members' threads, and leaves the directories as they are. */
     @Override
-    public synchronized void close() {
+    public void close() {
+        Optional.ofNullable(idleThread).ifPresent(Thread::interrupt);
+        closeMembers();
+    }
+
+    private synchronized void closeMembers() {
         try {
             for (MirrorMember member : members.values()) {
                 member.close();

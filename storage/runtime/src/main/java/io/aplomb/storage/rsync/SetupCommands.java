@@ -224,7 +224,8 @@ final class SetupCommands {
         } else if (!hasFiles(it, end)) {
             throw CommandFailure.because(
                     "the source %s is empty".formatted(end.label()),
-                    "  to go on with the copy instead: aplomb mirror failover %s --to %s".formatted(mirror.name(), mirror.target().nodes().getFirst()));
+                    "  to go on with the copy instead: aplomb mirror failover %s --to %s"
+                            .formatted(mirror.name(), mirror.target().nodes().getFirst()));
         }
         writeMark(it, mirror, end);
         return awaitCopy(it, store);

@@ -9,6 +9,7 @@ import io.aplomb.storage.mirror.Direction;
 import io.aplomb.storage.mirror.End;
 import io.aplomb.storage.mirror.Mirror;
 import io.aplomb.storage.mirror.MirrorChange;
+import io.aplomb.storage.mirror.MirrorEvent;
 import io.aplomb.storage.mirror.MirrorPhase;
 import io.aplomb.storage.mirror.MirrorSummary;
 import java.io.IOException;
@@ -111,6 +112,25 @@ public final class SiteMirror {
     public boolean catchUp() throws IOException {
         Optional<String> receiver = store.view().receiver();
         return receiver.isEmpty() || peers.catchUp(receiver.get(), store.name());
+    }
+
+    /** Returns whether this node has the source, but still protects it from writes. */
+    public boolean isBecomingWritable() throws IOException {
+        String self = store.node().self();
+        return summary().writable()
+                && store.mirror().nodes().contains(self)
+                && peers.isProtected(self, store.name());
+    }
+
+    /** Returns where files were first set aside since a time in milliseconds since 1970. */
+    public Optional<String> setAsideSince(long sinceMs) {
+        return store.mirror().history().stream()
+                .filter(
+                        each ->
+                                each.kind() == MirrorEvent.Kind.DIVERGED
+                                        && each.timeMs() >= sinceMs)
+                .map(MirrorEvent::text)
+                .findFirst();
     }
 
     /** Asks the nodes of the end for the lag and for their problems. */

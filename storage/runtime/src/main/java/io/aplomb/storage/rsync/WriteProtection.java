@@ -48,8 +48,26 @@ record WriteProtection(Path directory, Path staging, AgentPaths paths) {
         return mounts.at(writable()).isPresent() && mounts.hasReadOnlyBindAt(directory);
     }
 
+    /**
+     * Like {@link #enable}, but makes the daemon's own mount read-only too. Nobody who removes the
+     * run directory of a stopped node can then delete the files through it.
+     */
+    void seal() throws IOException, InterruptedException {
+        if (!isOn() || !isSealed()) {
+            enable();
+            run("mount -o remount,bind,ro \"$2\"");
+        }
+    }
+
+    private boolean isSealed() throws IOException {
+        return Mounts.read().at(writable()).filter(Mounts.Mount::readOnly).isPresent();
+    }
+
     void enable() throws IOException, InterruptedException {
         if (isOn()) {
+            if (isSealed()) {
+                run("mount -o remount,bind,rw \"$2\"");
+            }
             return;
         }
         // The file system under a writable mount that is left over may have been replaced.

@@ -1,0 +1,86 @@
+package io.aplomb.sites.node;
+
+import io.aplomb.cluster.controller.ClusterState;
+import io.aplomb.sites.model.Pairing;
+import io.aplomb.sites.ticket.Decisions;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The task that finds out, once in each session of a node, whether the site's committed step still
+ * applies. If the whole site has been down and the other does not answer, it suspends the site. For
+ * one thread.
+ */
+final class StartupCheck {
+
+    /** The time for which a site that starts waits for the other before it suspends itself. */
+    private static final long CONTACT_LIMIT_MS = 10_000;
+
+    private final SiteMember member;
+    private final SiteGate gate;
+    private final Services services;
+    private long unconfirmedSinceMs = SiteMember.nowMs();
+
+    StartupCheck(SiteMember member, SiteGate gate, Services services) {
+        this.member = member;
+        this.gate = gate;
+        this.services = services;
+    }
+
+    /** Performs one round. */
+    void run() throws IOException, InterruptedException {
+        ClusterState state = gate.node().state();
+        String self = gate.node().self();
+        if (!state.isUp(self) || gate.isConfirmed()) {
+            unconfirmedSinceMs = SiteMember.nowMs();
+            return;
+        }
+        SiteStore store = new SiteStore(gate.node());
+        Pairing site = store.pairing();
+        if (isKnown(site) || isConfirmedOnAnotherNode()) {
+            gate.confirm(state.sessionId(self));
+        } else if (site.ticket().lease().isEmpty()
+                && SiteMember.nowMs() - unconfirmedSinceMs >= CONTACT_LIMIT_MS) {
+            Pairing _ =
+                    store.commit(
+                            known ->
+                                    known.ticket().equals(site.ticket())
+                                            ? Decisions.restarted(known, System.currentTimeMillis())
+                                            : known);
+        }
+    }
+
+    private boolean isKnown(Pairing site) {
+        return site.configuration().items().isEmpty()
+                || Decisions.isCurrent(
+                        site,
+                        member.remainingLeaseMs(site.ticket().epoch()) > 0,
+                        member.recentReport().map(Report::state));
+    }
+
+    /**
+     * Returns whether the site has been running all along.
+     *
+     * @throws IOException if that is unknown, because a node that is online does not answer
+     */
+    private boolean isConfirmedOnAnotherNode() throws IOException {
+        Optional<IOException> failure = Optional.empty();
+        for (String other : member.online()) {
+            try {
+                if (!other.equals(gate.node().self())
+                        && Boolean.parseBoolean(
+                                services.transport()
+                                        .call(other, List.of(Sites.SERVICE, Sites.CONFIRMED)))) {
+                    return true;
+                }
+            } catch (IOException silent) {
+                failure = Optional.of(silent);
+            }
+        }
+        if (failure.isPresent()) {
+            throw failure.get();
+        }
+        return false;
+    }
+}
