@@ -86,7 +86,9 @@ class BackupSoak {
             assertThat(lab.databases().cluster().pcs(lab.machine("db1"), "alert config"))
                     .contains("hook");
             assertThat(lab.tryBackup("create main").text()).contains("is imported");
+            lab.awaitAlert("because the job is imported");
             lab.backup("schedule main");
+            lab.awaitAlert("log is archived again");
             assertThat(lab.backup("create main")).contains("is verified: 1 database(s)");
         }
     }
@@ -114,6 +116,86 @@ class BackupSoak {
         lab.await(
                 "the replica follows",
                 () -> lab.marks(lab.databases().replicas().getFirst()).equals(List.of(1, 2, 4)));
+    }
+
+    @Test
+    void postgresql_afterAFailoverThatLosesWrites_isBackedUpAgain_andItsCopyStarts(
+            @TempDir Path directory) throws Exception {
+        try (BackupLab lab =
+                BackupLab.boot(directory, "lab", Engine.POSTGRESQL, Transport.DIRECTORY)) {
+            loseWritesOfABackup(lab, Engine.POSTGRESQL, 5432);
+            String advice = lab.backup("restore main --into db2:/var/lib/postgresql/copy");
+            String start =
+                    advice.substring(advice.indexOf("as postgres: "))
+                            .lines()
+                            .findFirst()
+                            .orElseThrow()
+                            .replace("as postgres: ", "");
+            String script =
+                    "cd /; su postgres -c '%s -l /tmp/copy.log >/dev/null' && su postgres -c \"psql -p 5433 app -Atq -c 'INSERT INTO marks VALUES (4)' -c 'SELECT id FROM marks ORDER BY id'\"";
+            assertThat(lab.sh("db2", script.formatted(start)).lines())
+                    .containsExactly("1", "3", "4");
+            assertThat(lab.marks(lab.machine("db2"))).containsExactly(1, 3);
+
+            lab.sh(
+                    "db2",
+                    "mkdir /srv/root; su postgres -c 'ln -s /srv/root /var/lib/postgresql/link'");
+            assertThat(
+                            lab.tryBackup("restore main --into db2:/var/lib/postgresql/link/copy")
+                                    .text())
+                    .contains("is a symbolic link that another user controls");
+            assertThat(
+                            lab.sh(
+                                    "db2",
+                                    "ls -A /srv/root; ls -d /var/tmp/aplomb-restore* 2>/dev/null || true"))
+                    .isBlank();
+        }
+    }
+
+    @Test
+    void mariadb_afterAFailoverThatLosesWrites_isBackedUpAgain(@TempDir Path directory)
+            throws Exception {
+        try (BackupLab lab =
+                BackupLab.boot(directory, "lab", Engine.MARIADB, Transport.DIRECTORY)) {
+            loseWritesOfABackup(lab, Engine.MARIADB, 3306);
+            assertThat(lab.backup("restore main --into db2:/srv/copy"))
+                    .contains("is restored: 1 database(s)");
+        }
+    }
+
+    /**
+     * The newest backup has the mark 2, which the next primary never receives. It writes the mark
+     * 3.
+     */
+    private static void loseWritesOfABackup(BackupLab lab, Engine engine, int port)
+            throws Exception {
+        begin(lab, engine);
+        lab.execute("INSERT INTO marks VALUES (1)");
+        lab.await("the replica follows", () -> lab.marks(lab.machine("db2")).equals(List.of(1)));
+        lab.databases().db("set main db2 acknowledge=never");
+        lab.databases().await("the primary is alone", set -> !set.protectedByReplica());
+        lab.sh(
+                "db2",
+                "nft 'add table ip cut; add chain ip cut in { type filter hook input priority 0; }; add rule ip cut in ip saddr %s tcp sport %d drop'"
+                        .formatted(lab.machine("db1").address(), port));
+        lab.execute("INSERT INTO marks VALUES (2)");
+        lab.backup("create main");
+        lab.await(
+                "the cleaning ends",
+                () ->
+                        lab.sh("db3", "ls " + lab.repository().resolve("locks")).isBlank()
+                                && !lab.backup("status main").contains("Progress"));
+        lab.machine("db1").powerOff();
+        long lostMs = System.currentTimeMillis();
+        lab.databases().await("the loss is noticed", set -> set.phase().equals("electing"));
+        lab.await(
+                "db2 is promoted",
+                () -> lab.databases().tryDb("failover main db2 --force --confirm db2").succeeded());
+        lab.execute("INSERT INTO marks VALUES (3)");
+        lab.awaitAlert("has writes that a failover has lost");
+        lab.await(
+                "a new backup is verified",
+                () -> lab.status("main").verified().lastAtMs() > lostMs);
     }
 
     @Test

@@ -45,10 +45,42 @@ class BackupTest {
                     .contains("is restored");
             assertThat(one.runChecked("cat", "/srv/files/thesis")).contains("draft");
 
+            refuseToChangeTheKey(one);
+            repairDamage(one);
+
             lab.pcs(one, "resource create later ocf:heartbeat:Dummy --disabled");
             assertThat(backup(one, "restore state --overwrite cluster")).contains("is restored");
             assertThat(lab.pcs(one, "resource config")).doesNotContain("later");
         }
+    }
+
+    private static void refuseToChangeTheKey(LabMachine one) throws IOException {
+        AdminSocket admin = AdminSocket.of(one);
+        assertThat(admin.runWithInput("other", "secret", "set", "backup-vault-key").text())
+                .contains("is the key of the backup destination vault");
+        assertThat(admin.ask("secret", "remove", "backup-vault-key").text())
+                .contains("is used by the backup destination vault");
+    }
+
+    /**
+     * The damaged pack has a file that the source still has, and one that only an old backup has.
+     */
+    private static void repairDamage(LabMachine one) throws IOException {
+        one.runChecked(
+                "sh",
+                "-c",
+                "for name in kept gone; do head -c 100k /dev/urandom >/srv/files/$name; done");
+        assertThat(backup(one, "create files")).contains("is verified: 3 file(s)");
+        one.runChecked(
+                "sh",
+                "-c",
+                "rm /srv/files/gone; dd if=/dev/zero of=$(ls -S /srv/vault/data/*/* | head -n 1) bs=1k seek=50 count=100 conv=notrunc");
+        assertThat(backup(one, "create files")).contains("is verified: 2 file(s)");
+        assertThat(backup(one, "list files").lines().skip(1))
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("verified"),
+                        line -> assertThat(line).contains("failed: it depends on damaged data"),
+                        line -> assertThat(line).contains("verified"));
     }
 
     private static String backup(LabMachine machine, String arguments) throws IOException {

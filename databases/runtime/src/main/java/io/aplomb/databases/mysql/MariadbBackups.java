@@ -2,6 +2,7 @@ package io.aplomb.databases.mysql;
 
 import io.aplomb.databases.server.Account;
 import io.aplomb.databases.server.Environment;
+import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.backup.BackupEngine;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Backups of a MariaDB or Galera server: a stream of mariadb-backup, and binary logs. Thread-safe.
@@ -42,6 +45,11 @@ public final class MariadbBackups implements BackupEngine {
     }
 
     @Override
+    public SystemAccount account() throws IOException {
+        return SystemAccount.withId(account.uid());
+    }
+
+    @Override
     public Path dataDirectory() {
         return installation.data();
     }
@@ -68,7 +76,6 @@ public final class MariadbBackups implements BackupEngine {
                         "--user=" + account.name(),
                         "--target-dir=" + work,
                         "--tmpdir=" + work));
-        account.own(work);
         return new Dump("base.xbstream", account.command(command), Map.of(), () -> {});
     }
 
@@ -116,18 +123,31 @@ public final class MariadbBackups implements BackupEngine {
     }
 
     @Override
+    public Set<String> lost(Set<String> positions) throws IOException {
+        try (Session session = instance.connect(Duration.ofMinutes(1))) {
+            List<Gtid> state = Gtid.parse(session.text("@@gtid_binlog_state"));
+            return positions.stream()
+                    .filter(
+                            position ->
+                                    !Gtid.latest(
+                                                    Gtid.parse(
+                                                            position.substring(
+                                                                    position.indexOf(':') + 1)))
+                                            .stream()
+                                            .allMatch(each -> each.isIn(state)))
+                    .collect(Collectors.toSet());
+        }
+    }
+
+    @Override
     public void retainLog(Map<String, String> positionsByReader) {
         // Every member keeps max-retained-log of binary logs, whether or not they are archived.
     }
 
     @Override
-    public List<String> unpack(Path work, Path data) throws IOException {
-        List<String> command =
-                List.of(backupProgram("mbstream"), "--extract", "--directory=" + data);
-        account.createDirectory(data);
-        account.own(data);
-        account.own(work);
-        return account.command(command);
+    public List<String> unpack(Path data) throws IOException {
+        return account.command(
+                List.of(backupProgram("mbstream"), "--extract", "--directory=" + data));
     }
 
     @Override
@@ -166,7 +186,8 @@ public final class MariadbBackups implements BackupEngine {
         }
     }
 
-    private List<BinlogReplay> plan(Path data, Replay replay) throws IOException {
+    private List<BinlogReplay> plan(Path data, Replay replay)
+            throws IOException, InterruptedException {
         StringBuilder recorded = new StringBuilder();
         for (String name : POSITION_FILES) {
             recorded.append(account.read(data.resolve(name)).replaceFirst("^\\S+", ""));

@@ -2,15 +2,18 @@ package io.aplomb.databases.mysql;
 
 import io.aplomb.databases.server.Account;
 import io.aplomb.databases.server.Environment;
+import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.backup.BackupEngine;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * Backups of a MySQL server: a tar file of a local clone, and binary logs. Thread-safe.
@@ -48,6 +51,11 @@ public final class MysqlBackups implements BackupEngine {
     }
 
     @Override
+    public SystemAccount account() throws IOException {
+        return SystemAccount.withId(account.uid());
+    }
+
+    @Override
     public Path dataDirectory() {
         return installation.data();
     }
@@ -76,7 +84,6 @@ public final class MysqlBackups implements BackupEngine {
                         "a backup of MySQL has only InnoDB tables; convert "
                                 + String.join(", ", omitted));
             }
-            account.own(work);
             session.execute("CLONE LOCAL DATA DIRECTORY = " + Session.literal(copy.toString()));
         }
         List<String> command = List.of("tar", "--create", "--file=-", "--directory=" + copy, ".");
@@ -127,15 +134,28 @@ public final class MysqlBackups implements BackupEngine {
     }
 
     @Override
+    public Set<String> lost(Set<String> positions) throws IOException {
+        Set<String> lost = new HashSet<>();
+        try (Session session = instance.connect(Duration.ofMinutes(1))) {
+            for (String position : positions) {
+                String gtids = position.substring(position.indexOf(':') + 1);
+                if (!session.holds(
+                        "GTID_SUBSET(%s, @@global.gtid_executed)"
+                                .formatted(Session.literal(gtids)))) {
+                    lost.add(position);
+                }
+            }
+        }
+        return lost;
+    }
+
+    @Override
     public void retainLog(Map<String, String> positionsByReader) {
         // Every member keeps max-retained-log of binary logs, whether or not they are archived.
     }
 
     @Override
-    public List<String> unpack(Path work, Path data) throws IOException {
-        account.createDirectory(data);
-        account.own(data);
-        account.own(work);
+    public List<String> unpack(Path data) {
         return account.command(List.of("tar", "--extract", "--file=-", "--directory=" + data));
     }
 

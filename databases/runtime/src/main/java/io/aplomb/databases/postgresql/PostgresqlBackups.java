@@ -4,8 +4,10 @@ import io.aplomb.databases.model.Settings;
 import io.aplomb.databases.server.Account;
 import io.aplomb.databases.server.Environment;
 import io.aplomb.databases.server.TemporaryServer;
+import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.backup.BackupEngine;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -48,6 +51,25 @@ public final class PostgresqlBackups implements BackupEngine {
                     "hot_standby=off",
                     "recovery_target_action=promote");
 
+    /** The lines of postgresql.auto.conf that keep a copy from reaching its set or its archive. */
+    private static final List<String> STANDALONE =
+            List.of(
+                    "listen_addresses = 'localhost'",
+                    "ssl = off",
+                    "archive_mode = off",
+                    "primary_conninfo = ''",
+                    "synchronous_standby_names = ''",
+                    "default_transaction_read_only = off",
+                    "max_logical_replication_workers = 0");
+
+    /** The lines of a configuration file that may name files outside the data directory. */
+    private static final Pattern LOCATIONS =
+            Pattern.compile(
+                    "(?im)^[ \\t]*((data_directory|hba_file|ident_file|external_pid_file)\\b|(log_directory|include\\w*)[ \\t=]*'(/|\\.\\.))");
+
+    private static final Path USUAL_SOCKETS = Path.of("/run/postgresql");
+    private static final int MAX_PORT = 65_535;
+
     private final Environment environment;
     private final Installation installation;
     private final Account account;
@@ -68,6 +90,11 @@ public final class PostgresqlBackups implements BackupEngine {
     public static BackupEngine open(Environment environment)
             throws IOException, InterruptedException {
         return new PostgresqlBackups(environment, Installation.find(environment));
+    }
+
+    @Override
+    public SystemAccount account() throws IOException {
+        return SystemAccount.withId(account.uid());
     }
 
     @Override
@@ -126,6 +153,13 @@ public final class PostgresqlBackups implements BackupEngine {
     }
 
     @Override
+    public Set<String> lost(Set<String> positions) throws IOException {
+        try (Session session = connect()) {
+            return new WalArchive(instance.data()).lost(session, positions);
+        }
+    }
+
+    @Override
     public void retainLog(Map<String, String> positionsByReader) throws IOException {
         try (Session session = connect()) {
             new WalArchive(instance.data()).retain(session, positionsByReader);
@@ -133,11 +167,7 @@ public final class PostgresqlBackups implements BackupEngine {
     }
 
     @Override
-    public List<String> unpack(Path work, Path data) throws IOException, InterruptedException {
-        account.createDirectory(data);
-        account.own(data);
-        account.own(work);
-        String _ = account.run("chmod", "700", data.toString());
+    public List<String> unpack(Path data) {
         return account.command(
                 List.of("tar", "--extract", "--file=-", "--ignore-zeros", "--directory=" + data));
     }
@@ -244,6 +274,36 @@ public final class PostgresqlBackups implements BackupEngine {
                                 account.run(
                                         installation.program("pg_controldata"), data.toString()));
         return setting.find() ? setting.group(1) : "0";
+    }
+
+    /**
+     * Debian keeps the configuration outside the data directory, so the copy may have none. If it
+     * has one, that may name the files of the live server. postgresql.auto.conf is read last.
+     */
+    @Override
+    public String makeStandalone(Path data) throws IOException, InterruptedException {
+        for (String name : List.of("postgresql.conf", "postgresql.auto.conf")) {
+            Path file = data.resolve(name);
+            account.write(file, LOCATIONS.matcher(account.read(file)).replaceAll("#$0"));
+        }
+        Path rules = data.resolve("pg_hba.conf");
+        if (account.read(rules).isEmpty()) {
+            account.write(rules, "local all all peer\nhost all all samehost scram-sha-256\n");
+        }
+        Path names = data.resolve("pg_ident.conf");
+        account.write(names, account.read(names));
+        int port = environment.settings().port() % MAX_PORT + 1;
+        List<String> parameters = new ArrayList<>(STANDALONE);
+        parameters.add("port = " + port);
+        parameters.add("max_prepared_transactions = " + preparedTransactions(data));
+        if (!Files.isDirectory(USUAL_SOCKETS)) {
+            parameters.add("unix_socket_directories = '/tmp'");
+        }
+        Path automatic = data.resolve("postgresql.auto.conf");
+        account.write(
+                automatic, account.read(automatic) + "\n" + String.join("\n", parameters) + "\n");
+        return "to start a server on port %d, run as %s: %s start -D %s"
+                .formatted(port, account.name(), installation.program("pg_ctl"), data);
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -55,18 +56,8 @@ record WalArchive(DataDirectory data) {
         Lsn lsn =
                 Lsn.parse(
                         primary.text("SELECT pg_logical_emit_message(true, 'aplomb', 'archive')"));
-        List<String> row =
-                primary.rows(
-                                "SELECT pg_walfile_name(pg_current_wal_lsn()), setting, pg_current_wal_flush_lsn() FROM pg_settings WHERE name = 'wal_segment_size'")
-                        .getFirst();
-        End end =
-                new End(data.identity(), Integer.parseInt(row.getFirst().substring(0, 8), 16), lsn);
-        Range range =
-                new Range(
-                        end.timeline(),
-                        forks(end.timeline()),
-                        Long.parseLong(row.get(1)),
-                        Lsn.parse(row.get(2)));
+        Range range = range(primary);
+        End end = new End(data.identity(), range.timeline(), lsn);
         Optional<List<Path>> continued =
                 End.parse(position)
                         .filter(archived -> archived.identity().equals(end.identity()))
@@ -81,6 +72,32 @@ record WalArchive(DataDirectory data) {
                 continued.isPresent());
     }
 
+    /** See {@link BackupEngine#lost}. */
+    Set<String> lost(Session primary, Set<String> positions) throws IOException {
+        Range range = range(primary);
+        String identity = data.identity();
+        return positions.stream()
+                .filter(
+                        text ->
+                                End.parse(text)
+                                        .filter(
+                                                end ->
+                                                        end.identity().equals(identity)
+                                                                && range.contains(end))
+                                        .isEmpty())
+                .collect(Collectors.toSet());
+    }
+
+    private Range range(Session primary) throws IOException {
+        List<String> row =
+                primary.rows(
+                                "SELECT pg_walfile_name(pg_current_wal_lsn()), setting, pg_current_wal_flush_lsn() FROM pg_settings WHERE name = 'wal_segment_size'")
+                        .getFirst();
+        int timeline = Integer.parseInt(row.getFirst().substring(0, 8), 16);
+        return new Range(
+                timeline, forks(timeline), Long.parseLong(row.get(1)), Lsn.parse(row.get(2)));
+    }
+
     /** The primary's log, up to the position that it has flushed. */
     private record Range(int timeline, List<Fork> forks, long segmentBytes, Lsn flushed) {
         /** A former primary may have archived records that this one has never had. */
@@ -92,6 +109,10 @@ record WalArchive(DataDirectory data) {
                     .filter(fork -> fork.timeline() == archived.timeline())
                     .map(fork -> archived.lsn().isAfter(fork.at()) ? fork.at() : archived.lsn())
                     .findFirst();
+        }
+
+        boolean contains(End end) {
+            return resumption(end).equals(Optional.of(end.lsn()));
         }
 
         /** The segment in which a timeline begins also has the records before the fork. */

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -84,8 +85,7 @@ final class BinlogRecoverySoak {
         BackupEngine engine = open(first);
         String beginning = engine.log("job", "").position();
         Path dump = directory.resolve("dump");
-        try (BackupEngine.Dump program =
-                engine.dump(Files.createDirectory(directory.resolve("dump-work")))) {
+        try (BackupEngine.Dump program = engine.dump(own(engine, directory.resolve("dump-work")))) {
             run(new ProcessBuilder(program.command()).redirectOutput(dump.toFile()));
         }
         execute(first, "CREATE DATABASE replicated", "INSERT INTO app.t VALUES (1)");
@@ -114,6 +114,8 @@ final class BinlogRecoverySoak {
                 "CREATE DATABASE slow");
         BackupEngine.LogFiles recent = open(second).log("job", old.position());
         assertThat(List.of(old, recent)).allMatch(BackupEngine.LogFiles::continues);
+        assertThat(open(second).lost(Set.of(beginning, old.position(), recent.position())))
+                .containsExactly(old.position());
         List<Path> files = Stream.concat(old.files().stream(), recent.files().stream()).toList();
         assertRecovery(
                 engine,
@@ -122,13 +124,18 @@ final class BinlogRecoverySoak {
         return recent.position();
     }
 
+    private static Path own(BackupEngine engine, Path directory) throws Exception {
+        engine.account().createDirectory(directory, "rwx------");
+        return directory;
+    }
+
     private static void assertRecovery(
             BackupEngine engine, Path directory, BackupEngine.Replay replay) throws Exception {
 
-        Path work = Files.createDirectory(directory.resolve("work"));
-        Path data = work.resolve("data");
+        Path work = own(engine, directory.resolve("work"));
+        Path data = own(engine, work.resolve("data"));
         run(
-                new ProcessBuilder(engine.unpack(work, data))
+                new ProcessBuilder(engine.unpack(data))
                         .redirectInput(directory.resolve("dump").toFile()));
         BackupEngine.Replay incomplete =
                 new BackupEngine.Replay(

@@ -1,17 +1,19 @@
 package io.aplomb.host.backup;
 
+import io.aplomb.host.account.SystemAccount;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * The backup operations of one database server on this machine. Thread-safe. A long operation
  * returns soon after an interrupt. The message of an {@link IOException} is shown to the user.
  *
- * <p>A <em>work directory</em> is a private temporary directory of the daemon. The engine gives it
- * to the server's account, so the caller must afterwards only remove it.
+ * <p>A <em>work directory</em> is a private temporary directory that belongs to the server's {@link
+ * #account}. The caller must use that account for every file that the server controls.
  */
 public interface BackupEngine {
     /**
@@ -60,6 +62,9 @@ public interface BackupEngine {
      */
     record Recovered(long databases, long lastWriteMs) {}
 
+    /** Returns the account under which the server runs. */
+    SystemAccount account() throws IOException;
+
     /** Returns the data directory of the set's server, which need not exist. */
     Path dataDirectory();
 
@@ -80,19 +85,37 @@ public interface BackupEngine {
     LogFiles log(String reader, String position) throws IOException, InterruptedException;
 
     /**
+     * Returns those of some earlier {@link LogFiles#position}s before which there is a write that
+     * the primary does not have, because a failover has lost it.
+     */
+    Set<String> lost(Set<String> positions) throws IOException;
+
+    /**
      * Keeps the local server's log from each reader's position, within the set's limit, and
      * releases the log of all other readers.
      */
     void retainLog(Map<String, String> positionsByReader) throws IOException;
 
-    /** Creates a data directory, and returns the program that fills it from a dump on its input. */
-    List<String> unpack(Path work, Path data) throws IOException, InterruptedException;
+    /**
+     * Returns the program that fills an empty directory of the account from a dump on its input.
+     */
+    List<String> unpack(Path data) throws IOException;
 
     /**
      * Recovers an unpacked copy in a server that has no network, queries that server, and shuts it
      * down. The result can be the primary of a new set.
      */
     Recovered recover(Path work, Path data, Replay replay) throws IOException, InterruptedException;
+
+    /**
+     * Configures a recovered copy so that a server can be started on it by hand, beside the set's
+     * own.
+     *
+     * @return advice on how to start it; empty if there is none
+     */
+    default String makeStandalone(Path data) throws IOException, InterruptedException {
+        return "";
+    }
 
     /** Stops a server that runs in the data directory outside the cluster's control. */
     void stop() throws IOException, InterruptedException;

@@ -6,6 +6,8 @@ package io.aplomb.storage.backup;
  * @param snapshot restic's short identifier, by which users name the backup
  * @param series the {@link Archive#series} of the log that continues it; 0 if there is none
  * @param firstLog the number of the first log snapshot that a recovery from it needs
+ * @param diverged whether it has writes that a failover has lost, so that the later log of its
+ *     series does not continue it
  */
 public record Backup(
         String snapshot,
@@ -15,7 +17,22 @@ public record Backup(
         long sizeBytes,
         long series,
         long firstLog,
+        Details details,
+        boolean diverged,
         Trial trial) {
+    /**
+     * The properties that depend on the kind of source.
+     *
+     * @param supplement the snapshot with what restic omits of a directory; empty if there is none
+     * @param vanishedFiles the number of files that were removed before they could be read
+     * @param position the end of a database's log after the copy, in the engine's notation; empty
+     *     if it is unknown
+     */
+    public record Details(String supplement, long vanishedFiles, String position) {
+        /** The details of a backup of the cluster. */
+        public static final Details NONE = new Details("", 0, "");
+    }
+
     /**
      * The outcome of the trial restores.
      *
@@ -25,6 +42,8 @@ public record Backup(
     public record Trial(long verifiedAtMs, String problem) {
         /** No trial has ended. */
         public static final Trial NONE = new Trial(0, "");
+
+        private static final String DAMAGED = "it depends on damaged data";
     }
 
     /** Returns whether the last trial restore has succeeded. */
@@ -32,9 +51,37 @@ public record Backup(
         return trial.verifiedAtMs > 0 && trial.problem.isEmpty();
     }
 
+    /** Returns whether it had been verified until damage to its repository was found. */
+    public boolean isDamaged() {
+        return trial.problem.equals(Trial.DAMAGED);
+    }
+
     Backup afterTrial(long nowMs, String problem) {
-        Trial next = new Trial(problem.isEmpty() ? nowMs : trial.verifiedAtMs, problem);
+        return with(diverged, new Trial(problem.isEmpty() ? nowMs : trial.verifiedAtMs, problem));
+    }
+
+    /** The outcome of a failed trial is kept, because it may have another cause. */
+    Backup afterExamination(boolean complete) {
+        return isVerified() || isDamaged()
+                ? with(diverged, new Trial(trial.verifiedAtMs, complete ? "" : Trial.DAMAGED))
+                : this;
+    }
+
+    Backup afterDivergence() {
+        return with(true, trial);
+    }
+
+    private Backup with(boolean nowDiverged, Trial next) {
         return new Backup(
-                snapshot, node, startedAtMs, finishedAtMs, sizeBytes, series, firstLog, next);
+                snapshot,
+                node,
+                startedAtMs,
+                finishedAtMs,
+                sizeBytes,
+                series,
+                firstLog,
+                details,
+                nowDiverged,
+                next);
     }
 }

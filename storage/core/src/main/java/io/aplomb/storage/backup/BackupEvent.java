@@ -21,12 +21,14 @@ public record BackupEvent(Kind kind, String subject, String text) {
         OVERDUE,
         /** There is a recent verified backup again. */
         CURRENT,
-        /** The archived log has become too old. */
+        /** The log is not being archived. */
         ARCHIVE_LATE,
         /** The log is archived again. */
         ARCHIVE_RESUMED,
-        /** The server had removed log that was not archived. */
+        /** The log that is being archived does not continue the last backup. */
         ARCHIVE_GAP,
+        /** A repository has damaged data, or backups depend on such data. */
+        DAMAGED,
         /** The cleaning of a repository keeps failing. */
         NOT_CLEANED;
 
@@ -48,6 +50,15 @@ public record BackupEvent(Kind kind, String subject, String text) {
                             });
         }
         for (Destination each : after.destinations()) {
+            if (each.damaged()
+                    && before.destination(each.name()).filter(Destination::damaged).isEmpty()) {
+                events.add(
+                        new BackupEvent(
+                                Kind.DAMAGED,
+                                each.name(),
+                                each.access().location()
+                                        + " has damaged data, and is being repaired"));
+            }
             if (each.cleaning().failures() == CLEANING_FAILURES
                     && before.destination(each.name())
                             .filter(old -> old.cleaning().failures() < CLEANING_FAILURES)
@@ -63,9 +74,15 @@ public record BackupEvent(Kind kind, String subject, String text) {
         if (old.attempts().failures() == 0 && job.attempts().failures() > 0) {
             events.add(new BackupEvent(Kind.FAILED, job.name(), job.attempts().problem()));
         }
+        List<String> damaged = new ArrayList<>();
         for (Backup each : job.backups()) {
-            if (!each.isVerified()
-                    && old.find(each.snapshot()).filter(Backup::isVerified).isPresent()) {
+            if (each.isVerified()
+                    || old.find(each.snapshot()).filter(Backup::isVerified).isEmpty()) {
+                continue;
+            }
+            if (each.isDamaged()) {
+                damaged.add(each.snapshot());
+            } else {
                 events.add(
                         new BackupEvent(
                                 Kind.FAILED,
@@ -73,6 +90,14 @@ public record BackupEvent(Kind kind, String subject, String text) {
                                 "the trial restore of %s: %s"
                                         .formatted(each.snapshot(), each.trial().problem())));
             }
+        }
+        if (!damaged.isEmpty()) {
+            events.add(
+                    new BackupEvent(
+                            Kind.DAMAGED,
+                            job.name(),
+                            "these backups depend on damaged data, and are no longer verified: "
+                                    + String.join(", ", damaged)));
         }
         if (isFailing(old) && !isFailing(job)) {
             events.add(new BackupEvent(Kind.CURRENT, job.name(), JobReport.lastVerified(job)));
@@ -86,7 +111,8 @@ public record BackupEvent(Kind kind, String subject, String text) {
     }
 
     private static void addArchiveEvents(Job old, Job job, List<BackupEvent> events) {
-        if (old.alerts().archiveLate() != job.alerts().archiveLate()) {
+        if (old.alerts().archiveLate() != job.alerts().archiveLate()
+                && (job.alerts().archiveLate() || job.archive().series() != 0)) {
             Kind kind = job.alerts().archiveLate() ? Kind.ARCHIVE_LATE : Kind.ARCHIVE_RESUMED;
             events.add(new BackupEvent(kind, job.name(), JobReport.archived(job)));
         }
@@ -98,6 +124,12 @@ public record BackupEvent(Kind kind, String subject, String text) {
                             job.name(),
                             "no time between %s and the next backup can be restored"
                                     .formatted(JobReport.time(old.archive().untilMs()))));
+        } else if (JobReport.discontinuity(old).isEmpty()) {
+            JobReport.discontinuity(job)
+                    .ifPresent(
+                            text ->
+                                    events.add(
+                                            new BackupEvent(Kind.ARCHIVE_GAP, job.name(), text)));
         }
     }
 }

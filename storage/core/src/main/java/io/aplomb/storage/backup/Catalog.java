@@ -3,6 +3,7 @@ package io.aplomb.storage.backup;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -161,12 +162,55 @@ public record Catalog(List<Destination> destinations, List<Job> jobs, List<Run> 
         return result;
     }
 
-    /** Raises and clears the alerts that depend on the time. */
-    public Catalog withAlerts(long nowMs) {
+    /**
+     * Raises and clears the alerts that depend on the time.
+     *
+     * @param served the replica sets that have a primary
+     */
+    public Catalog withAlerts(Set<Source> served, long nowMs) {
         return new Catalog(
                 destinations,
-                jobs.stream().map(each -> each.with(Schedule.alerts(each, nowMs))).toList(),
+                jobs.stream()
+                        .map(
+                                each ->
+                                        each.with(
+                                                Schedule.alerts(
+                                                        each, expectsLog(each, served), nowMs)))
+                        .toList(),
                 runs);
+    }
+
+    /** An imported job may be kept for its old backups while a new job archives the log. */
+    private boolean expectsLog(Job job, Set<Source> served) {
+        Source source = job.settings().source();
+        return served.contains(source)
+                && (!job.settings().imported()
+                        || jobs.stream()
+                                .map(Job::settings)
+                                .noneMatch(
+                                        other ->
+                                                other.source().equals(source)
+                                                        && other.archivesLog()));
+    }
+
+    /** Returns the destination that is encrypted with a secret. */
+    public Optional<Destination> encryptedWith(String secret) {
+        return destinations.stream()
+                .filter(each -> Destination.keySecret(each.name()).equals(secret))
+                .findFirst();
+    }
+
+    /**
+     * Returns the names of the destinations that need a secret as their key or their credentials.
+     */
+    public List<String> usersOf(String secret) {
+        return destinations.stream()
+                .filter(
+                        each ->
+                                Destination.keySecret(each.name()).equals(secret)
+                                        || each.access().credentialsSecret().equals(secret))
+                .map(Destination::name)
+                .toList();
     }
 
     private static <T> List<T> plus(List<T> list, T added) {

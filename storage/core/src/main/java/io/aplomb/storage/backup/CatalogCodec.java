@@ -59,6 +59,7 @@ public final class CatalogCodec {
                 .setKeyExported(it.keyExported())
                 .setNeedsCleaning(it.needsCleaning())
                 .setCleaning(write(it.cleaning()))
+                .setDamaged(it.damaged())
                 .build();
     }
 
@@ -71,7 +72,8 @@ public final class CatalogCodec {
                 it.getAttachedAtMs(),
                 it.getKeyExported(),
                 it.getNeedsCleaning(),
-                read(it.getCleaning()));
+                read(it.getCleaning()),
+                it.getDamaged());
     }
 
     private static BackupProto.Job write(Job job) {
@@ -97,6 +99,7 @@ public final class CatalogCodec {
                                 .setAttempts(write(archive.attempts())))
                 .setOverdue(job.alerts().overdue())
                 .setArchiveLate(job.alerts().archiveLate())
+                .setAwaitedSinceMs(job.alerts().awaitedSinceMs())
                 .build();
     }
 
@@ -126,7 +129,7 @@ public final class CatalogCodec {
                         archive.getPosition(),
                         archive.getUntilMs(),
                         read(archive.getAttempts())),
-                new Job.Alerts(it.getOverdue(), it.getArchiveLate()));
+                new Job.Alerts(it.getOverdue(), it.getArchiveLate(), it.getAwaitedSinceMs()));
     }
 
     private static BackupProto.Backup write(Backup it) {
@@ -140,6 +143,10 @@ public final class CatalogCodec {
                 .setFirstLog(it.firstLog())
                 .setVerifiedAtMs(it.trial().verifiedAtMs())
                 .setProblem(it.trial().problem())
+                .setSupplement(it.details().supplement())
+                .setVanishedFiles(it.details().vanishedFiles())
+                .setPosition(it.details().position())
+                .setDiverged(it.diverged())
                 .build();
     }
 
@@ -152,6 +159,8 @@ public final class CatalogCodec {
                 it.getSizeBytes(),
                 it.getSeries(),
                 it.getFirstLog(),
+                new Backup.Details(it.getSupplement(), it.getVanishedFiles(), it.getPosition()),
+                it.getDiverged(),
                 new Backup.Trial(it.getVerifiedAtMs(), it.getProblem()));
     }
 

@@ -6,6 +6,7 @@ package io.aplomb.storage.backup;
  * @param owner a random identifier that marks the snapshots that this cluster has written
  * @param attachedAtMs when this cluster created or imported it
  * @param needsCleaning whether it may have expired snapshots or abandoned locks
+ * @param damaged whether damage has been found and its repair has not ended
  */
 public record Destination(
         String name,
@@ -14,7 +15,8 @@ public record Destination(
         long attachedAtMs,
         boolean keyExported,
         boolean needsCleaning,
-        Attempts cleaning) {
+        Attempts cleaning,
+        boolean damaged) {
     /**
      * The way to reach a repository.
      *
@@ -31,10 +33,18 @@ public record Destination(
 
     /** Returns a copy whose key is known to exist outside the cluster. */
     public Destination withKeyExported() {
-        return new Destination(name, access, owner, attachedAtMs, true, needsCleaning, cleaning);
+        return new Destination(
+                name, access, owner, attachedAtMs, true, needsCleaning, cleaning, damaged);
+    }
+
+    /** Returns a copy whose repair has begun or ended. */
+    public Destination withDamaged(boolean now) {
+        return new Destination(
+                name, access, owner, attachedAtMs, keyExported, needsCleaning, cleaning, now);
     }
 
     Destination withCleaning(boolean needed, Attempts attempts) {
-        return new Destination(name, access, owner, attachedAtMs, keyExported, needed, attempts);
+        return new Destination(
+                name, access, owner, attachedAtMs, keyExported, needed, attempts, damaged);
     }
 }

@@ -3,7 +3,11 @@ package io.aplomb.storage.backup;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -25,10 +29,12 @@ public record Job(
      * The conditions of which the administrator has been alerted.
      *
      * @param overdue whether the last verified backup is too old
-     * @param archiveLate whether the archived log is too old
+     * @param archiveLate whether the log is not being archived
+     * @param awaitedSinceMs since when the set has been served although none of its log is
+     *     archived; 0 if that is not so
      */
-    public record Alerts(boolean overdue, boolean archiveLate) {
-        static final Alerts NONE = new Alerts(false, false);
+    public record Alerts(boolean overdue, boolean archiveLate, long awaitedSinceMs) {
+        static final Alerts NONE = new Alerts(false, false, 0);
     }
 
     /** Copies the lists. */
@@ -54,14 +60,25 @@ public record Job(
 
     /** Returns the newest verified backup. */
     public Optional<Backup> lastVerified() {
-        return lastVerifiedBy(Long.MAX_VALUE);
+        return backups.reversed().stream().filter(Backup::isVerified).findFirst();
     }
 
-    /** Returns the newest verified backup that had ended by a time. */
-    public Optional<Backup> lastVerifiedBy(long timeMs) {
-        return backups.reversed().stream()
-                .filter(each -> each.isVerified() && each.finishedAtMs() <= timeMs)
-                .findFirst();
+    /**
+     * Returns the backup from which a time is restored: the newest verified one that had ended by
+     * then. If that has diverged from the log, an earlier one that the log continues is preferred.
+     */
+    public Optional<Backup> baseFor(long timeMs) {
+        List<Backup> newestFirst =
+                backups.reversed().stream()
+                        .filter(each -> each.isVerified() && each.finishedAtMs() <= timeMs)
+                        .toList();
+        return newestFirst.stream()
+                .filter(
+                        each ->
+                                !each.diverged()
+                                        && each.series() == newestFirst.getFirst().series())
+                .findFirst()
+                .or(() -> newestFirst.stream().findFirst());
     }
 
     /** Returns the job as a cluster sees it that has found it in a repository. */
@@ -115,15 +132,46 @@ public record Job(
      */
     public Job withTrial(String snapshot, long nowMs, String problem) {
         List<Backup> all =
-                backups.stream()
-                        .map(
-                                each ->
-                                        each.snapshot().equals(snapshot)
-                                                ? each.afterTrial(nowMs, problem)
-                                                : each)
-                        .toList();
+                changed(
+                        each -> each.snapshot().equals(snapshot),
+                        each -> each.afterTrial(nowMs, problem));
         List<Backup> kept = settings.imported() ? all : Retention.kept(all, settings);
         return new Job(settings, definition, kept, attempts, archive, alerts);
+    }
+
+    /** Records, for some backups by identifier, whether the repository has all of their data. */
+    public Job withExamined(Map<String, Boolean> complete) {
+        List<Backup> all =
+                changed(
+                        each -> complete.containsKey(each.snapshot()),
+                        each ->
+                                each.afterExamination(
+                                        complete.getOrDefault(each.snapshot(), false)));
+        return new Job(settings, definition, all, attempts, archive, alerts);
+    }
+
+    /** Returns the positions of the backups that the log being archived is believed to continue. */
+    public Set<String> continuedPositions() {
+        return backups.stream()
+                .filter(each -> each.series() == archive.series() && !each.diverged())
+                .map(each -> each.details().position())
+                .filter(position -> !position.isEmpty())
+                .collect(Collectors.toSet());
+    }
+
+    /** Records that the primary lacks the writes before some {@link #continuedPositions}. */
+    public Job withLost(Set<String> positions) {
+        List<Backup> all =
+                changed(
+                        each -> positions.contains(each.details().position()),
+                        Backup::afterDivergence);
+        return new Job(settings, definition, all, attempts, archive, alerts);
+    }
+
+    private List<Backup> changed(Predicate<Backup> selected, UnaryOperator<Backup> change) {
+        return backups.stream()
+                .map(each -> selected.test(each) ? change.apply(each) : each)
+                .toList();
     }
 
     /** Returns a copy with another state of the log's archive. */

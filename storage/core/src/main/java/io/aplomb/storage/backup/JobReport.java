@@ -3,6 +3,7 @@ package io.aplomb.storage.backup;
 import io.aplomb.api.platform.BackupStatus;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The status of jobs, as users read it. */
@@ -46,14 +47,15 @@ public final class JobReport {
                 .forEach(
                         each ->
                                 problems.add(
-                                        "%s has failed a trial restore: %s"
+                                        "%s is no longer verified: %s"
                                                 .formatted(
                                                         each.snapshot(), each.trial().problem())));
         if (job.alerts().archiveLate() || job.archive().attempts().failures() > 0) {
             problems.add(archived(job));
         }
-        if (Schedule.lacksBase(job) && job.lastVerified().isPresent()) {
-            problems.add("the archived log continues no backup; a new one is needed");
+        discontinuity(job).ifPresent(problems::add);
+        if (destination.damaged()) {
+            problems.add("the repository has damaged data; the next backup repairs it");
         }
         if (destination.cleaning().failures() > 0) {
             problems.add("old backups are not removed: " + destination.cleaning().problem());
@@ -66,6 +68,23 @@ public final class JobReport {
         return problems;
     }
 
+    /** Returns why the archived log does not continue the last verified backup, if it does not. */
+    static Optional<String> discontinuity(Job job) {
+        return job.lastVerified()
+                .filter(_ -> Schedule.lacksBase(job))
+                .map(
+                        last ->
+                                last.diverged()
+                                        ? "backup %s has writes that a failover has lost, so the archived log does not continue it"
+                                                .formatted(last.snapshot())
+                                        : "the archived log continues no backup")
+                .map(
+                        reason ->
+                                reason
+                                        + "; a new one is needed: aplomb backup create "
+                                        + job.name());
+    }
+
     static String lastVerified(Job job) {
         return job.lastVerified()
                 .map(last -> "the last verified backup is of " + time(last.startedAtMs()))
@@ -73,6 +92,10 @@ public final class JobReport {
     }
 
     static String archived(Job job) {
+        if (job.settings().imported()) {
+            return "the log is not archived, because the job is imported; if the other cluster is gone for good: aplomb backup schedule "
+                    + job.name();
+        }
         Archive archive = job.archive();
         String reach =
                 archive.series() == 0

@@ -54,8 +54,11 @@ public record JobSettings(
 
     /** Returns whether the source is a database whose log is to be archived. */
     public boolean archivesLog() {
-        return !imported
-                && source instanceof Source.Database
-                && intervalMs(JobOption.ARCHIVE_EVERY).isPresent();
+        return !imported && hasLog();
+    }
+
+    /** Returns whether the source is a database and the archiving has not been switched off. */
+    boolean hasLog() {
+        return source instanceof Source.Database && intervalMs(JobOption.ARCHIVE_EVERY).isPresent();
     }
 }

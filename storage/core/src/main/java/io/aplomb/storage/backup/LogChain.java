@@ -47,7 +47,10 @@ public record LogChain(List<Snapshot> snapshots) {
         List<Snapshot> needed = new ArrayList<>();
         for (Snapshot each :
                 ordered.subList(0, (int) Math.min(before + 1, ordered.size())).reversed()) {
-            if (seen.addAll(each.paths().stream().map(path -> each.origin() + path).toList())) {
+            if (seen.addAll(
+                    each.paths().stream()
+                            .map(path -> each.origin() + path.substring(path.lastIndexOf('/')))
+                            .toList())) {
                 needed.add(each);
             }
         }

@@ -76,9 +76,7 @@ public final class Retention {
                         .toList();
         Set<Snapshot> needed = new HashSet<>();
         for (Backup backup : job.backups()) {
-            own.stream()
-                    .filter(each -> each.id().startsWith(backup.snapshot()))
-                    .forEach(needed::add);
+            own.stream().filter(each -> each.isPartOf(backup)).forEach(needed::add);
             needed.addAll(LogChain.of(job, backup, own, OptionalLong.empty()).snapshots());
         }
         Snapshot.descriptions(own).stream().limit(KEPT_DESCRIPTIONS).forEach(needed::add);

@@ -45,10 +45,15 @@ public final class Schedule {
                         .isEmpty();
     }
 
-    /** Returns whether the log that is being archived continues no verified backup. */
+    /**
+     * Returns whether the log that is being archived does not continue the last verified backup.
+     */
     static boolean lacksBase(Job job) {
         long series = job.archive().series();
-        return series != 0 && job.lastVerified().filter(last -> last.series() == series).isEmpty();
+        return series != 0
+                && job.lastVerified()
+                        .filter(last -> last.series() == series && !last.diverged())
+                        .isEmpty();
     }
 
     /** Returns whether a job's log must be copied now. */
@@ -76,17 +81,31 @@ public final class Schedule {
                 : settings.intervalMs(JobOption.MAX_AGE);
     }
 
-    static Job.Alerts alerts(Job job, long nowMs) {
+    /**
+     * Returns the alerts of a job. They depend only on how far its backups and its log reach.
+     *
+     * @param expectsLog whether its set is being served and no other job replaces this one
+     */
+    static Job.Alerts alerts(Job job, boolean expectsLog, long nowMs) {
         JobSettings settings = job.settings();
         long ageMs = nowMs - job.lastVerified().map(Backup::startedAtMs).orElse(settings.sinceMs());
         long lateMs =
                 Math.max(
                         MIN_LATE_MS,
                         LATE_INTERVALS * settings.intervalMs(JobOption.ARCHIVE_EVERY).orElse(0));
-        long archivedMs = job.archive().series() != 0 ? job.archive().untilMs() : nowMs - ageMs;
-        boolean started = job.archive().series() != 0 || job.archive().attempts().failures() > 0;
+        boolean begun = job.archive().series() != 0;
+        boolean awaited = settings.hasLog() && expectsLog && !begun;
+        long knownMs = job.alerts().awaitedSinceMs();
+        long awaitedSinceMs = !awaited ? 0 : knownMs != 0 ? knownMs : nowMs;
+        // An alert ends when the log is archived, and not when the job becomes able to archive it.
+        boolean late =
+                begun
+                        ? settings.hasLog() && nowMs - job.archive().untilMs() > lateMs
+                        : awaited
+                                && (settings.imported()
+                                        || job.alerts().archiveLate()
+                                        || nowMs - awaitedSinceMs > lateMs);
         return new Job.Alerts(
-                ageMs > maxAgeMs(settings).orElse(Long.MAX_VALUE),
-                settings.archivesLog() && started && nowMs - archivedMs > lateMs);
+                ageMs > maxAgeMs(settings).orElse(Long.MAX_VALUE), late, awaitedSinceMs);
     }
 }

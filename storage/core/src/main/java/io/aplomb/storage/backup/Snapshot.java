@@ -29,6 +29,8 @@ public record Snapshot(String id, long timeMs, Map<String, String> tags, List<St
     public enum Kind {
         /** A {@link Backup}. */
         BASE,
+        /** What restic omits from the backup of a directory. */
+        SUPPLEMENT,
         /** Files of a database's log. */
         LOG,
         /** The encoded {@link Job}, for a cluster that imports the repository. */
@@ -81,6 +83,13 @@ public record Snapshot(String id, long timeMs, Map<String, String> tags, List<St
                 .filter(each -> each.is(Kind.DESCRIPTION))
                 .sorted(Comparator.comparingLong(Snapshot::timeMs).reversed())
                 .toList();
+    }
+
+    /** Returns whether this is the copy or the supplement of a backup. */
+    public boolean isPartOf(Backup backup) {
+        String supplement = backup.details().supplement();
+        return id.startsWith(backup.snapshot())
+                || (!supplement.isEmpty() && id.startsWith(supplement));
     }
 
     /** Returns the value of a tag, which is empty if it is absent. */

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class BackupDecisionsTest {
@@ -26,7 +27,9 @@ final class BackupDecisionsTest {
                     START,
                     true,
                     false,
-                    Attempts.NONE);
+                    Attempts.NONE,
+                    false);
+    private static final Set<Source> SERVED = Set.of(new Source.Database("main"));
     private static final Map<String, String> ONLY_ONE =
             Map.of("keep", "1", "keep-daily", "0", "keep-weekly", "0");
 
@@ -46,6 +49,8 @@ final class BackupDecisionsTest {
                         9,
                         job.archive().series(),
                         job.archive().next(),
+                        new Backup.Details("extra-" + snapshot, 3, "at-" + snapshot),
+                        false,
                         Backup.Trial.NONE);
         return job.withBackup(backup, List.of("--engine=postgresql"))
                 .withTrial(snapshot, atMs + 2, problem);
@@ -107,6 +112,7 @@ final class BackupDecisionsTest {
         List<Snapshot> all =
                 List.of(
                         base(job, "good1234", "me", START),
+                        base(job, "extra-good1234", "me", START),
                         failed,
                         base(job, "rehearsed", "original", START + 1),
                         new Snapshot("manual", 0, Map.of(), List.of("/")));
@@ -255,24 +261,24 @@ final class BackupDecisionsTest {
                                 "unverified",
                                 START + DAY,
                                 "damaged"));
-        assertThat(fresh.withAlerts(START + 2 * DAY)).isEqualTo(fresh);
+        assertThat(fresh.withAlerts(Set.of(), START + 2 * DAY)).isEqualTo(fresh);
 
-        Catalog overdue = fresh.withAlerts(START + 2 * DAY + 1);
+        Catalog overdue = fresh.withAlerts(Set.of(), START + 2 * DAY + 1);
         assertThat(events(fresh, overdue)).containsExactly(BackupEvent.Kind.OVERDUE);
-        assertThat(events(overdue, overdue.withAlerts(START + 3 * DAY))).isEmpty();
+        assertThat(events(overdue, overdue.withAlerts(Set.of(), START + 3 * DAY))).isEmpty();
         assertThat(JobReport.of(overdue, overdue.jobs().getFirst()).problems())
                 .containsExactly("overdue: the last verified backup is of 2026-11-02T02:00:00Z");
         Catalog current =
                 overdue.withJob("main", job -> backedUp(job, "new", START + 3 * DAY, ""))
-                        .withAlerts(START + 3 * DAY);
+                        .withAlerts(Set.of(), START + 3 * DAY);
         assertThat(events(overdue, current)).containsExactly(BackupEvent.Kind.CURRENT);
     }
 
     @Test
     void alert_isSentForALateArchive_andForAGap() {
         Catalog archiving = catalog(job(Map.of()).with(Archive.NONE.advanced("p", START, false)));
-        assertThat(events(archiving, archiving.withAlerts(START + 5 * MINUTE))).isEmpty();
-        assertThat(events(archiving, archiving.withAlerts(START + 6 * MINUTE)))
+        assertThat(events(archiving, archiving.withAlerts(SERVED, START + 5 * MINUTE))).isEmpty();
+        assertThat(events(archiving, archiving.withAlerts(SERVED, START + 6 * MINUTE)))
                 .containsExactly(BackupEvent.Kind.ARCHIVE_LATE);
         assertThat(
                         events(
@@ -284,6 +290,87 @@ final class BackupDecisionsTest {
                                                         job.archive()
                                                                 .advanced("q", START + 1, false)))))
                 .containsExactly(BackupEvent.Kind.ARCHIVE_GAP);
+    }
+
+    private static List<String> problems(Catalog catalog) {
+        return JobReport.of(catalog, catalog.job("main").orElseThrow()).problems();
+    }
+
+    @Test
+    void alert_forAServedSetWhoseLogWasNeverArchived_isSentAlthoughNoRunHasFailed() {
+        Catalog idle = catalog(job(Map.of("every", "off")));
+        assertThat(idle.withAlerts(Set.of(), START).withAlerts(Set.of(), START + DAY))
+                .isEqualTo(idle);
+
+        Catalog served = idle.withAlerts(SERVED, START + DAY);
+        assertThat(problems(served.withAlerts(SERVED, START + DAY + 5 * MINUTE))).isEmpty();
+        Catalog late = served.withAlerts(SERVED, START + DAY + 6 * MINUTE);
+        assertThat(events(served, late)).containsExactly(BackupEvent.Kind.ARCHIVE_LATE);
+        assertThat(problems(late)).containsExactly("the log is not archived");
+    }
+
+    @Test
+    void alert_forAServedSetWithAnImportedJob_lastsUntilItsLogIsArchived() {
+        Catalog imported = catalog(job(Map.of()).imported("main", "vault"));
+        assertThat(imported.withAlerts(Set.of(), START)).isEqualTo(imported);
+        Catalog late = imported.withAlerts(SERVED, START);
+        assertThat(events(imported, late)).containsExactly(BackupEvent.Kind.ARCHIVE_LATE);
+        assertThat(problems(late))
+                .singleElement()
+                .asString()
+                .endsWith("aplomb backup schedule main");
+
+        Catalog own =
+                late.withJob("main", it -> it.configured(Map.of(), START))
+                        .withAlerts(SERVED, START + 1);
+        assertThat(events(late, own)).isEmpty();
+        Catalog resumed =
+                own.withJob("main", it -> it.with(Archive.NONE.advanced("p", START, false)))
+                        .withAlerts(SERVED, START + 2);
+        assertThat(events(own, resumed)).containsExactly(BackupEvent.Kind.ARCHIVE_RESUMED);
+
+        Job replacement = job(Map.of()).imported("new", "vault").configured(Map.of(), START);
+        assertThat(problems(late.add(replacement).withAlerts(SERVED, START + 1))).isEmpty();
+    }
+
+    @Test
+    void backup_withWritesThatAFailoverHasLost_isAlertedAndReplaced_andNotRestoredByDefault() {
+        Job archiving = job(Map.of()).with(Archive.NONE.advanced("p", START, false));
+        Job job = backedUp(backedUp(archiving, "old", START, ""), "new", START + HOUR, "");
+        assertThat(job.continuedPositions()).containsOnly("at-old", "at-new");
+        assertThat(Schedule.isBackupDue(job, START + 2 * HOUR)).isFalse();
+
+        Job lost = job.withLost(Set.of("at-new"));
+        assertThat(events(catalog(job), catalog(lost)))
+                .containsExactly(BackupEvent.Kind.ARCHIVE_GAP);
+        assertThat(problems(catalog(lost)))
+                .singleElement()
+                .asString()
+                .contains("a failover has lost");
+        assertThat(Schedule.isBackupDue(lost, START + 2 * HOUR)).isTrue();
+        assertThat(lost.baseFor(Long.MAX_VALUE).map(Backup::snapshot)).contains("old");
+        assertThat(problems(catalog(backedUp(lost, "next", START + 2 * HOUR, "")))).isEmpty();
+    }
+
+    @Test
+    void backup_thatDependsOnDamagedData_isNotVerifiedUntilThatIsStoredAgain() {
+        Job job =
+                backedUp(
+                        backedUp(backedUp(job(Map.of()), "a", START, ""), "b", START + 5, ""),
+                        "c",
+                        START + 9,
+                        "failed");
+        Job damaged = job.withExamined(Map.of("a", false, "b", true, "c", true));
+        assertThat(damaged.backups())
+                .extracting(Backup::isVerified)
+                .containsExactly(false, true, false);
+        assertThat(BackupEvent.between(catalog(job), catalog(damaged)))
+                .containsExactly(
+                        new BackupEvent(
+                                BackupEvent.Kind.DAMAGED,
+                                "main",
+                                "these backups depend on damaged data, and are no longer verified: a"));
+        assertThat(damaged.withExamined(Map.of("a", true))).isEqualTo(job);
     }
 
     @Test
@@ -298,14 +385,20 @@ final class BackupDecisionsTest {
                         "b",
                         START + 5,
                         "bad");
-        Catalog catalog = catalog(job);
+        Catalog catalog =
+                catalog(job.withLost(Set.of("at-a")))
+                        .withDestination("vault", it -> it.withDamaged(true))
+                        .add(
+                                job(Map.of())
+                                        .imported("waiting", "vault")
+                                        .configured(Map.of(), START));
         for (Run.Kind kind : List.of(Run.Kind.BACKUP, Run.Kind.ARCHIVE, Run.Kind.CLEAN)) {
             catalog = catalog.begin(run(kind, "a")).end(run(kind, "a"), START, "failed " + kind);
         }
         catalog =
                 catalog.add(job.imported("other", "vault"))
                         .begin(run(Run.Kind.RESTORE, "b"))
-                        .withAlerts(START + 9 * DAY);
+                        .withAlerts(SERVED, START + 9 * DAY);
         assertThat(CatalogCodec.decode(CatalogCodec.encode(catalog))).isEqualTo(catalog);
         assertThat(CatalogCodec.parseDescription(CatalogCodec.describe(job))).contains(job);
         assertThat(CatalogCodec.parseDescription("")).isEmpty();

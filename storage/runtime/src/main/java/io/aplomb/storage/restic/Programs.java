@@ -1,5 +1,6 @@
 package io.aplomb.storage.restic;
 
+import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.process.ProcessRunner;
 import java.io.IOException;
 import java.time.Duration;
@@ -7,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Short ways to run the programs that backups use. */
 public final class Programs {
@@ -40,8 +43,34 @@ public final class Programs {
 
     /** Runs a program, and returns its output. */
     public static String run(String... command) throws IOException, InterruptedException {
+        return run(List.of(), command);
+    }
+
+    /** Runs a program with the permissions of an account, and returns its output. */
+    public static String runAs(SystemAccount account, String... command)
+            throws IOException, InterruptedException {
+        if (!account.switched()) {
+            return run(command);
+        }
+        String groups =
+                account.groups().stream()
+                        .map(Integer::toUnsignedString)
+                        .collect(Collectors.joining(","));
+        return run(
+                List.of(
+                        "setpriv",
+                        "--reuid=" + Integer.toUnsignedString(account.uid()),
+                        "--regid=" + Integer.toUnsignedString(account.gid()),
+                        "--groups=" + groups,
+                        "--"),
+                command);
+    }
+
+    /** Runs a program through another, such as env(1), and returns its output. */
+    static String run(List<String> prefix, String... command)
+            throws IOException, InterruptedException {
         ProcessRunner.Result result =
-                new ProcessRunner(List.of(command))
+                new ProcessRunner(Stream.concat(prefix.stream(), Stream.of(command)).toList())
                         .environment(ENVIRONMENT)
                         .directory("/")
                         .capture(MAX_OUTPUT_BYTES)

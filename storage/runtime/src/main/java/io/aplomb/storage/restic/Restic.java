@@ -10,8 +10,10 @@ import io.aplomb.host.process.ProcessRunner;
 import io.aplomb.storage.backup.Location;
 import io.aplomb.storage.backup.RepositoryLock;
 import io.aplomb.storage.backup.Snapshot;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -27,6 +29,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -58,20 +62,39 @@ public final class Restic implements AutoCloseable {
             echo "${PIPESTATUS[@]}"
             """;
 
+    /** The exit status with which restic has written a snapshot that lacks some files. */
+    private static final int INCOMPLETE = 3;
+
+    /** The minor version since which restic can extract sparse files. */
+    private static final int SPARSE_VERSION = 15;
+
+    /**
+     * The parts of restic's errors that show that it could not load something from the repository.
+     */
+    private static final Pattern DAMAGE =
+            Pattern.compile(
+                    "(?<!Save\\()<(data|tree|index|snapshot)/|ciphertext|invalid data|wrong data|not found in|StreamPack|nknown blob");
+
     private final String program;
+    private final Location location;
     private final ScratchDirectory files;
     private final Map<String, String> environment = new HashMap<>(Programs.ENVIRONMENT);
     private final List<String> options = new ArrayList<>();
+
+    /** The beginning of a command line that uses a repository which another account controls. */
+    private final List<String> guard = new ArrayList<>();
 
     /**
      * A snapshot that has been written.
      *
      * @param snapshot its short identifier
+     * @param vanishedFiles the number of files that were removed before they could be read
      */
-    public record Stored(String snapshot, long files, long bytes) {}
+    public record Stored(String snapshot, long files, long bytes, long vanishedFiles) {}
 
-    private Restic(String program, ScratchDirectory files) {
+    private Restic(String program, Location location, ScratchDirectory files) {
         this.program = program;
+        this.location = location;
         this.files = files;
     }
 
@@ -81,26 +104,54 @@ public final class Restic implements AutoCloseable {
      * @param run a private directory for temporary files
      * @param cache a private directory for restic's copy of the index
      */
-    public static Restic open(Repository repository, Path run, Path cache) throws IOException {
-        String program = Programs.find("restic", "restic");
+    public static Restic open(Repository repository, Path run, Path cache)
+            throws IOException, InterruptedException {
+        return open(Programs.find("restic", "restic"), repository, run, cache);
+    }
+
+    static Restic open(String program, Repository repository, Path run, Path cache)
+            throws IOException, InterruptedException {
+        Location location =
+                Location.parse(repository.location())
+                        .orElseThrow(
+                                () ->
+                                        new IOException(
+                                                "invalid location: " + repository.location()));
         Restic restic =
-                new Restic(program, ScratchDirectory.create(run, UUID.randomUUID().toString()));
+                new Restic(
+                        program,
+                        location,
+                        ScratchDirectory.create(run, UUID.randomUUID().toString()));
         try {
             restic.environment.put("RESTIC_PASSWORD", repository.password());
-            restic.environment.put("RESTIC_CACHE_DIR", cache.toString());
+            restic.useCache(cache);
             restic.environment.put("RESTIC_PROGRESS_FPS", "0.5");
             restic.environment.put("RESTIC_REPOSITORY", restic.locate(repository));
             return restic;
-        } catch (IOException failed) {
+        } catch (IOException | InterruptedException failed) {
             restic.close();
             throw failed;
         }
     }
 
-    private String locate(Repository repository) throws IOException {
-        return switch (Location.parse(repository.location())
-                .orElseThrow(() -> new IOException("invalid location: " + repository.location()))) {
-            case Location.Mounted(String path) -> path;
+    /**
+     * Sets the private directory in which restic keeps copies of the index and of the directories.
+     */
+    public void useCache(Path cache) {
+        environment.put("RESTIC_CACHE_DIR", cache.toString());
+    }
+
+    private String locate(Repository repository) throws IOException, InterruptedException {
+        return switch (location) {
+            case Location.Mounted(String path) -> {
+                GuardedDirectory directory = GuardedDirectory.of(Path.of(path));
+                if (!directory.isExposedRepository()) {
+                    yield directory.path().toString();
+                }
+                Path mountPoint = Files.createDirectory(file("repository"));
+                guard.addAll(directory.mountedAt(mountPoint));
+                yield mountPoint.toString();
+            }
             case Location.S3(String url) -> {
                 String[] keys = repository.credentials().strip().split(":", 2);
                 if (keys.length < 2) {
@@ -147,7 +198,7 @@ public final class Restic implements AutoCloseable {
                         ""));
     }
 
-    private Path file(String name) {
+    Path file(String name) {
         return files.path().resolve(name);
     }
 
@@ -166,30 +217,69 @@ public final class Restic implements AutoCloseable {
         String _ = query("", "cat", "config", "--no-lock");
     }
 
-    /** Stores the contents of a directory, without the file systems that are mounted below it. */
-    public Stored storeDirectory(Path directory, List<String> excluded, Map<String, String> tags)
+    /**
+     * A directory to back up.
+     *
+     * @param inside the beginning of a command line that runs a program in it
+     * @param excluded restic's patterns of the files to leave out
+     */
+    public record Tree(Path path, List<String> inside, List<String> excluded) {}
+
+    /** Prepares the backup of a directory, which must exist. */
+    public Tree tree(GuardedDirectory directory, List<String> excluded)
             throws IOException, InterruptedException {
-        List<String> arguments = new ArrayList<>(List.of("--one-file-system"));
-        excluded.forEach(each -> arguments.add("--exclude=" + each));
-        arguments.add(".");
-        pipe(List.of("true"), backup(tags, arguments), Map.of(), directory);
-        return summary(tail("output"));
+        return new Tree(
+                directory.path(),
+                directory.isExposed()
+                        ? directory.entered(Files.createDirectories(file("source")))
+                        : List.of("env", "--chdir=" + directory.path()),
+                excluded);
     }
 
-    /** Stores files under their absolute paths. Fails if one of them disappears meanwhile. */
+    /**
+     * Returns what {@link #storeDirectory} omits.
+     *
+     * @param work a private directory for temporary files
+     */
+    public static Supplement scan(Tree tree, Path work) throws IOException, InterruptedException {
+        return Supplement.scan(tree.inside(), tree.path(), tree.excluded(), work);
+    }
+
+    /**
+     * Stores the contents of a directory, without the file systems that are mounted below it. Fails
+     * if a file cannot be read, unless it has vanished.
+     *
+     * @param reread whether to read even the files that are unchanged since the last snapshot
+     */
+    public Stored storeDirectory(Tree tree, boolean reread, Map<String, String> tags)
+            throws IOException, InterruptedException {
+        List<String> arguments = new ArrayList<>(List.of("--one-file-system", "--force=" + reread));
+        tree.excluded().forEach(each -> arguments.add("--exclude=" + each));
+        arguments.add(".");
+        List<String> command = backup(tags, arguments);
+        command.addAll(0, tree.inside());
+        SkippedFiles skipped = new SkippedFiles(tree.path(), System.currentTimeMillis());
+        List<Integer> statuses = statuses(List.of("true"), command, Map.of());
+        if (statuses.getLast() != INCOMPLETE) {
+            requireSuccess(statuses, List.of("true"), command);
+            return summary(tail("output"));
+        }
+        try (BufferedReader errors =
+                new BufferedReader(
+                        new InputStreamReader(
+                                Files.newInputStream(file("errors.1")), StandardCharsets.UTF_8))) {
+            long vanished = skipped.countVanished(errors);
+            Stored stored = summary(tail("output"));
+            return new Stored(stored.snapshot(), stored.files(), stored.bytes(), vanished);
+        }
+    }
+
+    /** Stores files under their absolute paths, which root alone must control. */
     public Stored storeFiles(List<Path> paths, Map<String, String> tags)
             throws IOException, InterruptedException {
         Path list = Files.write(file("files"), paths.stream().map(Path::toString).toList());
-        pipe(
-                List.of("true"),
-                backup(tags, List.of("--force", "--files-from-verbatim=" + list)),
-                Map.of(),
-                Path.of("/"));
-        Stored stored = summary(tail("output"));
-        if (stored.files() != paths.size() || !paths.stream().allMatch(Files::exists)) {
-            throw new IOException("a file was removed while it was being stored");
-        }
-        return stored;
+        run(backup(tags, List.of("--force", "--files-from-verbatim=" + list)));
+        return summary(tail("output"));
     }
 
     /** Stores the output of a program. If that fails, restic may still write a snapshot. */
@@ -198,8 +288,7 @@ public final class Restic implements AutoCloseable {
         pipe(
                 withoutSecrets(dump.command()),
                 backup(tags, List.of("--stdin", "--stdin-filename=" + dump.fileName())),
-                dump.environment(),
-                Path.of("/"));
+                dump.environment());
         return summary(tail("output"));
     }
 
@@ -232,7 +321,8 @@ public final class Restic implements AutoCloseable {
         return new Stored(
                 summary.get("snapshot_id").getAsString().substring(0, 8),
                 summary.get("total_files_processed").getAsLong(),
-                summary.get("total_bytes_processed").getAsLong());
+                summary.get("total_bytes_processed").getAsLong(),
+                0);
     }
 
     private static Optional<JsonObject> lastMessage(String output, String type) {
@@ -286,17 +376,70 @@ public final class Restic implements AutoCloseable {
         pipe(
                 command("dump", "--no-lock", snapshot.id(), snapshot.paths().getFirst()),
                 withoutSecrets(consumer),
-                Map.of(),
-                Path.of("/"));
+                Map.of());
     }
 
-    /** Extracts a snapshot into a directory, and reads the files again to compare them. */
-    public void extract(String snapshot, Path target) throws IOException, InterruptedException {
-        pipe(
-                List.of("true"),
-                command("restore", "--no-lock", snapshot, "--verify", "--target=" + target),
-                Map.of(),
-                Path.of("/"));
+    /**
+     * Extracts a snapshot, and reads the files again to compare them.
+     *
+     * @param target a directory that no other account can enter
+     */
+    public void extract(String snapshot, Supplement supplement, Path target)
+            throws IOException, InterruptedException {
+        List<String> command =
+                command("restore", "--no-lock", snapshot, "--verify", "--target=" + target);
+        boolean sparse = savedBytes(supplement) > 0;
+        if (sparse) {
+            command.add("--sparse");
+        }
+        run(command);
+        supplement.apply(target, !sparse);
+    }
+
+    /** Returns the size of the holes for which {@link #extract} needs no space at any time. */
+    public long savedBytes(Supplement supplement) throws IOException, InterruptedException {
+        return supplement.holesBytes() > 0 && minorVersion() >= SPARSE_VERSION
+                ? supplement.holesBytes()
+                : 0;
+    }
+
+    /** Returns N for version 0.N, and a large number for version 1 and later. */
+    int minorVersion() throws IOException, InterruptedException {
+        Matcher version =
+                Pattern.compile("restic 0\\.(\\d{1,4})").matcher(Programs.run(program, "version"));
+        return version.find() ? Integer.parseInt(version.group(1)) : Integer.MAX_VALUE;
+    }
+
+    /** Renames a file of the repository to {@code damaged-NAME}, where restic does not see it. */
+    void setAside(String name) throws IOException, InterruptedException {
+        String aside = "damaged-" + name.substring(name.lastIndexOf('/') + 1);
+        switch (location) {
+            case Location.Mounted _ -> {
+                String root = environment.get("RESTIC_REPOSITORY") + "/";
+                String _ = Programs.run(guard, "mv", "-T", "--", root + name, root + aside);
+            }
+            case Location.Sftp server -> {
+                String root = server.path().replaceAll("[^\\w/.-]", "\\\\$0") + "/";
+                Path batch =
+                        Files.writeString(
+                                file("batch"),
+                                "rename %s %s\n".formatted(root + name, root + aside));
+                String _ =
+                        Programs.run(
+                                Programs.find("sftp", "openssh-client"),
+                                "-F",
+                                file("ssh_config").toString(),
+                                "-b",
+                                batch.toString(),
+                                SSH_HOST);
+            }
+            case Location.S3(String url) ->
+                    new S3Objects(
+                                    url,
+                                    environment.getOrDefault("AWS_ACCESS_KEY_ID", ""),
+                                    environment.getOrDefault("AWS_SECRET_ACCESS_KEY", ""))
+                            .rename(name, aside);
+        }
     }
 
     /** Returns all snapshots. */
@@ -367,12 +510,13 @@ public final class Restic implements AutoCloseable {
                 // bounded.
                 command.addAll(List.of("--prune", "--max-repack-size=2G"));
             }
-            pipe(List.of("true"), command, Map.of(), Path.of("/"));
+            run(command);
         }
     }
 
-    private List<String> command(String... arguments) {
-        List<String> command = new ArrayList<>(List.of(program));
+    List<String> command(String... arguments) {
+        List<String> command = new ArrayList<>(guard);
+        command.add(program);
         command.addAll(options);
         command.addAll(List.of(arguments));
         return command;
@@ -390,8 +534,7 @@ public final class Restic implements AutoCloseable {
                 .toList();
     }
 
-    private String query(String input, String... arguments)
-            throws IOException, InterruptedException {
+    String query(String input, String... arguments) throws IOException, InterruptedException {
         return execute(command(arguments), input);
     }
 
@@ -405,14 +548,32 @@ public final class Restic implements AutoCloseable {
                         .capture(MAX_OUTPUT_BYTES)
                         .run(SHORT_LIMIT.toSeconds(), TimeUnit.SECONDS);
         if (result.status() != 0) {
-            throw Programs.failure("restic", result.status(), result.errors());
+            throw classified(
+                    Programs.failure("restic", result.status(), result.errors()), result.errors());
         }
         return result.output();
     }
 
-    /** Fails unless both programs succeed. They are killed if the daemon dies. */
-    private void pipe(
-            List<String> first, List<String> second, Map<String, String> variables, Path directory)
+    private static IOException classified(IOException failure, String errors) {
+        return DAMAGE.matcher(errors).find()
+                ? new DamageException(String.valueOf(failure.getMessage()))
+                : failure;
+    }
+
+    /** Runs a long command, whose output goes to the files {@code output} and {@code errors.1}. */
+    void run(List<String> command) throws IOException, InterruptedException {
+        pipe(List.of("true"), command, Map.of());
+    }
+
+    /** Fails unless both programs succeed. */
+    void pipe(List<String> first, List<String> second, Map<String, String> variables)
+            throws IOException, InterruptedException {
+        requireSuccess(statuses(first, second, variables), first, second);
+    }
+
+    /** Returns the exit status of both programs. They are killed if the daemon dies. */
+    private List<Integer> statuses(
+            List<String> first, List<String> second, Map<String, String> variables)
             throws IOException, InterruptedException {
         List<String> bound = List.of("setpriv", "--pdeathsig", "KILL", "--");
         List<String> command = new ArrayList<>(bound);
@@ -429,30 +590,30 @@ public final class Restic implements AutoCloseable {
                 new ProcessRunner(command)
                         .environment(environment)
                         .addEnvironment(variables)
-                        .directory(directory.toString())
+                        .directory("/")
                         .capture(TAIL_BYTES)
                         .run(Programs.LONG_LIMIT.toSeconds(), TimeUnit.SECONDS);
         if (result.status() != 0) {
             throw Programs.failure("restic", result.status(), result.errors());
         }
+        return Stream.of(result.output().strip().split(" ")).map(Integer::valueOf).toList();
+    }
+
+    private void requireSuccess(List<Integer> statuses, List<String> first, List<String> second)
+            throws IOException {
         List<String> problems = new ArrayList<>();
-        List<String> statuses = List.of(result.output().strip().split(" "));
+        String resticErrors = "";
         for (int i = 0; i < statuses.size(); i++) {
-            if (!statuses.get(i).equals("0")) {
-                String name =
-                        (i == 0 ? first : second).contains(program)
-                                ? "restic"
-                                : i == 0 ? "the dump" : "the extraction";
-                problems.add(
-                        Programs.failure(
-                                        name,
-                                        Integer.parseInt(statuses.get(i)),
-                                        tail("errors." + i))
-                                .getMessage());
+            if (statuses.get(i) != 0) {
+                boolean isRestic = (i == 0 ? first : second).contains(program);
+                String name = isRestic ? "restic" : i == 0 ? "the dump" : "the extraction";
+                String errors = tail("errors." + i);
+                problems.add(Programs.failure(name, statuses.get(i), errors).getMessage());
+                resticErrors = isRestic ? errors : resticErrors;
             }
         }
         if (!problems.isEmpty()) {
-            throw new IOException(String.join("; ", problems));
+            throw classified(new IOException(String.join("; ", problems)), resticErrors);
         }
     }
 

@@ -1,11 +1,17 @@
 package io.aplomb.storage.restic;
 
+import io.aplomb.host.account.SystemAccount;
+import io.aplomb.linux.Processes;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,6 +25,9 @@ public record ScratchDirectory(Path path) implements AutoCloseable {
 
     private static final long MAX_RESERVED_BYTES = 2L << 30;
 
+    /** The subdirectory that {@link #share} gives to another account. */
+    private static final String SHARED = "work";
+
     /**
      * Creates a directory, and removes those with the same prefix that a killed daemon has left.
      *
@@ -29,9 +38,33 @@ public record ScratchDirectory(Path path) implements AutoCloseable {
             throw new IOException("there is no directory " + parent);
         }
         try (DirectoryStream<Path> left = Files.newDirectoryStream(parent, prefix + ".*")) {
-            left.forEach(each -> new ScratchDirectory(each).close());
+            for (Path each : left) {
+                if (isOwnDirectory(each)) {
+                    new ScratchDirectory(each).close();
+                }
+            }
         }
         return new ScratchDirectory(Files.createTempDirectory(parent, prefix + "."));
+    }
+
+    /** Anybody can create and remove an entry with a given prefix in /var/tmp. */
+    private static boolean isOwnDirectory(Path entry) throws IOException {
+        try {
+            return Files.readAttributes(entry, "unix:uid,isDirectory", LinkOption.NOFOLLOW_LINKS)
+                    .equals(Map.of("uid", Processes.getuid(), "isDirectory", true));
+        } catch (NoSuchFileException _) {
+            return false;
+        }
+    }
+
+    /**
+     * Creates the one subdirectory that belongs to an account. From then on, everybody can reach
+     * the other entries by name, so they need modes of their own.
+     */
+    public Path share(SystemAccount account) throws IOException {
+        Path _ = Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwx--x--x"));
+        account.createDirectory(path.resolve(SHARED), "rwx------");
+        return path.resolve(SHARED);
     }
 
     /** Requires the file system of a path, which need not exist, to have room for some data. */
@@ -63,11 +96,51 @@ public record ScratchDirectory(Path path) implements AutoCloseable {
     /** The removal also takes place if the thread has been interrupted. */
     @Override
     public void close() {
+        Path shared = path.resolve(SHARED);
+        try {
+            if (Files.exists(shared, LinkOption.NOFOLLOW_LINKS)) {
+                remove(shared, SystemAccount.controlling(shared));
+            }
+        } catch (IOException failed) {
+            LOG.warn("cannot remove {}: {}", shared, failed.getMessage());
+        }
+        remove(path, SystemAccount.current());
+    }
+
+    /**
+     * Removes a directory with the permissions of the account that owns its contents, even if the
+     * thread has been interrupted. A failure is only logged.
+     */
+    public static void remove(Path directory, SystemAccount account) {
         boolean interrupted = Thread.interrupted();
         try {
-            String _ = Programs.run("rm", "-rf", "--one-file-system", "--", path.toString());
+            boolean rootsEntry =
+                    account.switched()
+                            && GuardedDirectory.isProtected(
+                                    Objects.requireNonNull(directory.getParent()));
+            if (!rootsEntry) {
+                String _ =
+                        Programs.runAs(
+                                account,
+                                "rm",
+                                "-rf",
+                                "--one-file-system",
+                                "--",
+                                directory.toString());
+            } else if (Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
+                String _ =
+                        Programs.runAs(
+                                account,
+                                "find",
+                                directory.toString(),
+                                "-xdev",
+                                "-mindepth",
+                                "1",
+                                "-delete");
+                Files.delete(directory);
+            }
         } catch (IOException failed) {
-            LOG.warn("cannot remove {}: {}", path, failed.getMessage());
+            LOG.warn("cannot remove {}: {}", directory, failed.getMessage());
         } catch (InterruptedException _) {
             interrupted = true;
         }

@@ -9,10 +9,12 @@ import io.aplomb.storage.backup.Destination;
 import io.aplomb.storage.backup.Job;
 import io.aplomb.storage.backup.Location;
 import io.aplomb.storage.backup.Snapshot;
+import io.aplomb.storage.restic.GuardedDirectory;
 import io.aplomb.storage.restic.Repository;
 import io.aplomb.storage.restic.Restic;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -53,6 +55,9 @@ final class DestinationCommands {
                         password(it, name),
                         secret.isEmpty() ? "" : it.site().secrets().value(secret),
                         trusted);
+        if (location(it.operand(1)) instanceof Location.Mounted(String path)) {
+            GuardedDirectory.of(Path.of(path)).create();
+        }
         String knownHosts;
         try (Restic restic = it.site().open(repository)) {
             restic.create();
@@ -93,7 +98,8 @@ final class DestinationCommands {
                 System.currentTimeMillis(),
                 false,
                 false,
-                Attempts.NONE);
+                Attempts.NONE,
+                false);
     }
 
     private static void requireUnused(BackupCall it, String name) throws CommandFailure {

@@ -10,6 +10,7 @@ import io.aplomb.storage.backup.Catalog;
 import io.aplomb.storage.backup.Job;
 import io.aplomb.storage.backup.JobReport;
 import io.aplomb.storage.backup.Run;
+import io.aplomb.storage.backup.Source;
 import io.aplomb.storage.backup.node.TaskStatus;
 import io.aplomb.storage.restic.ScratchDirectory;
 import java.io.IOException;
@@ -28,6 +29,7 @@ final class ReportCommands {
             String backup,
             long startedAtMs,
             long sizeBytes,
+            long vanishedFiles,
             String node,
             long verifiedAtMs,
             String problem) {}
@@ -52,6 +54,7 @@ final class ReportCommands {
                                 each.snapshot(),
                                 each.startedAtMs(),
                                 each.sizeBytes(),
+                                each.details().vanishedFiles(),
                                 each.node(),
                                 trial.verifiedAtMs(),
                                 trial.problem()));
@@ -122,6 +125,8 @@ final class ReportCommands {
                                                 JobReport.time(verified.lastAtMs()))));
         if (status.archivedUntilMs() > 0) {
             rows.add(List.of("Log:", "archived until " + JobReport.time(status.archivedUntilMs())));
+        } else if (job.settings().source() instanceof Source.Database) {
+            rows.add(List.of("Log:", "not archived"));
         }
         for (String node : busyNodes(it, job)) {
             progress(it, node, job)

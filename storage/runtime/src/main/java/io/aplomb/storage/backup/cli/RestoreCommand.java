@@ -160,6 +160,11 @@ final class RestoreCommand {
         if (code != 0) {
             throw new CommandFailure(code, List.of());
         }
+        if (job.settings().imported()) {
+            it.note(
+                    "The job is imported, so %s is not being backed up. If the other cluster is gone for good: aplomb backup schedule %s"
+                            .formatted(set, job.name()));
+        }
         return result;
     }
 

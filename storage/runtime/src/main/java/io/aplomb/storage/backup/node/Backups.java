@@ -1,5 +1,6 @@
 package io.aplomb.storage.backup.node;
 
+import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.backup.BackupEngine;
 import io.aplomb.host.backup.DatabaseCatalog;
 import io.aplomb.host.control.PlatformJson;
@@ -175,13 +176,16 @@ public final class Backups implements AutoCloseable {
         if (restored && !Files.isDirectory(staging)) {
             throw new IOException("there is no directory " + staging);
         }
-        String kept = Restoration.isVacant(data) ? "" : ClusterArchive.replaced(data).toString();
+        SystemAccount account = Restoration.renamer(engine);
+        String kept =
+                Restoration.isVacant(engine, data) ? "" : ClusterArchive.replaced(data).toString();
         if (!kept.isEmpty()) {
-            String _ = Programs.run("mv", "-T", "--", data.toString(), kept);
+            String _ = Programs.runAs(account, "mv", "-T", "--", data.toString(), kept);
         }
         if (restored) {
-            String _ = Programs.run("mv", "-T", "--", staging.toString(), data.toString());
-            AtomicFile.syncDirectory(Objects.requireNonNull(data.getParent()));
+            String _ =
+                    Programs.runAs(account, "mv", "-T", "--", staging.toString(), data.toString());
+            account.run(() -> AtomicFile.syncDirectory(Objects.requireNonNull(data.getParent())));
         }
         return kept;
     }

@@ -115,7 +115,7 @@ public record CatalogStore(ClusterNode node) {
     private void emit(BackupEvent event) {
         EventKind kind =
                 switch (event.kind()) {
-                    case FAILED, OVERDUE, ARCHIVE_LATE, ARCHIVE_GAP, NOT_CLEANED ->
+                    case FAILED, OVERDUE, ARCHIVE_LATE, ARCHIVE_GAP, DAMAGED, NOT_CLEANED ->
                             EventKind.BACKUP_FAILING;
                     case CURRENT, ARCHIVE_RESUMED -> EventKind.BACKUP_RESUMED;
                 };

@@ -43,7 +43,7 @@ record Cleaning(RunContext it) {
         return "%d snapshot(s) removed".formatted(unneeded.size());
     }
 
-    private void removeAbandonedLocks() throws IOException, InterruptedException {
+    void removeAbandonedLocks() throws IOException, InterruptedException {
         List<RepositoryLock> locks = it.restic().locks();
         for (RepositoryLock lock : locks) {
             if (!lock.isAbandoned(owner(lock), System.currentTimeMillis())) {

@@ -1,5 +1,6 @@
 package io.aplomb.storage.backup.node;
 
+import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.backup.BackupEngine;
 import io.aplomb.host.backup.DatabaseCatalog;
 import io.aplomb.host.control.PlatformJson;
@@ -11,14 +12,20 @@ import io.aplomb.storage.backup.JobReport;
 import io.aplomb.storage.backup.Run;
 import io.aplomb.storage.backup.Snapshot;
 import io.aplomb.storage.backup.Source;
+import io.aplomb.storage.restic.DamageException;
 import io.aplomb.storage.restic.Restic;
 import io.aplomb.storage.restic.ScratchDirectory;
+import io.aplomb.storage.restic.Supplement;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,8 +34,36 @@ import org.slf4j.LoggerFactory;
 record Operations(Site site, Runs runs, Task task) {
     private static final Logger LOG = LoggerFactory.getLogger(Operations.class);
 
-    /** Carries out a request, and returns a description of the result. */
+    /**
+     * Carries out a request, and returns a description of the result. If it meets damaged data, the
+     * repository is repaired and the request is repeated. A restore changes no repository, and
+     * neither does an imported job.
+     */
     String perform(Request request) throws IOException, InterruptedException {
+        if (request.kind() == Run.Kind.CLEAN || request.kind() == Run.Kind.RESTORE) {
+            return execute(request);
+        }
+        site.store().catchUp();
+        Job job = RunContext.job(site, request.subject());
+        Repair repair = new Repair(site, runs, task, job);
+        if (request.kind() == Run.Kind.BACKUP && repair.isPending()) {
+            try {
+                boolean _ = repair.run();
+            } catch (IOException failed) {
+                LOG.warn("{}: {}", job.name(), failed.getMessage());
+            }
+        }
+        try {
+            return execute(request);
+        } catch (DamageException failed) {
+            if (job.settings().imported() || repair.isPending() || !repair.run()) {
+                throw failed;
+            }
+            return execute(request);
+        }
+    }
+
+    private String execute(Request request) throws IOException, InterruptedException {
         return runs.execute(
                 site,
                 task,
@@ -48,7 +83,11 @@ record Operations(Site site, Runs runs, Task task) {
         Optional<Backup> recent =
                 it.job()
                         .lastVerified()
-                        .filter(last -> last.startedAtMs() >= sinceMs && last.series() == series);
+                        .filter(
+                                last ->
+                                        last.startedAtMs() >= sinceMs
+                                                && last.series() == series
+                                                && !last.diverged());
         if (recent.isPresent()) {
             return "backup %s is verified".formatted(recent.get().snapshot());
         }
@@ -58,7 +97,8 @@ record Operations(Site site, Runs runs, Task task) {
         Job job = it.job();
         long startedAtMs = System.currentTimeMillis();
         task.step("storing " + job.settings().source().label(), it.restic()::progress);
-        Restic.Stored stored = store(it, job);
+        Copy copy = store(it, job);
+        Restic.Stored stored = copy.stored();
         Backup backup =
                 new Backup(
                         stored.snapshot(),
@@ -68,6 +108,9 @@ record Operations(Site site, Runs runs, Task task) {
                         stored.bytes(),
                         job.archive().series(),
                         job.archive().next(),
+                        new Backup.Details(
+                                copy.supplement(), stored.vanishedFiles(), copy.position()),
+                        false,
                         Backup.Trial.NONE);
         List<String> definition =
                 job.settings().source() instanceof Source.Database(String set)
@@ -78,51 +121,86 @@ record Operations(Site site, Runs runs, Task task) {
                         : List.of();
         it.commit(known -> known.withBackup(backup, definition));
         tryToArchive(job);
-        return trial(it, backup, true);
+        // The new backup may have stored the lost data of older ones again.
+        Repair.examine(it, it.job(), each -> each.isDamaged() && !it.destination().damaged());
+        String result = trial(it, backup, true);
+        return stored.vanishedFiles() == 0
+                ? result
+                : "%s; %d file(s) vanished while the directory was read"
+                        .formatted(result, stored.vanishedFiles());
     }
 
     /** A backup is useful without the log, and the archive reports its own failures. */
     private void tryToArchive(Job job) throws InterruptedException {
         if (job.settings().archivesLog()) {
             try {
-                String _ = perform(Request.of(Run.Kind.ARCHIVE, job.name()));
+                String _ = execute(Request.of(Run.Kind.ARCHIVE, job.name()));
             } catch (IOException failed) {
                 LOG.warn("{}: {}", job.name(), failed.getMessage());
             }
         }
     }
 
-    private Restic.Stored store(RunContext it, Job job) throws IOException, InterruptedException {
+    /** A stored copy of a source, with the texts of its {@link Backup.Details}. */
+    private record Copy(Restic.Stored stored, String supplement, String position) {}
+
+    private Copy store(RunContext it, Job job) throws IOException, InterruptedException {
         Map<String, String> tags = it.tags(Snapshot.Kind.BASE);
-        Source source = job.settings().source();
-        return switch (source) {
+        return switch (job.settings().source()) {
             case Source.Cluster _ ->
-                    it.restic().storeText(PlatformJson.write(ClusterArchive.of(site)), tags);
-            case Source.Database _ -> {
-                BackupEngine engine = RunContext.engine(site, job);
-                try (ScratchDirectory work = it.scratch()) {
-                    ScratchDirectory.requireSpace(work.path(), engine.dumpSpaceBytes());
-                    try (BackupEngine.Dump dump = engine.dump(work.path())) {
-                        yield it.restic().storeOutput(dump, tags);
-                    }
-                }
-            }
-            case Source.SharedVolume _, Source.Directory _ -> {
-                Path directory = site.directory(source);
-                if (!Files.isDirectory(directory)) {
-                    throw new IOException("there is no directory " + directory);
-                }
-                List<String> excluded =
-                        Stream.of(job.settings().text(JobOption.EXCLUDE).split(","))
-                                .filter(each -> !each.isEmpty())
-                                .toList();
-                Restic.Stored stored = it.restic().storeDirectory(directory, excluded, tags);
-                if (stored.files() == 0) {
-                    throw new IOException(directory + " has no files; is its disk mounted?");
-                }
-                yield stored;
-            }
+                    new Copy(
+                            it.restic()
+                                    .storeText(PlatformJson.write(ClusterArchive.of(site)), tags),
+                            "",
+                            "");
+            case Source.Database _ -> storeDatabase(it, job, tags);
+            case Source.SharedVolume _, Source.Directory _ -> storeDirectory(it, job, tags);
         };
+    }
+
+    private Copy storeDatabase(RunContext it, Job job, Map<String, String> tags)
+            throws IOException, InterruptedException {
+        BackupEngine engine = RunContext.engine(site, job);
+        try (ScratchDirectory scratch = it.scratch()) {
+            ScratchDirectory.requireSpace(scratch.path(), engine.dumpSpaceBytes());
+            try (BackupEngine.Dump dump = engine.dump(scratch.share(engine.account()))) {
+                Restic.Stored stored = it.restic().storeOutput(dump, tags);
+                return new Copy(
+                        stored,
+                        "",
+                        job.archive().series() == 0
+                                ? ""
+                                : engine.log(job.settings().id(), "").position());
+            }
+        }
+    }
+
+    private Copy storeDirectory(RunContext it, Job job, Map<String, String> tags)
+            throws IOException, InterruptedException {
+        List<String> excluded =
+                Stream.of(job.settings().text(JobOption.EXCLUDE).split(","))
+                        .filter(each -> !each.isEmpty())
+                        .toList();
+        Restic.Tree tree = it.restic().tree(site.directory(job.settings().source()), excluded);
+        Supplement supplement;
+        try (ScratchDirectory work = it.scratch()) {
+            supplement = Restic.scan(tree, work.path());
+        }
+        // restic skips the files that the last snapshot has, although that may be damaged.
+        boolean reread =
+                job.attempts().failures() > 0
+                        || (!job.backups().isEmpty() && !job.backups().getLast().isVerified());
+        Restic.Stored stored = it.restic().storeDirectory(tree, reread, tags);
+        if (stored.files() + supplement.specialFiles() == 0) {
+            throw new IOException(tree.path() + " has no files; is its disk mounted?");
+        }
+        return new Copy(
+                stored,
+                it.restic()
+                        .storeText(
+                                PlatformJson.write(supplement), it.tags(Snapshot.Kind.SUPPLEMENT))
+                        .snapshot(),
+                "");
     }
 
     private String verify(RunContext it, String snapshot) throws IOException, InterruptedException {
@@ -150,10 +228,12 @@ record Operations(Site site, Runs runs, Task task) {
                                     backup.snapshot(),
                                     System.currentTimeMillis(),
                                     Task.describe(failed)));
-            throw new IOException(
+            String message =
                     "the trial restore of %s has failed: %s"
-                            .formatted(backup.snapshot(), Task.describe(failed)),
-                    failed);
+                            .formatted(backup.snapshot(), Task.describe(failed));
+            throw failed instanceof DamageException
+                    ? new DamageException(message)
+                    : new IOException(message, failed);
         }
         it.commit(job -> job.withTrial(backup.snapshot(), System.currentTimeMillis(), ""));
         if (!it.job().settings().imported()) {
@@ -170,19 +250,49 @@ record Operations(Site site, Runs runs, Task task) {
         }
         task.step("archiving the log", it.restic()::progress);
         Archive known = job.archive();
-        BackupEngine.LogFiles log =
-                RunContext.engine(site, job).log(job.settings().id(), known.position());
+        BackupEngine engine = RunContext.engine(site, job);
+        BackupEngine.LogFiles log = engine.log(job.settings().id(), known.position());
+        Set<String> lost = engine.lost(job.continuedPositions());
         Archive next = known.advanced(log.position(), log.untilMs(), log.continues());
-        Restic.Stored _ =
-                it.restic()
-                        .storeFiles(
-                                log.files(),
-                                Snapshot.logTags(job, it.destination(), next, log.origin()));
+        try (ScratchDirectory spool = it.scratch()) {
+            Restic.Stored _ =
+                    it.restic()
+                            .storeFiles(
+                                    copy(engine.account(), log.files(), spool.path()),
+                                    Snapshot.logTags(job, it.destination(), next, log.origin()));
+        }
         it.commit(
                 now ->
                         now.archive().equals(known) && now.settings().archivesLog()
-                                ? now.with(next)
+                                ? now.with(next).withLost(lost)
                                 : now);
         return "the log is archived until " + JobReport.time(next.untilMs());
+    }
+
+    /**
+     * The server's account controls its log, so restic reads copies that were opened as that
+     * account.
+     */
+    private static List<Path> copy(SystemAccount account, List<Path> files, Path spool)
+            throws IOException {
+        List<Path> copies = new ArrayList<>();
+        for (Path file : files) {
+            Path copy = spool.resolve(String.valueOf(file.getFileName()));
+            try (FileChannel in = account.open(file);
+                    FileChannel out =
+                            FileChannel.open(
+                                    copy,
+                                    StandardOpenOption.CREATE_NEW,
+                                    StandardOpenOption.WRITE)) {
+                long sizeBytes = in.size();
+                ScratchDirectory.requireSpace(spool, sizeBytes);
+                // PostgreSQL renames a file before it uses it again.
+                if (out.transferFrom(in, 0, sizeBytes) < sizeBytes || !Files.exists(file)) {
+                    throw new IOException(file + " was removed while it was being read");
+                }
+            }
+            copies.add(copy);
+        }
+        return copies;
     }
 }

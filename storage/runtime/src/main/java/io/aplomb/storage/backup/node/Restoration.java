@@ -1,6 +1,8 @@
 package io.aplomb.storage.backup.node;
 
+import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.backup.BackupEngine;
+import io.aplomb.host.control.PlatformJson;
 import io.aplomb.storage.backup.Backup;
 import io.aplomb.storage.backup.Job;
 import io.aplomb.storage.backup.JobReport;
@@ -8,10 +10,14 @@ import io.aplomb.storage.backup.LogChain;
 import io.aplomb.storage.backup.Run;
 import io.aplomb.storage.backup.Snapshot;
 import io.aplomb.storage.backup.Source;
+import io.aplomb.storage.restic.FileRestore;
+import io.aplomb.storage.restic.GuardedDirectory;
 import io.aplomb.storage.restic.Programs;
 import io.aplomb.storage.restic.ScratchDirectory;
+import io.aplomb.storage.restic.Supplement;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -21,6 +27,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -30,45 +37,67 @@ import java.util.stream.Stream;
 record Restoration(RunContext it) {
     /** Restores a backup into a scratch directory, and returns a description of what it holds. */
     String trial(Backup backup, boolean withLog) throws IOException, InterruptedException {
-        if (it.job().settings().source() instanceof Source.Cluster) {
-            return readCluster(backup).summary();
-        }
-        try (ScratchDirectory work = it.scratch()) {
-            Path data = work.path().resolve("data");
-            return it.job().settings().source() instanceof Source.Database
-                    ? restoreDatabase(
-                            new Recovery(backup, withLog, OptionalLong.empty()), work.path(), data)
-                    : restoreFiles(backup, data);
+        try (ScratchDirectory scratch = it.scratch()) {
+            // The usual cache would hide damage to the index and the directories in the repository.
+            it.restic().useCache(privateDirectory(scratch, "cache"));
+            return switch (it.job().settings().source()) {
+                case Source.Cluster _ -> readCluster(backup).summary();
+                case Source.Database _ -> {
+                    BackupEngine engine = RunContext.engine(it.site(), it.job());
+                    Path work = scratch.share(engine.account());
+                    yield recover(
+                            new Recovery(engine, backup, withLog, OptionalLong.empty()),
+                            scratch,
+                            work,
+                            work.resolve("data"));
+                }
+                case Source.SharedVolume _, Source.Directory _ ->
+                        extract(backup, supplement(backup), privateDirectory(scratch, "data"));
+            };
+        } finally {
+            it.restic().useCache(it.site().cacheDirectory());
         }
     }
 
-    private record Recovery(Backup backup, boolean withLog, OptionalLong targetMs) {}
+    private static Path privateDirectory(ScratchDirectory scratch, String name) throws IOException {
+        return Files.createDirectory(
+                scratch.path().resolve(name),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    }
+
+    private record Recovery(
+            BackupEngine engine, Backup backup, boolean withLog, OptionalLong targetMs) {}
 
     String restore(Request request) throws IOException, InterruptedException {
         Job job = it.job();
         Backup backup = choose(job, request);
-        Optional<Path> directory =
-                Optional.of(request.directory()).filter(text -> !text.isEmpty()).map(Path::of);
-        if (directory.isPresent() && !isVacant(Links.requireOwn(directory.get()))) {
+        Optional<GuardedDirectory> into =
+                request.directory().isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(GuardedDirectory.of(Path.of(request.directory())));
+        if (into.isPresent() && !FileRestore.isVacant(into.get().path())) {
             throw new IOException(
                     "%s is not empty; a restore with --into needs a new directory"
-                            .formatted(directory.get()));
+                            .formatted(request.directory()));
         }
         String result =
                 switch (job.settings().source()) {
                     case Source.Cluster _ ->
-                            directory.isPresent()
-                                    ? readCluster(backup).writeTo(directory.get())
+                            into.isPresent()
+                                    ? writeCluster(backup, into.get())
                                     : readCluster(backup).applyTo(it.site());
-                    case Source.Database _ ->
-                            restoreDatabase(
-                                    new Recovery(
-                                            backup, request.backup().isEmpty(), request.targetMs()),
-                                    directory);
-                    case Source.SharedVolume _, Source.Directory _ ->
-                            directory.isPresent()
-                                    ? restoreFiles(backup, directory.get())
-                                    : overwriteFiles(backup);
+                    case Source.Database _ -> {
+                        Recovery recovery =
+                                new Recovery(
+                                        RunContext.engine(it.site(), job),
+                                        backup,
+                                        request.backup().isEmpty(),
+                                        request.targetMs());
+                        yield into.isPresent()
+                                ? restoreDatabase(recovery, into.get().path(), true)
+                                : stageDatabase(recovery);
+                    }
+                    case Source.SharedVolume _, Source.Directory _ -> restoreFiles(backup, into);
                 };
         return "backup %s is restored: %s".formatted(backup.snapshot(), result);
     }
@@ -85,17 +114,23 @@ record Restoration(RunContext it) {
                 request.targetMs().isPresent()
                         ? " that had ended by " + JobReport.time(request.timeMs())
                         : "";
-        return job.lastVerifiedBy(request.targetMs().orElse(Long.MAX_VALUE))
+        return job.baseFor(request.targetMs().orElse(Long.MAX_VALUE))
                 .orElseThrow(() -> new IOException("there is no verified backup" + when));
     }
 
-    static boolean isVacant(Path directory) throws IOException {
-        if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
-            return !Files.exists(directory, LinkOption.NOFOLLOW_LINKS);
-        }
-        try (Stream<Path> entries = Files.list(directory)) {
-            return entries.findAny().isEmpty();
-        }
+    /** Returns whether a data directory is empty or does not exist. */
+    static boolean isVacant(BackupEngine engine, Path data) throws IOException {
+        SystemAccount account =
+                GuardedDirectory.isProtected(data) ? SystemAccount.current() : engine.account();
+        return account.call(() -> FileRestore.isVacant(data));
+    }
+
+    /** Returns the account that renames the data directory and the directories beside it. */
+    static SystemAccount renamer(BackupEngine engine) throws IOException {
+        return GuardedDirectory.isProtected(
+                        Objects.requireNonNull(engine.dataDirectory().getParent()))
+                ? SystemAccount.current()
+                : engine.account();
     }
 
     private ClusterArchive readCluster(Backup backup) throws IOException, InterruptedException {
@@ -103,10 +138,46 @@ record Restoration(RunContext it) {
         return ClusterArchive.parse(it.restic().readText(backup.snapshot()));
     }
 
-    private String restoreFiles(Backup backup, Path target)
+    private String writeCluster(Backup backup, GuardedDirectory into)
             throws IOException, InterruptedException {
-        beginExtraction(backup, target);
-        it.restic().extract(backup.snapshot(), target);
+        ClusterArchive archive = readCluster(backup);
+        try (ScratchDirectory work = it.scratch()) {
+            return new FileRestore(Supplement.NONE, work.path()).fill(into, archive::writeTo);
+        }
+    }
+
+    private Supplement supplement(Backup backup) throws IOException, InterruptedException {
+        String snapshot = backup.details().supplement();
+        return snapshot.isEmpty()
+                ? Supplement.NONE
+                : PlatformJson.read(it.restic().readText(snapshot), Supplement.class);
+    }
+
+    private String restoreFiles(Backup backup, Optional<GuardedDirectory> into)
+            throws IOException, InterruptedException {
+        GuardedDirectory target =
+                into.isPresent() ? into.get() : it.site().directory(it.job().settings().source());
+        Supplement supplement = supplement(backup);
+        FileRestore.Producer producer =
+                directory -> {
+                    String result = extract(backup, supplement, directory);
+                    it.task().step("placing the files in " + target.path());
+                    return result;
+                };
+        try (ScratchDirectory work = it.scratch()) {
+            FileRestore restore = new FileRestore(supplement, work.path());
+            return into.isPresent()
+                    ? restore.fill(target, producer)
+                    : restore.merge(target, producer);
+        }
+    }
+
+    private String extract(Backup backup, Supplement supplement, Path target)
+            throws IOException, InterruptedException {
+        ScratchDirectory.requireSpace(
+                target, backup.sizeBytes() - it.restic().savedBytes(supplement));
+        beginExtraction(backup, target, SystemAccount.current());
+        it.restic().extract(backup.snapshot(), supplement, target);
         try (Stream<Path> files = Files.walk(target)) {
             return "%d file(s), %s"
                     .formatted(
@@ -119,87 +190,67 @@ record Restoration(RunContext it) {
         }
     }
 
-    /** The live directory is not touched until the whole backup has been read and compared. */
-    private String overwriteFiles(Backup backup) throws IOException, InterruptedException {
-        String rsync = Programs.find("rsync", "rsync");
-        Path live = it.site().directory(it.job().settings().source());
-        try (ScratchDirectory work = it.scratch()) {
-            Path copy = work.path().resolve("data");
-            String result = restoreFiles(backup, copy);
-            it.task().step("copying the files to " + live);
-            Path names = work.path().resolve("names");
-            // Naming the entries leaves the owner and the mode of the directory itself as they are.
-            String _ =
-                    Programs.run(
-                            "find",
-                            copy.toString(),
-                            "-mindepth",
-                            "1",
-                            "-maxdepth",
-                            "1",
-                            "-fprintf",
-                            names.toString(),
-                            "./%P\\0");
-            String _ =
-                    Programs.run(
-                            rsync,
-                            "-arHAX",
-                            "--ignore-times",
-                            "--numeric-ids",
-                            "--no-relative",
-                            "--from0",
-                            "--files-from=" + names,
-                            copy + "/",
-                            Files.createDirectories(Links.requireOwn(live)) + "/");
-            String _ = Programs.run("sync", "-f", live.toString());
-            return result;
-        }
-    }
-
     /** Returns the directory in which a restored database waits until it replaces the live one. */
     static Path staging(BackupEngine engine) {
         return engine.dataDirectory()
                 .resolveSibling(engine.dataDirectory().getFileName() + ".aplomb-restored");
     }
 
-    private String restoreDatabase(Recovery recovery, Optional<Path> directory)
-            throws IOException, InterruptedException {
-        if (directory.isPresent()) {
-            return restoreDatabase(recovery, directory.get());
-        }
-        // The copy gets its name last, so that no command can install an incomplete one.
-        Path staging = staging(RunContext.engine(it.site(), it.job()));
+    /** The copy gets its name last, so that no command can install an incomplete one. */
+    private String stageDatabase(Recovery recovery) throws IOException, InterruptedException {
+        BackupEngine engine = recovery.engine();
+        Path staging = staging(engine);
         Path incomplete = staging.resolveSibling(staging.getFileName() + ".new");
-        new ScratchDirectory(incomplete).close();
+        ScratchDirectory.remove(incomplete, engine.account());
         if (Files.exists(staging, LinkOption.NOFOLLOW_LINKS)) {
-            new ScratchDirectory(Files.move(staging, incomplete, StandardCopyOption.ATOMIC_MOVE))
-                    .close();
+            renamer(engine)
+                    .run(() -> Files.move(staging, incomplete, StandardCopyOption.ATOMIC_MOVE));
+            ScratchDirectory.remove(incomplete, engine.account());
         }
-        String result = restoreDatabase(recovery, incomplete);
-        Path _ = Files.move(incomplete, staging, StandardCopyOption.ATOMIC_MOVE);
+        String result = restoreDatabase(recovery, incomplete, false);
+        renamer(engine).run(() -> Files.move(incomplete, staging, StandardCopyOption.ATOMIC_MOVE));
         return result;
     }
 
-    private String restoreDatabase(Recovery recovery, Path data)
+    private String restoreDatabase(Recovery recovery, Path data, boolean standalone)
             throws IOException, InterruptedException {
+        SystemAccount account = recovery.engine().account();
         boolean complete = false;
-        try (ScratchDirectory work = it.scratch()) {
-            String result = restoreDatabase(recovery, work.path(), data);
-            String _ = Programs.run("sync", "-f", data.toString());
+        try (ScratchDirectory scratch = it.scratch()) {
+            String result = recover(recovery, scratch, scratch.share(account), data);
+            String advice = standalone ? recovery.engine().makeStandalone(data) : "";
+            String _ = Programs.runAs(account, "sync", "-f", data.toString());
             complete = true;
-            return result;
+            return advice.isEmpty() ? result : result + "\n" + advice;
         } finally {
             if (!complete) {
-                new ScratchDirectory(data).close();
+                ScratchDirectory.remove(data, account);
             }
         }
     }
 
-    private String restoreDatabase(Recovery recovery, Path work, Path data)
+    /** Creates a private directory of an account, or gives it an empty one that root controls. */
+    private static void createDataDirectory(SystemAccount account, Path data) throws IOException {
+        try {
+            account.createDirectory(data, "rwx------");
+            if (account.switched() && GuardedDirectory.isProtected(data)) {
+                Path _ = Files.setAttribute(data, "unix:gid", account.gid());
+                Path _ = Files.setAttribute(data, "unix:uid", account.uid());
+            }
+            account.run(() -> Files.setAttribute(data, "unix:mode", 0700));
+        } catch (FileSystemException refused) {
+            throw new IOException(
+                    "%s cannot become a directory of the user %s; choose one below a directory of that user's or of root's (%s)"
+                            .formatted(data, account.name(), refused),
+                    refused);
+        }
+    }
+
+    private String recover(Recovery recovery, ScratchDirectory scratch, Path work, Path data)
             throws IOException, InterruptedException {
         Job job = it.job();
         Backup backup = recovery.backup();
-        BackupEngine engine = RunContext.engine(it.site(), job);
+        BackupEngine engine = recovery.engine();
         List<Snapshot> all = it.restic().snapshots();
         Snapshot base =
                 all.stream()
@@ -228,9 +279,11 @@ record Restoration(RunContext it) {
                 && chain.endsEarly(job, backup, all)) {
             throw gap(backup, chain);
         }
-        List<Path> logs = fetch(chain, work);
-        beginExtraction(backup, data);
-        it.restic().feed(base, engine.unpack(work, data));
+        List<Path> logs = fetch(chain, scratch, engine.account());
+        ScratchDirectory.requireSpace(data, backup.sizeBytes());
+        createDataDirectory(engine.account(), data);
+        beginExtraction(backup, data, engine.account());
+        it.restic().feed(base, engine.unpack(data));
         long startNs = System.nanoTime();
         it.task()
                 .step(
@@ -255,8 +308,13 @@ record Restoration(RunContext it) {
                         .formatted(backup.snapshot(), advice));
     }
 
-    /** Extracts the last version of each file, and returns the files in the order of the log. */
-    private List<Path> fetch(LogChain chain, Path work) throws IOException, InterruptedException {
+    /**
+     * Extracts the last version of each file, and returns the files in the order of the log. The
+     * account can read them, and cannot replace them.
+     */
+    private List<Path> fetch(LogChain chain, ScratchDirectory scratch, SystemAccount account)
+            throws IOException, InterruptedException {
+        Path work = scratch.path();
         LinkedHashSet<Path> files = new LinkedHashSet<>();
         int count = 0;
         for (Snapshot snapshot : chain.snapshots()) {
@@ -265,8 +323,8 @@ record Restoration(RunContext it) {
                             "reading the log: %d of %d snapshots"
                                     .formatted(count++, chain.snapshots().size()));
             ScratchDirectory.requireSpace(work, 0);
-            Path extracted = work.resolve("snapshot-" + count);
-            it.restic().extract(snapshot.id(), extracted);
+            Path extracted = privateDirectory(scratch, "snapshots-" + count).resolve("files");
+            it.restic().extract(snapshot.id(), Supplement.NONE, Files.createDirectory(extracted));
             Path directory =
                     Files.createDirectories(
                             work.resolve("log-" + snapshot.origin().replaceAll("[^\\w-]", "_")));
@@ -285,31 +343,35 @@ record Restoration(RunContext it) {
                     throw new IOException(
                             "the snapshot %s lacks %s".formatted(snapshot.id(), path));
                 }
-                Path file =
+                Path _ = Files.setAttribute(source, "unix:mode", 0600);
+                Path _ = Files.setAttribute(source, "unix:uid", account.uid());
+                files.addLast(
                         Files.move(
                                 source,
                                 directory.resolve(source.getFileName()),
-                                StandardCopyOption.REPLACE_EXISTING);
-                files.addLast(
-                        Files.setPosixFilePermissions(
-                                file, PosixFilePermissions.fromString("rw-r--r--")));
+                                StandardCopyOption.REPLACE_EXISTING));
             }
         }
         return List.copyOf(files);
     }
 
-    private void beginExtraction(Backup backup, Path target) throws IOException {
-        ScratchDirectory.requireSpace(target, backup.sizeBytes());
+    private void beginExtraction(Backup backup, Path target, SystemAccount owner) {
         it.task()
                 .step(
                         "extracting backup " + backup.snapshot(),
-                        () -> measure(target, backup.sizeBytes()));
+                        () -> measure(target, owner, backup.sizeBytes()));
     }
 
     /** The free space would also show the writes of others, so the files are measured. */
-    private static String measure(Path directory, long totalBytes) {
-        try (Stream<Path> files = Files.walk(directory)) {
-            long bytes = files.mapToLong(each -> each.toFile().length()).sum();
+    private static String measure(Path directory, SystemAccount owner, long totalBytes) {
+        try {
+            long bytes =
+                    owner.call(
+                            () -> {
+                                try (Stream<Path> files = Files.walk(directory)) {
+                                    return files.mapToLong(each -> each.toFile().length()).sum();
+                                }
+                            });
             return "%s of %s"
                     .formatted(
                             ScratchDirectory.size(Math.min(bytes, totalBytes)),

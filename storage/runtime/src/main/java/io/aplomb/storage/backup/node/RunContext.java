@@ -10,6 +10,7 @@ import io.aplomb.storage.backup.JobSettings;
 import io.aplomb.storage.backup.Run;
 import io.aplomb.storage.backup.Snapshot;
 import io.aplomb.storage.backup.Source;
+import io.aplomb.storage.restic.GuardedDirectory;
 import io.aplomb.storage.restic.Restic;
 import io.aplomb.storage.restic.ScratchDirectory;
 import java.io.IOException;
@@ -67,12 +68,23 @@ record RunContext(Site site, Task task, Run run, Destination destination, Restic
 
     /** Creates the run's temporary directory. There is one at a time. */
     ScratchDirectory scratch() throws IOException {
-        JobSettings settings = job().settings();
+        return scratch(job());
+    }
+
+    /** Like {@link #scratch()}, where the options of a job say. */
+    ScratchDirectory scratch(Job job) throws IOException {
+        JobSettings settings = job.settings();
+        Path parent = Path.of(settings.text(JobOption.SCRATCH_DIRECTORY));
+        if (!GuardedDirectory.isProtected(parent)) {
+            throw new IOException(
+                    "another user controls %s; choose a directory of root's: aplomb backup schedule %s --scratch-directory DIRECTORY"
+                            .formatted(parent, job.name()));
+        }
         String prefix =
                 "aplomb-%s-%08x"
                         .formatted(
                                 run.kind().label(),
                                 Objects.hash(site.state().toString(), settings.name()));
-        return ScratchDirectory.create(Path.of(settings.text(JobOption.SCRATCH_DIRECTORY)), prefix);
+        return ScratchDirectory.create(parent, prefix);
     }
 }

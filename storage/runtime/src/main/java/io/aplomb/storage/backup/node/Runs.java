@@ -22,13 +22,13 @@ final class Runs {
     /** The thread of each run, from before its first commit until after its last. */
     private final Map<Run, Thread> active = new ConcurrentHashMap<>();
 
-    /** The work of a run, which returns a description of its result. */
-    interface Body {
-        String run(RunContext context) throws IOException, InterruptedException;
+    /** The work of a run. */
+    interface Body<T> {
+        T run(RunContext context) throws IOException, InterruptedException;
     }
 
     /** Waits for the runs that conflict with a new one, carries it out, and commits its outcome. */
-    String execute(Site site, Task task, Request request, Body body)
+    <T> T execute(Site site, Task task, Request request, Body<T> body)
             throws IOException, InterruptedException {
         CatalogStore store = site.store();
         store.catchUp();
@@ -42,7 +42,7 @@ final class Runs {
                             .destination(run.destination())
                             .orElseThrow(() -> new IOException("the destination has been removed"));
             try (Restic restic = site.open(Repository.of(destination, site.secrets()))) {
-                String result = body.run(new RunContext(site, task, run, destination, restic));
+                T result = body.run(new RunContext(site, task, run, destination, restic));
                 problem = "";
                 return result;
             }

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -77,12 +78,17 @@ final class Scheduler {
         ticksWithoutQuorum = 0;
         boolean leads = site.node().state().leader().equals(self);
         long nowMs = System.currentTimeMillis();
+        Set<Source> served =
+                site.databases().sets().stream()
+                        .filter(set -> !set.primary().isEmpty())
+                        .<Source>map(set -> new Source.Database(set.name()))
+                        .collect(Collectors.toSet());
         Catalog catalog =
                 site.store()
                         .commit(
                                 known -> {
                                     Catalog live = known.endAbandoned(this::isAbandoned, nowMs);
-                                    return leads ? live.withAlerts(nowMs) : live;
+                                    return leads ? live.withAlerts(served, nowMs) : live;
                                 });
         startDueRuns(catalog, nowMs);
         retainLogs(catalog);

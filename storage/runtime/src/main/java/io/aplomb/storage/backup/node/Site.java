@@ -11,6 +11,7 @@ import io.aplomb.cluster.pki.SecretCipher;
 import io.aplomb.cluster.secret.SecretSource;
 import io.aplomb.host.backup.DatabaseCatalog;
 import io.aplomb.storage.backup.Source;
+import io.aplomb.storage.restic.GuardedDirectory;
 import io.aplomb.storage.restic.Repository;
 import io.aplomb.storage.restic.Restic;
 import io.aplomb.storage.volume.node.VolumeResources;
@@ -54,8 +55,8 @@ public record Site(
     }
 
     /** Prepares the commands for a repository. */
-    public Restic open(Repository repository) throws IOException {
-        Path cache = state.resolve("backup-cache");
+    public Restic open(Repository repository) throws IOException, InterruptedException {
+        Path cache = cacheDirectory();
         for (Path each : List.of(runDirectory(), cache)) {
             Path _ =
                     Files.createDirectories(
@@ -64,6 +65,10 @@ public record Site(
                                     PosixFilePermissions.fromString("rwx------")));
         }
         return Restic.open(repository, runDirectory(), cache);
+    }
+
+    Path cacheDirectory() {
+        return state.resolve("backup-cache");
     }
 
     Path runDirectory() {
@@ -96,7 +101,7 @@ public record Site(
     }
 
     /** Returns the local directory of a volume or a directory. */
-    Path directory(Source source) throws IOException {
+    GuardedDirectory directory(Source source) throws IOException {
         if (source instanceof Source.SharedVolume(String name)) {
             Optional<Path> path = new VolumeResources(node.state()).directory(name).map(Path::of);
             if (path.isEmpty()
@@ -107,8 +112,8 @@ public record Site(
                 throw new IOException(
                         "the volume %s is not mounted on %s".formatted(name, node.self()));
             }
-            return path.get();
+            return GuardedDirectory.of(path.get());
         }
-        return Links.requireOwn(Path.of(((Source.Directory) source).path()));
+        return GuardedDirectory.of(Path.of(((Source.Directory) source).path()));
     }
 }

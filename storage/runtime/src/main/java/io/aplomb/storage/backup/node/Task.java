@@ -1,5 +1,6 @@
 package io.aplomb.storage.backup.node;
 
+import io.aplomb.storage.restic.DamageException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.UUID;
@@ -56,7 +57,8 @@ final class Task {
             return "interrupted";
         }
         // The message of a FileSystemException may be only the name of the file.
-        return failure.getClass() == IOException.class && failure.getMessage() != null
+        return (failure.getClass() == IOException.class || failure instanceof DamageException)
+                        && failure.getMessage() != null
                 ? failure.getMessage()
                 : failure.toString();
     }

@@ -1,11 +1,10 @@
 package io.aplomb.storage.backup.node;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.host.backup.BackupEngine;
 import io.aplomb.host.backup.DatabaseCatalog;
-import io.aplomb.linux.Processes;
+import io.aplomb.storage.restic.GuardedDirectory;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,17 +49,9 @@ final class RestoreTargetTest {
     }
 
     @Test
-    void link_ofAnotherUser_isRefused(@TempDir Path temporary) throws Exception {
-        Path directory = temporary.toRealPath();
-        Path real = Files.createDirectory(directory.resolve("real"));
-        Path link = Files.createSymbolicLink(directory.resolve("link"), real);
+    void loopOfLinks_isRefused(@TempDir Path directory) throws Exception {
         Path loop = Files.createSymbolicLink(directory.resolve("loop"), Path.of("loop"));
-        int otherUid = Processes.getuid() + 1;
-
-        assertThat(Links.requireOwn(link)).isEqualTo(link);
-        assertThat(Links.requireOwn(loop)).isEqualTo(loop);
-        Links.requireOwner(real.resolve("new"), otherUid);
-        assertThatThrownBy(() -> Links.requireOwner(link.resolve("new"), otherUid))
-                .hasMessage(link + " is a symbolic link of another user");
+        assertThatThrownBy(() -> GuardedDirectory.of(loop.resolve("new")))
+                .hasMessageContaining("too many levels of symbolic links");
     }
 }

@@ -1,0 +1,72 @@
+package io.aplomb.linux;
+
+import static io.aplomb.linux.Libc.intFunction;
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.lang.invoke.MethodHandle;
+import java.util.Arrays;
+
+/**
+ * Operations on files that the JDK lacks, or offers only for names in the locale's encoding. Names
+ * are bytes without a terminator. Thread-safe. A failed call throws {@link SystemCallException}.
+ */
+public final class FileNodes {
+    private static final int S_IFSOCK = 0140000;
+    private static final int ENODATA = 61;
+    private static final int EOPNOTSUPP = 95;
+
+    private static final MethodHandle SYMLINK = intFunction("symlink", ADDRESS, ADDRESS);
+    private static final MethodHandle MKNOD = intFunction("mknod", ADDRESS, JAVA_INT, JAVA_LONG);
+    private static final MethodHandle LREMOVEXATTR = intFunction("lremovexattr", ADDRESS, ADDRESS);
+
+    private FileNodes() {}
+
+    /** Creates a symbolic link whose target is not normalized (symlink(2)). */
+    public static void makeLink(byte[] path, byte[] target) throws SystemCallException {
+        int _ =
+                Libc.call(
+                        "symlink",
+                        (arena, state) ->
+                                (int)
+                                        SYMLINK.invokeExact(
+                                                state, text(arena, target), text(arena, path)));
+    }
+
+    /** Creates the file of a unix socket, on which nobody listens, with mode 0 (mknod(2)). */
+    public static void makeSocket(byte[] path) throws SystemCallException {
+        int _ =
+                Libc.call(
+                        "mknod",
+                        (arena, state) ->
+                                (int) MKNOD.invokeExact(state, text(arena, path), S_IFSOCK, 0L));
+    }
+
+    /** Removes the ACL that a directory passes on to new files, if it has one (acl(5)). */
+    public static void removeDefaultAcl(byte[] path) throws SystemCallException {
+        try {
+            int _ =
+                    Libc.call(
+                            "lremovexattr",
+                            (arena, state) ->
+                                    (int)
+                                            LREMOVEXATTR.invokeExact(
+                                                    state,
+                                                    text(arena, path),
+                                                    arena.allocateFrom(
+                                                            "system.posix_acl_default")));
+        } catch (SystemCallException failed) {
+            if (failed.errno() != ENODATA && failed.errno() != EOPNOTSUPP) {
+                throw failed;
+            }
+        }
+    }
+
+    private static MemorySegment text(Arena arena, byte[] bytes) {
+        return arena.allocateFrom(JAVA_BYTE, Arrays.copyOf(bytes, bytes.length + 1));
+    }
+}

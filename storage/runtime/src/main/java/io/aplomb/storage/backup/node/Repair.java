@@ -1,0 +1,164 @@
+package io.aplomb.storage.backup.node;
+
+import io.aplomb.storage.backup.Backup;
+import io.aplomb.storage.backup.Catalog;
+import io.aplomb.storage.backup.Destination;
+import io.aplomb.storage.backup.Job;
+import io.aplomb.storage.backup.LogChain;
+import io.aplomb.storage.backup.Run;
+import io.aplomb.storage.backup.Snapshot;
+import io.aplomb.storage.restic.RepositoryRepair;
+import io.aplomb.storage.restic.ScratchDirectory;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The response to damage in the repository of a job. The long check is a run like a trial restore,
+ * so that logs are archived meanwhile. Only the repair excludes other runs. For the thread of the
+ * task, which must not be in a run.
+ */
+record Repair(Site site, Runs runs, Task task, Job job) {
+    /** Checks and repairs the repository, and returns whether it had damage that is now removed. */
+    boolean run() throws IOException, InterruptedException {
+        RepositoryRepair.Damage damage = check();
+        boolean repaired = repair(damage);
+        if (damage.mayHideMore()) {
+            boolean _ = repair(check());
+        }
+        return repaired;
+    }
+
+    private RepositoryRepair.Damage check() throws IOException, InterruptedException {
+        return runs.execute(site, task, Request.of(Run.Kind.VERIFY, job.name()), this::search);
+    }
+
+    private boolean repair(RepositoryRepair.Damage damage)
+            throws IOException, InterruptedException {
+        if (!damage.inconsistent() && !isPending()) {
+            return false;
+        }
+        try {
+            return runs.execute(
+                    site,
+                    task,
+                    Request.of(Run.Kind.CLEAN, destination()),
+                    it -> repairAndExamine(it, damage));
+        } catch (IOException failed) {
+            if (isPending()) {
+                distrustAll();
+            }
+            throw new IOException(
+                    "the repair of %s has failed: %s"
+                            .formatted(destination(), Task.describe(failed)),
+                    failed);
+        }
+    }
+
+    /** Returns whether an earlier repair has failed or has been interrupted. */
+    boolean isPending() {
+        return site.store()
+                .catalog()
+                .destination(destination())
+                .filter(Destination::damaged)
+                .isPresent();
+    }
+
+    private String destination() {
+        return job.settings().destination();
+    }
+
+    private RepositoryRepair.Damage search(RunContext it) throws IOException, InterruptedException {
+        task.step("searching the repository for damaged data");
+        RepositoryRepair.Damage damage = new RepositoryRepair(it.restic()).check();
+        if (damage.isRepairable()) {
+            setPending(true);
+        }
+        return damage;
+    }
+
+    private boolean repairAndExamine(RunContext it, RepositoryRepair.Damage damage)
+            throws IOException, InterruptedException {
+        if (damage.isRepairable()) {
+            task.step("repairing the repository");
+            new Cleaning(it).removeAbandonedLocks();
+            try (ScratchDirectory work = it.scratch(job)) {
+                new RepositoryRepair(it.restic()).repair(damage, work.path());
+            }
+        }
+        for (Job each : site.store().catalog().jobsOf(destination())) {
+            examine(it, each, backup -> backup.isVerified() || backup.isDamaged());
+            Job examined = RunContext.job(site, each.name());
+            if (!examined.backups().equals(each.backups()) && !each.settings().imported()) {
+                it.describe(examined);
+            }
+        }
+        setPending(false);
+        return damage.isRepairable();
+    }
+
+    /** Records whether the repository has all the data of some of a job's backups. */
+    static void examine(RunContext it, Job job, Predicate<Backup> selected)
+            throws IOException, InterruptedException {
+        List<Backup> backups = job.backups().stream().filter(selected).toList();
+        if (backups.isEmpty()) {
+            return;
+        }
+        List<Snapshot> all = it.restic().snapshots();
+        Map<String, Boolean> complete = new HashMap<>();
+        for (Backup backup : backups) {
+            it.task().step("examining backup " + backup.snapshot());
+            List<Snapshot> parts =
+                    new ArrayList<>(all.stream().filter(each -> each.isPartOf(backup)).toList());
+            boolean present = parts.size() == (backup.details().supplement().isEmpty() ? 1 : 2);
+            // Later times are restored from the next backup, and do not need this one's log.
+            OptionalLong nextMs =
+                    job.backups().stream()
+                            .filter(
+                                    each ->
+                                            each.trial().verifiedAtMs() > 0
+                                                    && each.startedAtMs() > backup.startedAtMs())
+                            .mapToLong(Backup::finishedAtMs)
+                            .min();
+            parts.addAll(LogChain.of(job, backup, all, nextMs).snapshots());
+            complete.put(
+                    backup.snapshot(),
+                    present && new RepositoryRepair(it.restic()).isComplete(parts));
+        }
+        Catalog _ =
+                it.site()
+                        .store()
+                        .commit(
+                                known ->
+                                        known.withJob(
+                                                job.name(), now -> now.withExamined(complete)));
+    }
+
+    /** Without a repair, it is unknown which backups depend on the damaged data. */
+    private void distrustAll() throws IOException, InterruptedException {
+        for (Job each : site.store().catalog().jobsOf(destination())) {
+            Map<String, Boolean> none =
+                    each.backups().stream().collect(Collectors.toMap(Backup::snapshot, _ -> false));
+            Catalog _ =
+                    site.store()
+                            .commit(
+                                    known ->
+                                            known.withJob(
+                                                    each.name(), now -> now.withExamined(none)));
+        }
+    }
+
+    private void setPending(boolean pending) throws IOException, InterruptedException {
+        Catalog _ =
+                site.store()
+                        .commit(
+                                known ->
+                                        known.withDestination(
+                                                destination(), it -> it.withDamaged(pending)));
+    }
+}

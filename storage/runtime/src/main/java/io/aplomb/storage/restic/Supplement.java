@@ -1,0 +1,279 @@
+package io.aplomb.storage.restic;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import io.aplomb.linux.FileNodes;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributeView;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Scanner;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.PatternSyntaxException;
+
+/**
+ * What restic omits from the backup of a directory, stored as JSON in a snapshot of its own: the
+ * attributes of the directory itself, sockets, the holes of sparse files, hard links between files
+ * that are not regular, and the targets of symbolic links that are not UTF-8. Immutable.
+ *
+ * @param top a tar file, in Base64, whose only member is the directory; empty if it is unknown
+ * @param specialFiles the number of files that are neither regular nor directories
+ */
+public record Supplement(String top, long specialFiles, List<Entry> entries) {
+    /** The supplement of a backup that has none. */
+    public static final Supplement NONE = new Supplement("", 0, List.of());
+
+    /** Bounds the memory that the owner of a directory can make the daemon use. */
+    private static final int MAX_CHARS = 16 << 20;
+
+    /** The size of an entry in JSON, without its names. */
+    private static final int ENTRY_CHARS = 160;
+
+    /** A file system that compresses makes most files seem to have small holes. */
+    private static final long MIN_HOLES_BYTES = 64 << 10;
+
+    private static final int BLOCK_BYTES = 512;
+    private static final String TAR =
+            "tar --format=pax --numeric-owner --acls --xattrs --xattrs-include='*' --file=\"$1\" ";
+
+    /** Both programs exit with 1 if a file changes meanwhile. restic reports unreadable files. */
+    private static final String SCAN =
+            TAR
+                    + "--create --no-recursion . || [ $? = 1 ] || exit\n"
+                    + "find . -xdev ! -type d \\( ! -type f -o -size +64k \\) -fprintf \"$2\" '%y %i %n %U %G %m %T@ %s %b\\0%P\\0%l\\0' || [ $? = 1 ]";
+
+    /**
+     * A file. Each character of a name stands for one byte.
+     *
+     * @param type the letter of {@code find -type}
+     * @param name relative to the directory
+     * @param target that of a symbolic link; else empty
+     * @param inode the same text for all names of a file; empty if it has one name
+     */
+    public record Entry(
+            String type,
+            String name,
+            String target,
+            String inode,
+            int uid,
+            int gid,
+            int mode,
+            long modifiedNs,
+            long holesBytes) {}
+
+    /** Copies the list. */
+    public Supplement {
+        entries = List.copyOf(entries);
+    }
+
+    /**
+     * Examines a directory.
+     *
+     * @param inside the beginning of a command line that runs a program in it
+     * @param work a private directory for two temporary files
+     */
+    static Supplement scan(List<String> inside, Path directory, List<String> excluded, Path work)
+            throws IOException, InterruptedException {
+        Path top = work.resolve("top.tar");
+        Path list = work.resolve("entries");
+        String _ = Programs.run(inside, "sh", "-c", SCAN, "sh", top.toString(), list.toString());
+        List<Entry> entries = new ArrayList<>();
+        long specialFiles = 0;
+        long chars = 0;
+        try (Scanner fields = new Scanner(list, ISO_8859_1).useDelimiter("\0")) {
+            while (fields.hasNext()) {
+                Entry entry = entry(fields.next().split(" "), fields.next(), fields.next());
+                boolean regular = entry.type.equals("f");
+                specialFiles += regular ? 0 : 1;
+                // Holes only save space, so they must not make a backup fail.
+                boolean wanted =
+                        regular
+                                ? entry.holesBytes >= MIN_HOLES_BYTES && chars < MAX_CHARS / 2
+                                : isOmitted(entry);
+                if (wanted
+                        && !isExcluded(RawNames.resolve(directory, bytes(entry.name)), excluded)) {
+                    entries.add(entry);
+                    chars += ENTRY_CHARS + entry.name.length() + entry.target.length();
+                }
+                if (chars > MAX_CHARS) {
+                    throw new IOException(
+                            directory
+                                    + " has too many sockets or unusual links; leave them out with --exclude");
+                }
+            }
+        }
+        return new Supplement(
+                Base64.getEncoder().encodeToString(Files.readAllBytes(top)), specialFiles, entries);
+    }
+
+    private static Entry entry(String[] fields, String name, String target) {
+        return new Entry(
+                fields[0],
+                name,
+                target,
+                fields[2].equals("1") ? "" : fields[1],
+                Integer.parseUnsignedInt(fields[3]),
+                Integer.parseUnsignedInt(fields[4]),
+                Integer.parseInt(fields[5], 8),
+                new BigDecimal(fields[6]).movePointRight(9).longValue(),
+                Math.max(0, Long.parseLong(fields[7]) - BLOCK_BYTES * Long.parseLong(fields[8])));
+    }
+
+    private static boolean isOmitted(Entry entry) {
+        return entry.type.equals("s") || !entry.inode.isEmpty() || !isUtf8(entry.target);
+    }
+
+    private static boolean isUtf8(String name) {
+        return Arrays.equals(new String(bytes(name), UTF_8).getBytes(UTF_8), bytes(name));
+    }
+
+    private static byte[] bytes(String name) {
+        return name.getBytes(ISO_8859_1);
+    }
+
+    /**
+     * A pattern of restic matches a file or one of its parents, at any depth unless it is absolute.
+     */
+    private static boolean isExcluded(Path file, List<String> patterns) {
+        for (String pattern : patterns) {
+            String glob =
+                    (pattern.startsWith("/") ? "" : "**/")
+                            + pattern.replaceFirst("/$", "")
+                                    .replace("/**/", "/{,**/}")
+                                    .replace("[^", "[!");
+            try {
+                if (FileSystems.getDefault()
+                        .getPathMatcher("glob:" + glob + "{,/**}")
+                        .matches(file)) {
+                    return true;
+                }
+            } catch (PatternSyntaxException _) {
+                // restic reports an invalid pattern.
+            }
+        }
+        return false;
+    }
+
+    /** Returns the size of the holes of all sparse files. */
+    public long holesBytes() {
+        return entries.stream()
+                .filter(each -> each.type.equals("f"))
+                .mapToLong(Entry::holesBytes)
+                .sum();
+    }
+
+    /**
+     * Corrects the files that restic has extracted. The source may have changed between the scan
+     * and the backup, so an entry that does not fit the copy is ignored.
+     *
+     * @param copy a directory that no other account can enter
+     * @param punchHoles whether restic has filled the holes
+     */
+    void apply(Path copy, boolean punchHoles) throws IOException, InterruptedException {
+        Map<String, Path> firstNames = new HashMap<>();
+        Path root = copy.toRealPath();
+        for (Entry entry : entries) {
+            Path file = RawNames.resolve(root, bytes(entry.name));
+            Path parent = Objects.requireNonNullElse(file.getParent(), file);
+            if (!file.normalize().equals(file)
+                    || !parent.startsWith(root)
+                    || !Files.isDirectory(parent)
+                    || !parent.toRealPath().equals(parent)
+                    || !fits(entry, file)) {
+                continue;
+            }
+            if (entry.type.equals("f")) {
+                if (punchHoles) {
+                    punchHoles(file);
+                }
+                continue;
+            }
+            FileTime modified = Files.getLastModifiedTime(parent);
+            Path first = entry.inode.isEmpty() ? null : firstNames.putIfAbsent(entry.inode, file);
+            if (first != null) {
+                boolean _ = Files.deleteIfExists(file);
+                Path _ = Files.createLink(file, first);
+            } else if (entry.type.equals("s") || !isUtf8(entry.target)) {
+                create(entry, file);
+            }
+            setModified(parent, modified);
+        }
+    }
+
+    private static boolean fits(Entry entry, Path file) throws IOException {
+        if (!Files.exists(file, NOFOLLOW_LINKS)) {
+            return entry.type.equals("s");
+        }
+        // The letters are in the order of the file types in inode(7).
+        int type = (int) Files.getAttribute(file, "unix:mode", NOFOLLOW_LINKS) >> 12;
+        return entry.type.equals("?pc?d?b?f?l?s???".substring(type, type + 1));
+    }
+
+    private static void create(Entry entry, Path file) throws IOException {
+        boolean _ = Files.deleteIfExists(file);
+        if (entry.type.equals("s")) {
+            FileNodes.makeSocket(RawNames.bytes(file));
+        } else {
+            FileNodes.makeLink(RawNames.bytes(file), bytes(entry.target));
+        }
+        Path _ = Files.setAttribute(file, "unix:uid", entry.uid, NOFOLLOW_LINKS);
+        Path _ = Files.setAttribute(file, "unix:gid", entry.gid, NOFOLLOW_LINKS);
+        if (entry.type.equals("s")) {
+            Path _ = Files.setAttribute(file, "unix:mode", entry.mode);
+        }
+        setModified(file, FileTime.from(entry.modifiedNs, TimeUnit.NANOSECONDS));
+    }
+
+    /** An argument of a program cannot have arbitrary bytes, so printf(1) makes the name. */
+    private static void punchHoles(Path file) throws IOException, InterruptedException {
+        FileTime modified = Files.getLastModifiedTime(file);
+        StringBuilder escaped = new StringBuilder();
+        for (byte each : RawNames.bytes(file)) {
+            escaped.append("\\%03o".formatted(each & 0xff));
+        }
+        // A file system without holes refuses, and the content is right anyway.
+        String _ =
+                Programs.run(
+                        "sh",
+                        "-c",
+                        "name=$(printf \"$1.\"); fallocate --dig-holes -- \"${name%.}\" || true",
+                        "sh",
+                        escaped.toString());
+        setModified(file, modified);
+    }
+
+    private static void setModified(Path file, FileTime time) throws IOException {
+        Files.getFileAttributeView(file, BasicFileAttributeView.class, NOFOLLOW_LINKS)
+                .setTimes(time, null, null);
+    }
+
+    /**
+     * Gives a directory the saved owner, mode, time, ACLs and extended attributes.
+     *
+     * @param prefix the beginning of the command line
+     * @param work a private directory for a temporary file
+     */
+    void applyTop(List<String> prefix, Path directory, Path work)
+            throws IOException, InterruptedException {
+        if (!top.isEmpty()) {
+            Path tar = Files.write(work.resolve("top.tar"), Base64.getDecoder().decode(top));
+            String script =
+                    TAR + "--extract --same-permissions --no-recursion --directory=\"$2\" .";
+            String _ =
+                    Programs.run(
+                            prefix, "sh", "-c", script, "sh", tar.toString(), directory.toString());
+        }
+    }
+}

@@ -1,0 +1,209 @@
+package io.aplomb.storage.restic;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.aplomb.host.control.PlatformJson;
+import io.aplomb.storage.backup.Snapshot;
+import io.aplomb.testkit.RequiredTool;
+import io.aplomb.testkit.SystemTest;
+import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.UserDefinedFileAttributeView;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests backups of directories, restores and repairs with the first restic on the search path. */
+@SystemTest
+class ResticTest {
+    private static final String ALL_KINDS =
+            """
+            cd source; odd=$(printf 'caf\\351\\nb'); mkdir "$odd" empty; echo one >"$odd/$odd"; ln "$odd/$odd" second-name
+            mkfifo fifo; ln fifo "$odd/fifo"; mknod null c 1 3; mknod -m 640 disk b 7 250
+            ln -s "..//$odd/" "$odd/link"; ln -s /missing dangling; ln -P dangling also-dangling
+            truncate -s 8M "$odd/sparse"; echo end >>"$odd/sparse"
+            echo two >program; chown 1234:4321 program socket "$odd"; chown -h 1234 "$odd/link"; chmod 6755 program; chmod 1777 empty
+            mv socket "$odd/"; ln "$odd/socket" socket-too; chown 1234:4321 .; chmod 2750 .
+            """;
+
+    /** The tar file has the contents, ACLs, extended attributes, device numbers and hard links. */
+    private static final String DESCRIBE =
+            """
+            cd "$1"; export LC_ALL=C
+            find . ! -name '*.skip' -printf '%y %m %U:%G %n %T@ %p -> %l\\n' | sort | cat -v
+            find . -name sparse -printf '%b\\n' | awk '{ print $1 < 100 ? "has holes" : "is filled" }'
+            tar -c --sort=name --xattrs --xattrs-include='*' --acls --numeric-owner --exclude='*.skip' \
+                --pax-option=delete=atime,delete=ctime,exthdr.name=header . 2>/dev/null | sha256sum
+            """;
+
+    @TempDir Path directory;
+    private Restic restic;
+
+    @BeforeEach
+    void createRepository() throws Exception {
+        Path _ = RequiredTool.path("rsync");
+        sh("mkdir source run vault");
+        restic = open();
+        restic.create();
+    }
+
+    private Restic open() throws Exception {
+        return Restic.open(
+                RequiredTool.path("restic").toString(),
+                new Repository("vault", directory + "/vault", "key", "", ""),
+                directory.resolve("run"),
+                directory.resolve("cache"));
+    }
+
+    @AfterEach
+    void close() {
+        restic.close();
+    }
+
+    private String sh(String script, String... arguments) throws Exception {
+        return Programs.run(
+                "sh",
+                "-ec",
+                "cd \"$0\"; " + script,
+                directory.toString(),
+                String.join("", arguments));
+    }
+
+    private Path work() throws IOException {
+        return Files.createTempDirectory(directory, "work");
+    }
+
+    private GuardedDirectory guarded(String name) throws IOException {
+        return GuardedDirectory.of(directory.resolve(name));
+    }
+
+    private String store(boolean reread) throws Exception {
+        return restic.storeDirectory(restic.tree(guarded("source"), List.of()), reread, Map.of())
+                .snapshot();
+    }
+
+    @Test
+    void restore_ofEveryKindOfFile_returnsWhatWasSaved() throws Exception {
+        for (String name : List.of("socket", "socket.skip")) {
+            try (ServerSocketChannel server =
+                    ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+                server.bind(UnixDomainSocketAddress.of(directory.resolve("source/" + name)));
+            }
+        }
+        sh(ALL_KINDS + "mkdir cache; echo x >cache/file.skip");
+        for (String name : List.of("source", "source/program")) {
+            Files.getFileAttributeView(directory.resolve(name), UserDefinedFileAttributeView.class)
+                    .write("note", StandardCharsets.UTF_8.encode(name));
+        }
+        String saved = sh(DESCRIBE, "source");
+        Restic.Tree tree =
+                restic.tree(
+                        guarded("source"), List.of("socket.sk*", directory + "/source/cache/*"));
+        Supplement supplement =
+                PlatformJson.read(PlatformJson.write(Restic.scan(tree, work())), Supplement.class);
+        String snapshot = restic.storeDirectory(tree, false, Map.of()).snapshot();
+        FileRestore.Producer producer =
+                target -> {
+                    restic.extract(snapshot, supplement, target);
+                    return "";
+                };
+
+        new FileRestore(supplement, work()).fill(guarded("new/direct"), producer);
+        assertThat(sh(DESCRIBE, "new/direct")).isEqualTo(saved).contains("has holes");
+        assertThat(sh("find new -name '*.skip'")).isEmpty();
+
+        sh(
+                "mkdir -p home/outside live; chown 1234 home live; ln -s ../home/outside live/cache; ln -s ../home/outside/x live/program");
+        new FileRestore(supplement, work()).merge(guarded("live"), producer);
+        assertThat(sh(DESCRIBE, "live")).isEqualTo(saved);
+        assertThat(directory.resolve("home/outside")).isEmptyDirectory();
+    }
+
+    @Test
+    void directory_replacedByALinkAfterItsCheck_isNeitherReadNorWritten() throws Exception {
+        sh("mkdir -p home/files secret; echo x >secret/key; chown -R 1234 home");
+        GuardedDirectory files = guarded("home/files");
+        GuardedDirectory below = guarded("home/files/new");
+        Restic.Tree tree = restic.tree(files, List.of());
+        List<String> mounted = files.mountedAt(Files.createDirectory(directory.resolve("mount")));
+        sh("ln -s $PWD/secret home/files/link");
+        assertThatThrownBy(() -> Programs.run(tree.inside(), "cat", "link/key"))
+                .hasMessageContaining("Too many levels of symbolic links");
+        assertThatThrownBy(() -> Programs.run(mounted, "touch", directory + "/mount/link/new"))
+                .hasMessageContaining("Too many levels of symbolic links");
+
+        sh("mv home/files home/old; ln -s $PWD/secret home/files");
+        assertThatThrownBy(() -> restic.storeDirectory(tree, false, Map.of()))
+                .hasMessageContaining("was replaced by a symbolic link");
+        assertThatThrownBy(() -> Programs.run(mounted, "true"))
+                .hasMessageContaining("was replaced by a symbolic link");
+        assertThatThrownBy(below::create).hasMessageContaining("was replaced by a symbolic link");
+        assertThatThrownBy(() -> guarded("home/files/new"))
+                .hasMessageContaining("is a symbolic link that another user controls");
+        assertThat(sh("ls secret")).isEqualTo("key\n");
+
+        sh("ln -s secret own");
+        assertThat(guarded("own/new").path())
+                .isEqualTo(directory.toRealPath().resolve("secret/new"));
+    }
+
+    @Test
+    void repository_ofAnotherAccount_isUsedWithoutFollowingItsLinks() throws Exception {
+        sh("echo x >source/file; chown 1234 vault");
+        restic.close();
+        restic = open();
+        restic.extract(store(false), Supplement.NONE, work());
+
+        sh("mv vault/snapshots outside; touch outside/x; ln -s $PWD/outside vault/snapshots");
+        assertThatThrownBy(() -> restic.setAside("snapshots/x"))
+                .hasMessageContaining("Too many levels of symbolic links");
+    }
+
+    @Test
+    void repair_ofADamagedPack_keepsItsIntactData_andLetsABackupStoreTheRestAgain()
+            throws Exception {
+        sh("head -c 400k /dev/urandom >source/large; echo one >source/note");
+        String first = store(false);
+        sh(
+                "dd if=/dev/zero of=$(ls -S vault/data/*/* | head -n 1) bs=1 seek=5000 count=16 conv=notrunc; echo two >source/note");
+        assertThatThrownBy(() -> restic.extract(first, Supplement.NONE, work()))
+                .isInstanceOf(DamageException.class);
+
+        RepositoryRepair repair = new RepositoryRepair(restic);
+        RepositoryRepair.Damage damage = repair.check();
+        assertThat(damage.packs()).hasSize(1);
+        repair.repair(damage, work());
+        List<Snapshot> old = restic.snapshots();
+        assertThat(repair.isComplete(old)).isFalse();
+
+        store(true);
+        assertThat(repair.isComplete(old)).isTrue();
+        restic.extract(first, Supplement.NONE, Files.createDirectory(directory.resolve("copy")));
+        assertThat(sh("cmp source/large copy/large; cat copy/note")).isEqualTo("one\n");
+    }
+
+    @Test
+    void repair_ofADamagedIndexAndSnapshot_leavesAConsistentRepository() throws Exception {
+        sh("echo one >source/note");
+        store(false);
+        sh(
+                "for file in vault/index/* vault/snapshots/*; do dd if=/dev/zero of=$file bs=1 seek=50 count=16 conv=notrunc; done; rm -r cache");
+        assertThatThrownBy(() -> store(true)).isInstanceOf(DamageException.class);
+
+        RepositoryRepair repair = new RepositoryRepair(restic);
+        RepositoryRepair.Damage first = repair.check();
+        assertThat(first.mayHideMore()).isTrue();
+        repair.repair(first, work());
+        repair.repair(repair.check(), work());
+        assertThat(repair.check().inconsistent()).isFalse();
+    }
+}
