@@ -12,6 +12,9 @@ import io.aplomb.cluster.controller.SecretReferences;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.SecretStore;
 import io.aplomb.host.rpc.Caller;
+import io.aplomb.storage.backup.Catalog;
+import io.aplomb.storage.backup.Destination;
+import io.aplomb.storage.backup.node.CatalogStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -45,8 +48,14 @@ final class SecretCommands {
     private int set(ToolCall call) throws CommandFailure, InterruptedException {
         String name = name(call);
         ClusterNode node = call.cluster().node();
+        Optional<Destination> encrypted = catalog(call).encryptedWith(name);
+        if (encrypted.isPresent()) {
+            throw CommandFailure.because(
+                    "secret '%s' is the key of the backup destination %s, whose backups no other value opens"
+                            .formatted(name, encrypted.get().name()),
+                    "  for a new key, create another destination: aplomb backup destination NAME LOCATION");
+        }
         try {
-
             String author = LiveCluster.author(call.caller().request(), Optional.of(node));
             new SecretStore(node, state).set(name, value(call.caller(), name), author);
             return 0;
@@ -72,6 +81,7 @@ final class SecretCommands {
     private static int list(ToolCall call) throws CommandFailure, InterruptedException {
         Arguments _ = Arguments.of(call.arguments(), Set.of(), Set.of());
         ClusterState now = call.cluster().committedState();
+        Catalog catalog = catalog(call);
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("NAME", "SINCE", "BY", "USED BY"));
         now.secrets()
@@ -84,17 +94,35 @@ final class SecretCommands {
                                                         .truncatedTo(ChronoUnit.SECONDS)
                                                         .toString(),
                                                 secret.author(),
-                                                String.join(
-                                                        ", ",
-                                                        SecretReferences.users(
-                                                                now.configuration(), name)))));
+                                                users(now, catalog, name))));
         call.print(TextTable.of(rows));
         return 0;
     }
 
+    private static String users(ClusterState state, Catalog catalog, String name) {
+        List<String> users = new ArrayList<>(SecretReferences.users(state.configuration(), name));
+        catalog.usersOf(name).forEach(each -> users.add("backup destination " + each));
+        return String.join(", ", users);
+    }
+
     private static int remove(ToolCall call) throws CommandFailure, InterruptedException {
-        LiveCluster.submit(call.cluster().node(), new Command.RemoveSecret(name(call)));
+        String name = name(call);
+        List<String> destinations = catalog(call).usersOf(name);
+        if (!destinations.isEmpty()) {
+            throw CommandFailure.because(
+                    "secret '%s' is used by the backup destination %s"
+                            .formatted(name, String.join(", ", destinations)),
+                    "  if its backups are no longer needed: aplomb backup remove-destination "
+                            + destinations.getFirst());
+        }
+        LiveCluster.submit(call.cluster().node(), new Command.RemoveSecret(name));
         return 0;
+    }
+
+    /** Returns the backups, including every change that was committed before the call. */
+    private static Catalog catalog(ToolCall call) throws CommandFailure, InterruptedException {
+        ClusterState _ = call.cluster().committedState();
+        return new CatalogStore(call.cluster().node()).catalog();
     }
 
     /** The message does not repeat the arguments, because a user may have put the value there. */

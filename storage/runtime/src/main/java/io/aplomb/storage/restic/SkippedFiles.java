@@ -61,7 +61,9 @@ record SkippedFiles(Path directory, long startedAtMs) {
                                         .formatted(text(error, "Op"), error.get("Err"))
                                 : text(error, "message");
                 throw new IOException(
-                        "cannot read %s in %s%s".formatted(item, directory, reason.isEmpty() ? "" : ": " + reason).replaceAll("\\p{Cntrl}", "?"));
+                        "cannot read %s in %s%s"
+                                .formatted(item, directory, reason.isEmpty() ? "" : ": " + reason)
+                                .replaceAll("\\p{Cntrl}", "?"));
             }
             vanished++;
         }
