@@ -45,8 +45,8 @@ public final class MariadbBackups implements BackupEngine {
     }
 
     @Override
-    public SystemAccount account() throws IOException {
-        return SystemAccount.withId(account.uid());
+    public SystemAccount account() {
+        return account.system();
     }
 
     @Override

@@ -51,8 +51,8 @@ public final class MysqlBackups implements BackupEngine {
     }
 
     @Override
-    public SystemAccount account() throws IOException {
-        return SystemAccount.withId(account.uid());
+    public SystemAccount account() {
+        return account.system();
     }
 
     @Override

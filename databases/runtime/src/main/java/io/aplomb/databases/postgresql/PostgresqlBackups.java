@@ -93,8 +93,8 @@ public final class PostgresqlBackups implements BackupEngine {
     }
 
     @Override
-    public SystemAccount account() throws IOException {
-        return SystemAccount.withId(account.uid());
+    public SystemAccount account() {
+        return account.system();
     }
 
     @Override

@@ -63,7 +63,7 @@ public interface BackupEngine {
     record Recovered(long databases, long lastWriteMs) {}
 
     /** Returns the account under which the server runs. */
-    SystemAccount account() throws IOException;
+    SystemAccount account();
 
     /** Returns the data directory of the set's server, which need not exist. */
     Path dataDirectory();

@@ -148,7 +148,7 @@ public final class GuardedDirectory {
         if (!Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
             throw new IOException("there is no directory " + path);
         }
-        if (Processes.getuid() != 0 || IdMap.users().hasOnlyRoot()) {
+        if (!SystemAccount.canSwitch()) {
             return false;
         }
         // find fails if a directory vanishes meanwhile, but goes on with the others.

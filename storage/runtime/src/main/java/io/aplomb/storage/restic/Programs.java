@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Short ways to run the programs that backups use. */
@@ -49,21 +48,7 @@ public final class Programs {
     /** Runs a program with the permissions of an account, and returns its output. */
     public static String runAs(SystemAccount account, String... command)
             throws IOException, InterruptedException {
-        if (!account.switched()) {
-            return run(command);
-        }
-        String groups =
-                account.groups().stream()
-                        .map(Integer::toUnsignedString)
-                        .collect(Collectors.joining(","));
-        return run(
-                List.of(
-                        "setpriv",
-                        "--reuid=" + Integer.toUnsignedString(account.uid()),
-                        "--regid=" + Integer.toUnsignedString(account.gid()),
-                        "--groups=" + groups,
-                        "--"),
-                command);
+        return run(account.commandPrefix(), command);
     }
 
     /** Runs a program through another, such as env(1), and returns its output. */

@@ -68,12 +68,13 @@ public final class Restic implements AutoCloseable {
     /** The minor version since which restic can extract sparse files. */
     private static final int SPARSE_VERSION = 15;
 
-    /**
-     * The parts of restic's errors that show that it could not load something from the repository.
-     */
+    /** The parts of errors that show that a command which writes could not load something. */
     private static final Pattern DAMAGE =
-            Pattern.compile(
-                    "(?<!Save\\()<(data|tree|index|snapshot)/|ciphertext|invalid data|wrong data|not found in|StreamPack|nknown blob");
+            Pattern.compile("(?<!Save\\()<(data|tree|index|snapshot)/|ciphertext|invalid data");
+
+    /** The parts of errors that show that an extraction has failed because of its target. */
+    private static final Pattern TARGET_PROBLEM =
+            Pattern.compile("no space left|quota exceeded|not permitted|not supported|read-only");
 
     private final String program;
     private final Location location;
@@ -548,16 +549,19 @@ public final class Restic implements AutoCloseable {
                         .capture(MAX_OUTPUT_BYTES)
                         .run(SHORT_LIMIT.toSeconds(), TimeUnit.SECONDS);
         if (result.status() != 0) {
-            throw classified(
-                    Programs.failure("restic", result.status(), result.errors()), result.errors());
+            IOException failure = Programs.failure("restic", result.status(), result.errors());
+            throw suggestsDamage(command, result.status(), result.errors())
+                    ? new DamageException(String.valueOf(failure.getMessage()))
+                    : failure;
         }
         return result.output();
     }
 
-    private static IOException classified(IOException failure, String errors) {
+    /** Damage has too many symptoms to list, so an extraction that fails is enough. */
+    private static boolean suggestsDamage(List<String> command, int status, String errors) {
+        boolean extracts = command.contains("restore") || command.contains("dump");
         return DAMAGE.matcher(errors).find()
-                ? new DamageException(String.valueOf(failure.getMessage()))
-                : failure;
+                || (extracts && status == 1 && !TARGET_PROBLEM.matcher(errors).find());
     }
 
     /** Runs a long command, whose output goes to the files {@code output} and {@code errors.1}. */
@@ -602,18 +606,20 @@ public final class Restic implements AutoCloseable {
     private void requireSuccess(List<Integer> statuses, List<String> first, List<String> second)
             throws IOException {
         List<String> problems = new ArrayList<>();
-        String resticErrors = "";
+        boolean damage = false;
         for (int i = 0; i < statuses.size(); i++) {
             if (statuses.get(i) != 0) {
-                boolean isRestic = (i == 0 ? first : second).contains(program);
+                List<String> command = i == 0 ? first : second;
+                boolean isRestic = command.contains(program);
                 String name = isRestic ? "restic" : i == 0 ? "the dump" : "the extraction";
                 String errors = tail("errors." + i);
                 problems.add(Programs.failure(name, statuses.get(i), errors).getMessage());
-                resticErrors = isRestic ? errors : resticErrors;
+                damage |= isRestic && suggestsDamage(command, statuses.get(i), errors);
             }
         }
         if (!problems.isEmpty()) {
-            throw classified(new IOException(String.join("; ", problems)), resticErrors);
+            String message = String.join("; ", problems);
+            throw damage ? new DamageException(message) : new IOException(message);
         }
     }
 
