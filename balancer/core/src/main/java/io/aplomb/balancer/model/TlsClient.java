@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param verify whether the server's certificate must be signed by {@code caFile}
  * @param verifyHost the name that the certificate must match if no SNI is sent
  * @param maxDepth {@code verify-depth}: the maximum number of intermediate certificates
+ * @param strictNames {@code verify-strict-names}: whether the common name is ignored in a
+ *     certificate that has DNS names
  */
 public record TlsClient(
         boolean verify,
@@ -27,7 +29,8 @@ public record TlsClient(
         @Nullable String maxVersion,
         boolean noReuse,
         boolean noTickets,
-        int maxDepth) {
+        int maxDepth,
+        boolean strictNames) {
 
     public TlsClient {
         alpn = List.copyOf(alpn);
@@ -59,6 +62,7 @@ public record TlsClient(
                 maxVersion,
                 noReuse,
                 noTickets,
-                maxDepth);
+                maxDepth,
+                strictNames);
     }
 }

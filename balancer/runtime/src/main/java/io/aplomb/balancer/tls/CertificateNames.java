@@ -34,10 +34,25 @@ final class CertificateNames {
         return dot <= 0 ? host : "*" + host.substring(dot);
     }
 
-    /** Returns whether the certificate is valid for the given host name or address. */
+    /**
+     * Returns whether the certificate is valid for the given host name or address. The common name
+     * counts only if there is no DNS name (RFC 6125 section 6.4.4; RFC 9525 drops it altogether).
+     */
     static boolean covers(X509Certificate certificate, String name) {
+        List<String> names =
+                alternatives(certificate, DNS_NAME)
+                        .map(each -> each.toLowerCase(Locale.ROOT))
+                        .toList();
+        return matches(certificate, names.isEmpty() ? hosts(certificate) : names, name);
+    }
+
+    /** Like {@link #covers}, but the common name always counts, as in HAProxy. */
+    static boolean coversWithCommonName(X509Certificate certificate, String name) {
+        return matches(certificate, hosts(certificate), name);
+    }
+
+    private static boolean matches(X509Certificate certificate, List<String> names, String name) {
         String host = name.toLowerCase(Locale.ROOT);
-        List<String> names = hosts(certificate);
         if (names.contains(host)) {
             return true;
         }

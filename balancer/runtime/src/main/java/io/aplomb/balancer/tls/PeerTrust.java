@@ -28,6 +28,7 @@ final class PeerTrust extends X509ExtendedTrustManager {
     private final Trust trust;
     private final ClientVerification clients;
     private final @Nullable String verifyHost;
+    private final boolean strictNames;
     private final int maxDepth;
 
     /** Curves allowed for a client's key before TLS 1.3; empty for any. */
@@ -37,6 +38,7 @@ final class PeerTrust extends X509ExtendedTrustManager {
             Trust trust,
             ClientVerification clients,
             @Nullable String verifyHost,
+            boolean strictNames,
             int maxDepth,
             List<String> curves) {
         this.curves = curves;
@@ -44,10 +46,11 @@ final class PeerTrust extends X509ExtendedTrustManager {
         this.trust = trust;
         this.clients = clients;
         this.verifyHost = verifyHost;
+        this.strictNames = strictNames;
     }
 
     static PeerTrust forClients(Trust trust, ClientVerification clients, List<String> curves) {
-        return new PeerTrust(trust, clients, null, clients.maxDepth(), curves);
+        return new PeerTrust(trust, clients, null, false, clients.maxDepth(), curves);
     }
 
     static TrustManager forServers(TlsClient settings, TlsFiles files)
@@ -57,6 +60,7 @@ final class PeerTrust extends X509ExtendedTrustManager {
                         files.trust(settings),
                         ClientVerification.NONE,
                         settings.verifyHost(),
+                        settings.strictNames(),
                         settings.maxDepth(),
                         List.of())
                 : InsecureTrustManagerFactory.INSTANCE.getTrustManagers()[0];
@@ -181,13 +185,19 @@ final class PeerTrust extends X509ExtendedTrustManager {
                     .withAlert();
         }
         String expected = serverName.isEmpty() ? verifyHost : serverName;
-        if (expected != null && !CertificateNames.covers(chain[0], expected)) {
+        if (expected != null && !isFor(chain[0], expected)) {
             throw new RejectedCertificate(
                     "the certificate is not for " + expected,
                     serverName.isEmpty() ? TlsFailure.NOT_VERIFY_HOST : TlsFailure.NOT_SERVER_NAME,
                     found,
                     engine);
         }
+    }
+
+    private boolean isFor(X509Certificate certificate, String name) {
+        return strictNames
+                ? CertificateNames.covers(certificate, name)
+                : CertificateNames.coversWithCommonName(certificate, name);
     }
 
     @Override

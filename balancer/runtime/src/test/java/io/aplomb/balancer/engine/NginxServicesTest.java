@@ -2,6 +2,7 @@ package io.aplomb.balancer.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.NamedTlsServer;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.ScriptedClient;
@@ -19,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -347,6 +349,21 @@ class NginxServicesTest {
                         """
                                 .formatted(name, port, PKI, depth, sni))) {
             assertThat(curl()).contains(response);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"dns:localhost, true", "dns:other.test, false", "ip:192.0.2.1, true"})
+    @SystemTest
+    void proxySslVerify_commonName_countsOnlyWithoutDnsNames(
+            String alternativeName, boolean accepted, @TempDir Path files) throws Exception {
+        try (NamedTlsServer real =
+                        new NamedTlsServer(files, alternativeName, NamedTlsServer.HTTP_OK);
+                var _ =
+                        tlsServer(
+                                "proxy_ssl_verify on; proxy_ssl_name localhost; proxy_ssl_trusted_certificate %s; location / { proxy_pass https://127.0.0.1:%d; }"
+                                        .formatted(real.certificate(), real.port()))) {
+            assertThat(curl()).contains(accepted ? "reached" : "502");
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.GeneralSubtree;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.NameConstraints;
@@ -126,6 +127,19 @@ class ChainVerifierTest {
         assertThat(violations(root, List.of(root.revoke(other, -1)), leaf)).startsWith("12@0");
         assertThat(violations(root, List.of(TestCertificate.root("root").revoke(other, 1)), leaf))
                 .startsWith("8@0");
+    }
+
+    @Test
+    void commonName_besideDnsNames_countsOnlyAsInHaproxy() throws Exception {
+        Extension names =
+                Extension.create(
+                        Extension.subjectAlternativeName,
+                        false,
+                        new GeneralNames(new GeneralName(GeneralName.dNSName, "other.test")));
+        X509Certificate certificate = TestCertificate.root("site.test", names).certificate();
+        assertThat(CertificateNames.covers(certificate, "other.test")).isTrue();
+        assertThat(CertificateNames.covers(certificate, "site.test")).isFalse();
+        assertThat(CertificateNames.coversWithCommonName(certificate, "site.test")).isTrue();
     }
 
     @Test

@@ -133,7 +133,8 @@ final class CheckTlsTest {
                 null,
                 false,
                 false,
-                Integer.MAX_VALUE);
+                Integer.MAX_VALUE,
+                false);
     }
 
     private static String file(String name) {

@@ -118,7 +118,8 @@ final class LoadedTlsContextsTest {
                         null,
                         false,
                         false,
-                        Integer.MAX_VALUE);
+                        Integer.MAX_VALUE,
+                        false);
         LoadedTlsContexts contexts =
                 LoadedTlsContexts.load(List.of(bind), List.of(target(authority)));
         TestCertificate proof = TestCertificate.root("proof");
@@ -266,7 +267,8 @@ final class LoadedTlsContextsTest {
                 null,
                 false,
                 false,
-                Integer.MAX_VALUE);
+                Integer.MAX_VALUE,
+                false);
     }
 
     private static TlsClient unverified() {
@@ -290,7 +292,8 @@ final class LoadedTlsContextsTest {
                 null,
                 false,
                 false,
-                Integer.MAX_VALUE);
+                Integer.MAX_VALUE,
+                false);
     }
 
     private static Server target(TlsClient tls) {

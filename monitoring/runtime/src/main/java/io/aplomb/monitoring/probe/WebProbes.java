@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 /** Monitors for HTTP pages and TLS certificates. */
 final class WebProbes {
 
+    /** The alternative names dNSName and iPAddress (RFC 5280, section 4.2.1.6). */
+    private static final Set<Object> HOST_NAME_TYPES = Set.of(2, 7);
+
     private static final int HTTP = 80;
     private static final int HTTPS = 443;
 
@@ -178,9 +181,12 @@ final class WebProbes {
         Collection<List<?>> names = certificate.getSubjectAlternativeNames();
         if (names == null) {
             String subject = certificate.getSubjectX500Principal().getName();
-            return Arrays.stream(subject.split(",")).anyMatch(each -> isName(each, "CN=" + host));
+            // A comma after a backslash is part of a value (RFC 4514, section 2.4).
+            return Arrays.stream(subject.split("(?<!\\\\),"))
+                    .anyMatch(each -> isName(each, "CN=" + host));
         }
         return names.stream()
+                .filter(name -> HOST_NAME_TYPES.contains(name.getFirst()))
                 .map(name -> name.get(1).toString())
                 .anyMatch(name -> isName(name, host) || isName(name, wildcardFor(host)));
     }

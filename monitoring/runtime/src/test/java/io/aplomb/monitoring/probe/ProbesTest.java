@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.monitoring.probe.Probe.InvalidArgumentsException;
 import io.aplomb.monitoring.probe.Probe.Result;
+import io.aplomb.testkit.NamedTlsServer;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.ScriptedServer;
@@ -25,6 +26,8 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests of each probe against a healthy and an unhealthy server. */
 final class ProbesTest {
@@ -256,6 +259,17 @@ final class ProbesTest {
             assertBad(runProbe(line + "30", HOST), "certificate expires at ");
         } finally {
             server.destroy();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"dns:localhost, 0", "dns:other.test, 1", "email:localhost, 1"})
+    void certificate_matchesByItsHostNamesOnly(
+            String alternativeName, int exit, @TempDir Path files) throws Exception {
+        try (NamedTlsServer server =
+                new NamedTlsServer(files, alternativeName, NamedTlsServer.HTTP_OK)) {
+            assertThat(runProbe("sslcert.monitor -d 1 -p " + server.port(), "localhost").exit())
+                    .isEqualTo(exit);
         }
     }
 

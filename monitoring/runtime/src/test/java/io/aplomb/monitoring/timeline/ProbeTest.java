@@ -5,11 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.monitoring.timeline.ProbeSeries.Attempt;
 import io.aplomb.monitoring.timeline.ProbeSeries.Transition;
+import io.aplomb.testkit.NamedTlsServer;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedServer;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ProbeTest {
 
@@ -92,6 +98,24 @@ class ProbeTest {
         assertThat(answered("")).hasValue("closed without an answer");
         ProbeTarget nobody = ProbeTarget.parse("127.0.0.1:" + Ports.free());
         assertThat(nobody.probe(1_000)).hasValue("Connection refused");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"dns:localhost, true", "dns:other.test, false"})
+    void https_needsACertificateForTheHost(
+            String alternativeName, boolean accepted, @TempDir Path files) throws Exception {
+        SSLContext usual = SSLContext.getDefault();
+        try (NamedTlsServer server =
+                new NamedTlsServer(files, alternativeName, NamedTlsServer.HTTP_OK)) {
+            SSLContext.setDefault(server.context());
+            assertThat(
+                            ProbeTarget.parse("https://localhost:" + server.port())
+                                    .probe(10_000)
+                                    .isEmpty())
+                    .isEqualTo(accepted);
+        } finally {
+            SSLContext.setDefault(usual);
+        }
     }
 
     private static Optional<String> answered(String answer) {

@@ -37,6 +37,7 @@ final class ServerTlsParameters {
                 "verify-depth",
                 (line, server) ->
                         server.tls.maxDepth = line.integer("a depth", 0, Integer.MAX_VALUE));
+        registry.on("verify-strict-names", (line, server) -> server.tls.strictNames = true);
         registry.on("no-verifyhost", (line, server) -> server.tls.verifyHost = null);
         registry.on(
                 "sni",

@@ -35,6 +35,7 @@ final class TlsClientDraft {
     @Nullable String minVersion;
     @Nullable String maxVersion;
     boolean noReuse;
+    boolean strictNames;
     int maxDepth = TlsServer.ClientVerification.ANY_DEPTH;
 
     /** Null to follow {@code ssl-default-server-options}. */
@@ -61,6 +62,7 @@ final class TlsClientDraft {
         copy.maxVersion = maxVersion;
         copy.noReuse = noReuse;
         copy.maxDepth = maxDepth;
+        copy.strictNames = strictNames;
         return copy;
     }
 
@@ -86,6 +88,7 @@ final class TlsClientDraft {
                 maxVersion == null ? defaults.serverMaxVersion() : maxVersion,
                 noReuse,
                 noTickets == null ? defaults.serverFlags().contains("no-tls-tickets") : noTickets,
-                maxDepth);
+                maxDepth,
+                strictNames);
     }
 }

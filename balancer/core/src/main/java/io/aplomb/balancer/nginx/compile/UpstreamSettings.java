@@ -264,7 +264,7 @@ record UpstreamSettings(
                                                     "no CA is configured for server certificates",
                                                     "write: proxy_ssl_trusted_certificate FILE;"));
             options.addAll(List.of("verify", "required", "ca-file", authority.text()));
-            options.addAll(List.of("verifyhost", name));
+            options.addAll(List.of("verifyhost", name, "verify-strict-names"));
             options.addAll(
                     List.of(
                             "verify-depth",
