@@ -14,7 +14,7 @@ public final class AppendedFiles {
     private static final int FLAGS = 01 | 0100 | 0400 | 02000 | 02000000;
 
     private static final int O_NONBLOCK = 04000;
-    private static final int O_NOFOLLOW =
+    static final int O_NOFOLLOW =
             System.getProperty("os.arch").matches("aarch64|ppc64.*") ? 0100000 : 0400000;
     private static final int MODE = 0644;
     private static final int PRIVATE_MODE = 0600;

@@ -170,6 +170,11 @@ public final class Descriptors {
         return open(path, O_PATH);
     }
 
+    /** Like {@link #openPath}, but if the last component is a symbolic link, refers to the link. */
+    public static int openPathNoFollow(String path) throws SystemCallException {
+        return open(path, O_PATH | AppendedFiles.O_NOFOLLOW);
+    }
+
     private static int open(String path, int direction) throws SystemCallException {
         return Libc.call(
                 "open " + path,

@@ -1,19 +1,20 @@
 package io.aplomb.host.file;
 
 import io.aplomb.linux.Descriptors;
+import io.aplomb.linux.SystemCallException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * A reference to a file that this process has just created, in a directory that another user may be
- * able to modify. That user could replace the file by a link, and so direct a later {@code chown},
- * {@code chmod} or {@code open} to any other file. Operations on {@link #path} cannot be
- * redirected.
+ * A reference to a file in a directory that another user may be able to modify. That user could
+ * replace the file by a link, and so direct a later {@code chown}, {@code chmod} or {@code open} to
+ * any other file. Operations on {@link #path} cannot be redirected.
  */
 public final class PinnedFile implements Closeable {
     private static final String IDENTITY = "unix:dev,ino,nlink";
@@ -25,7 +26,7 @@ public final class PinnedFile implements Closeable {
     }
 
     /**
-     * Pins a file without opening it for reading or writing.
+     * Pins a file that this process has just created, without opening it for reading or writing.
      *
      * @throws IOException if it does not exist, or is a symbolic link or one of several hard links
      */
@@ -41,6 +42,38 @@ public final class PinnedFile implements Closeable {
         } catch (IOException refused) {
             pinned.close();
             throw refused;
+        }
+    }
+
+    /**
+     * Pins a file below a trusted directory, without opening it or following any symbolic link. If
+     * the file itself is a link, the link is pinned.
+     *
+     * @throws NoSuchFileException if it does not exist
+     * @throws IOException also if the way leads through a link, or has {@code ..}
+     */
+    public static PinnedFile beneath(Path directory, Path relative) throws IOException {
+        try {
+            PinnedFile current = new PinnedFile(Descriptors.openPath(directory.toString()));
+            for (Path name : relative) {
+                try (PinnedFile parent = current) {
+                    if (name.toString().equals("..")) {
+                        throw new FileSystemException(
+                                relative.toString(), null, "is outside " + directory);
+                    }
+                    String entry = parent.path() + "/./" + name;
+                    current = new PinnedFile(Descriptors.openPathNoFollow(entry));
+                }
+            }
+            return current;
+        } catch (SystemCallException refused) {
+            String file = directory.resolve(relative).toString();
+            throw refused.errno() == SystemCallException.ENOENT
+                    ? new NoSuchFileException(file)
+                    : new IOException(
+                            "cannot reach %s without following a link: %s"
+                                    .formatted(file, refused.getMessage()),
+                            refused);
         }
     }
 
