@@ -2,10 +2,13 @@ package io.aplomb.storage.program;
 
 import io.aplomb.host.process.ProcessRunner;
 import io.aplomb.linux.ProcessTable;
+import io.aplomb.linux.Processes;
 import io.aplomb.linux.RunningProcess;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +26,7 @@ public enum Program {
     CHATTR("chattr", "e2fsprogs"),
     DRBDADM("drbdadm", "drbd-utils"),
     DRBDSETUP("drbdsetup", "drbd-utils"),
+    FIND("find", "findutils"),
     SH("sh", "dash"),
     UMOUNT("umount", "mount"),
     SYSTEMCTL("systemctl", "systemd");
@@ -69,6 +73,11 @@ public enum Program {
      */
     public ProcessRunner.Result attempt(List<String> arguments)
             throws IOException, InterruptedException {
+        return attempt(arguments, TIMEOUT_S);
+    }
+
+    private ProcessRunner.Result attempt(List<String> arguments, long timeoutS)
+            throws IOException, InterruptedException {
         Path path = path().orElseThrow(() -> new IOException(notInstalled()));
         ProcessRunner.Result result =
                 new ProcessRunner(
@@ -77,16 +86,21 @@ public enum Program {
                         .environment(ENVIRONMENT)
                         .directory("/")
                         .capture(MAX_OUTPUT_BYTES)
-                        .run(TIMEOUT_S, TimeUnit.SECONDS);
+                        .run(timeoutS, TimeUnit.SECONDS);
         if (result.timedOut()) {
-            throw new IOException("%s did not finish within %d s".formatted(file, TIMEOUT_S));
+            throw new IOException("%s did not finish within %d s".formatted(file, timeoutS));
         }
         return result;
     }
 
     /** Runs the program, and throws its message if it fails. */
     public void run(String... arguments) throws IOException, InterruptedException {
-        ProcessRunner.Result result = attempt(List.of(arguments));
+        run(Duration.ofSeconds(TIMEOUT_S), arguments);
+    }
+
+    /** Like {@link #run(String...)}, with another time limit. */
+    public void run(Duration limit, String... arguments) throws IOException, InterruptedException {
+        ProcessRunner.Result result = attempt(List.of(arguments), limit.toSeconds());
         if (result.status() != 0) {
             String message = (result.errors() + result.output()).strip();
             throw new IOException(
@@ -96,15 +110,35 @@ public enum Program {
         }
     }
 
-    /** Returns the process in a PID file, if it is alive and has that name. */
+    /** Returns the process in a PID file, if it is alive, has that name and {@link #isOwn}. */
     public static Optional<RunningProcess> process(Path pidFile, String name) {
         try {
-            int pid = Integer.parseInt(Files.readString(pidFile).strip());
-            return ProcessTable.running(pid)
-                    .flatMap(_ -> ProcessTable.find(pid))
-                    .filter(each -> each.name().equals(name));
+            return process(Integer.parseInt(Files.readString(pidFile).strip()), name);
         } catch (IOException | NumberFormatException _) {
             return Optional.empty();
+        }
+    }
+
+    private static Optional<RunningProcess> process(int pid, String name) {
+        return ProcessTable.find(pid).filter(each -> each.name().equals(name) && isOwn(pid));
+    }
+
+    /** Returns the processes with a name for which {@link #isOwn} holds. */
+    public static List<RunningProcess> processes(String name) throws IOException {
+        return ProcessTable.pids().stream().flatMap(pid -> process(pid, name).stream()).toList();
+    }
+
+    /**
+     * Returns whether a process has the daemon's real user ID. Any user can imitate a name or a
+     * command line.
+     */
+    public static boolean isOwn(int pid) {
+        try {
+            return Files.readString(
+                            Path.of("/proc/" + pid + "/status"), StandardCharsets.ISO_8859_1)
+                    .contains("\nUid:\t" + Processes.getuid() + '\t');
+        } catch (IOException _) {
+            return false; // the process has exited
         }
     }
 }

@@ -3,6 +3,7 @@ package io.aplomb.storage.rsync;
 import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.cluster.agent.Mounts;
 import io.aplomb.storage.mirror.Mark;
+import io.aplomb.storage.program.FixedPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,11 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param mark null if it has none
  */
 record DirectoryInspection(boolean hasFiles, @Nullable Mark mark) {
-
-    /** The permission to write, for the group or for all. */
-    private static final int OTHERS_WRITE = 0022;
-
-    private static final int STICKY = 01000;
 
     /**
      * Examines a directory without changing it.
@@ -37,29 +33,10 @@ record DirectoryInspection(boolean hasFiles, @Nullable Mark mark) {
         if (paths.state().toAbsolutePath().startsWith(path) || paths.run().startsWith(path)) {
             throw new IOException(path + " contains the cluster's own files");
         }
-        requireFixed(path);
+        FixedPath.require(path);
         requireOneFileSystem(path);
         MirrorDirectory directory = new MirrorDirectory(path);
         return new DirectoryInspection(directory.hasFiles(), directory.mark().orElse(null));
-    }
-
-    /** Whoever can replace the directory by a link could direct root's rsync to any other. */
-    private static void requireFixed(Path path) throws IOException {
-        for (Path child = path; child.getParent() != null; child = child.getParent()) {
-            Path parent = child.getParent();
-            int mode = (int) Files.getAttribute(parent, "unix:mode");
-            boolean guarded =
-                    (mode & OTHERS_WRITE) == 0 || ((mode & STICKY) != 0 && isOwnedByRoot(child));
-            if (!guarded || !isOwnedByRoot(parent)) {
-                throw new IOException(
-                        "a user other than root can rename %s; mirror %s instead"
-                                .formatted(child, parent));
-            }
-        }
-    }
-
-    private static boolean isOwnedByRoot(Path path) throws IOException {
-        return (int) Files.getAttribute(path, "unix:uid") == 0;
     }
 
     /** A switchover could not make another mount read-only, and its disk has no mark. */

@@ -2,15 +2,20 @@ package io.aplomb.storage.rsync;
 
 import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.file.AtomicFile;
+import io.aplomb.host.file.PinnedFile;
 import io.aplomb.storage.mirror.Mark;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -21,6 +26,8 @@ record MirrorDirectory(Path path) {
 
     static final String METADATA = ".aplomb-mirror";
 
+    private static final String MARK = "mark.json";
+
     /** A time that only a file system with nanosecond resolution can store. */
     private static final Instant PRECISE_TIME = Instant.ofEpochSecond(1_700_000_001, 123_456_789);
 
@@ -28,37 +35,58 @@ record MirrorDirectory(Path path) {
         return path.resolve(METADATA);
     }
 
-    private Path markFile() {
-        return metadata().resolve("mark.json");
-    }
-
     /**
      * Returns the mark, or empty if there is none. One that another user has made does not count.
      */
     Optional<Mark> mark() throws IOException {
-        if (!hasMetadata() || !Files.exists(markFile())) {
+        try (PinnedFile metadata = pinMetadata()) {
+            return isOwn(metadata)
+                    ? Optional.of(
+                            PlatformJson.read(
+                                    Files.readString(metadata.path().resolve(MARK)), Mark.class))
+                    : Optional.empty();
+        } catch (NoSuchFileException _) {
             return Optional.empty();
         }
-        return Optional.of(PlatformJson.read(Files.readString(markFile()), Mark.class));
     }
 
-    private boolean hasMetadata() throws IOException {
-        return Files.isDirectory(metadata(), LinkOption.NOFOLLOW_LINKS)
-                && Files.getOwner(metadata(), LinkOption.NOFOLLOW_LINKS)
-                        .equals(Files.getOwner(Path.of("/proc/self")));
+    /** The owner of the directory can rename the subdirectory, and put another in its place. */
+    private PinnedFile pinMetadata() throws IOException {
+        return PinnedFile.beneath(path, Path.of(METADATA));
     }
 
-    void write(Mark mark) throws IOException {
-        if (!hasMetadata()) {
+    private static boolean isOwn(PinnedFile metadata) throws IOException {
+        PosixFileAttributes found =
+                Files.readAttributes(metadata.path(), PosixFileAttributes.class);
+        return found.isDirectory()
+                && found.owner().equals(Files.getOwner(Path.of("/proc/self")))
+                && !found.permissions().contains(PosixFilePermission.GROUP_WRITE)
+                && !found.permissions().contains(PosixFilePermission.OTHERS_WRITE);
+    }
+
+    private PinnedFile createMetadata() throws IOException {
+        if (!Files.exists(metadata(), LinkOption.NOFOLLOW_LINKS)) {
             Files.createDirectory(
                     metadata(),
                     PosixFilePermissions.asFileAttribute(
                             PosixFilePermissions.fromString("rwx------")));
         }
-        AtomicFile.write(
-                markFile(),
-                PlatformJson.write(mark).getBytes(StandardCharsets.UTF_8),
-                AtomicFile.Mode.PRIVATE);
+        PinnedFile metadata = pinMetadata();
+        if (!isOwn(metadata)) {
+            metadata.close();
+            throw new IOException(
+                    metadata() + " is not a directory that only root can change; remove it");
+        }
+        return metadata;
+    }
+
+    void write(Mark mark) throws IOException {
+        try (PinnedFile metadata = createMetadata()) {
+            AtomicFile.write(
+                    metadata.path().resolve(MARK),
+                    PlatformJson.write(mark).getBytes(StandardCharsets.UTF_8),
+                    AtomicFile.Mode.PRIVATE);
+        }
     }
 
     /**
@@ -68,12 +96,24 @@ record MirrorDirectory(Path path) {
      */
     void initialize(Mark mark) throws IOException {
         write(mark);
-        Files.setLastModifiedTime(markFile(), FileTime.from(PRECISE_TIME));
-        if (!Files.getLastModifiedTime(markFile()).toInstant().equals(PRECISE_TIME)) {
-            Files.delete(markFile());
-            throw new IOException(
-                    "the file system of %s does not store times in nanoseconds".formatted(path));
+        try (PinnedFile metadata = createMetadata()) {
+            Path file =
+                    Files.setLastModifiedTime(
+                            metadata.path().resolve(MARK), FileTime.from(PRECISE_TIME));
+            if (!Files.getLastModifiedTime(file).toInstant().equals(PRECISE_TIME)) {
+                Files.delete(file);
+                throw new IOException(
+                        "the file system of %s does not store times in nanoseconds"
+                                .formatted(path));
+            }
         }
+    }
+
+    /** Implements {@link KeptFiles#list}. There are none without a mark. */
+    KeptFiles.Listing listKept(String part) throws IOException {
+        return mark().isPresent()
+                ? new KeptFiles(metadata()).list(part)
+                : new KeptFiles.Listing(List.of(), 0);
     }
 
     /** Returns whether the directory has anything but the metadata and an empty lost+found. */

@@ -224,7 +224,7 @@ final class MirrorMember {
                     new Copier(
                             store,
                             due.get(),
-                            new MirrorDirectory(protection.writable()),
+                            new MirrorDirectory(protection.view()),
                             streams,
                             files,
                             catchUp);
@@ -311,7 +311,10 @@ final class MirrorMember {
         if (!id.equals(copyId)) {
             copy.cancel(true);
             copyId = id;
-            copy = new FutureTask<>(new DrillCopy(directory.path(), files.paths())::create);
+            copy =
+                    new FutureTask<>(
+                            new DrillCopy(directory.path(), files.staging(), files.paths())
+                                    ::create);
             Thread _ = Thread.ofPlatform().daemon().name("mirror-drill").start(copy);
         }
         if (copy.state() == Future.State.FAILED) {
@@ -323,7 +326,7 @@ final class MirrorMember {
     /** Implements {@link MirrorClient#removeCopy}. */
     synchronized void removeCopy() throws IOException, InterruptedException {
         copy.cancel(true);
-        new DrillCopy(directory.path(), files.paths()).remove();
+        new DrillCopy(directory.path(), files.staging(), files.paths()).remove();
     }
 
     /**
@@ -349,16 +352,17 @@ final class MirrorMember {
         }
         new RsyncServer.Greeting(mirror.epoch(), refusal).send(socket);
         if (refusal.isEmpty()) {
-            if (base.isPresent()) {
-                changesSince(base.get()).send(socket);
+            try (TreeView view = TreeView.open(directory.path(), files.staging(), files.paths())) {
+                if (base.isPresent()) {
+                    changesSince(view.path(), base.get()).send(socket);
+                }
+                RsyncServer.serve(socket, directory.path(), view, files.staging());
             }
-            RsyncServer.serve(socket, directory.path(), files.staging(), files.paths());
         }
     }
 
-    private Changes changesSince(String base) throws IOException, InterruptedException {
-        TreeListing listing =
-                TreeListing.of(directory.path(), Optional.ofNullable(listings.get(base)));
+    private Changes changesSince(Path root, String base) throws IOException, InterruptedException {
+        TreeListing listing = TreeListing.of(root, Optional.ofNullable(listings.get(base)));
         String id = UUID.randomUUID().toString();
         boolean _ = listings.keySet().retainAll(Set.of(base));
         listings.put(id, listing);

@@ -225,6 +225,7 @@ public final class Mirrors implements AutoCloseable {
                             store(name), files, known.streams(), () -> known.mayWrite(name));
             members.put(name, member);
             member.start();
+            TreeView.closeAbandoned(files.staging(), files.paths());
         }
     }
 
@@ -248,6 +249,7 @@ public final class Mirrors implements AutoCloseable {
                 protection.disable();
             }
         }
+        TreeView.closeAbandoned(files.staging(), files.paths());
         boolean _ = Files.deleteIfExists(files.promoted());
         boolean _ = Files.deleteIfExists(files.started());
     }
@@ -302,8 +304,7 @@ public final class Mirrors implements AutoCloseable {
                     case MirrorClient.COPY -> member(subject).copy(request.get(2));
                     case MirrorClient.REMOVE_COPY -> removeCopy(subject);
                     case MirrorClient.KEPT ->
-                            new KeptFiles(new MirrorDirectory(Path.of(subject)).metadata())
-                                    .list(request.get(2));
+                            new MirrorDirectory(Path.of(subject)).listKept(request.get(2));
                     default -> throw new IOException("unknown request: " + request.getFirst());
                 });
     }

@@ -2,13 +2,13 @@ package io.aplomb.storage.rsync;
 
 import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.host.control.PlatformJson;
-import io.aplomb.host.file.AtomicFile;
 import io.aplomb.linux.ProcessTable;
+import io.aplomb.storage.program.Program;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.slf4j.Logger;
@@ -26,7 +26,7 @@ final class RsyncServer {
     static final int TIMEOUT_S = 900;
 
     private static final Logger LOG = LoggerFactory.getLogger(RsyncServer.class);
-    private static final String CONFIGURATION = "aplomb-mirror.conf";
+    private static final String CONFIGURATION = "-aplomb-mirror.conf";
 
     private RsyncServer() {}
 
@@ -48,9 +48,13 @@ final class RsyncServer {
         }
     }
 
-    /** Serves a directory until the peer has finished, with a configuration file in staging. */
-    static void serve(Socket socket, Path directory, Path staging, AgentPaths paths)
+    /**
+     * Serves a directory through a view of it until the peer has finished, with a configuration
+     * file in staging.
+     */
+    static void serve(Socket socket, Path directory, TreeView view, Path staging)
             throws IOException, InterruptedException {
+        AgentPaths paths = view.paths();
         String text =
                 """
                 log file = /dev/null
@@ -65,15 +69,16 @@ final class RsyncServer {
                 munge symlinks = no
                 timeout = %d
                 """
-                        .formatted(MODULE, directory, TIMEOUT_S);
-        Path file = staging.resolve(CONFIGURATION);
-        AtomicFile.write(
-                file,
-                text.getBytes(StandardCharsets.UTF_8),
-                AtomicFile.Mode.PRIVATE,
-                AtomicFile.Option.NO_SYNC);
+                        .formatted(MODULE, view.path(), TIMEOUT_S);
+        Path file = Files.writeString(Files.createTempFile(staging, "", CONFIGURATION), text);
+        // The descriptor keeps the directory's own mount busy, so that whoever unmounts the file
+        // system finds rsync. The view alone would let that succeed while the disk is in use.
         List<String> command =
                 List.of(
+                        "/bin/sh",
+                        "-c",
+                        "exec \"$@\" 9<\"$0\"",
+                        directory.toString(),
                         RsyncClient.program(paths),
                         "--server",
                         "--daemon",
@@ -81,12 +86,15 @@ final class RsyncServer {
                         ".");
         try (Tunnel tunnel = new Tunnel(socket, command, paths)) {
             int _ = tunnel.await(line -> LOG.debug("{}", line));
+        } finally {
+            Files.delete(file);
         }
     }
 
     static boolean isServer(int pid) {
-        return ProcessTable.find(pid).stream()
-                .flatMap(process -> process.commandLine().stream())
-                .anyMatch(argument -> argument.endsWith("/" + CONFIGURATION));
+        return Program.isOwn(pid)
+                && ProcessTable.find(pid).stream()
+                        .flatMap(process -> process.commandLine().stream())
+                        .anyMatch(argument -> argument.endsWith(CONFIGURATION));
     }
 }

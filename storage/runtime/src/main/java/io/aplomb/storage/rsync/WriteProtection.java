@@ -2,28 +2,17 @@ package io.aplomb.storage.rsync;
 
 import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.cluster.agent.Mounts;
-import io.aplomb.host.process.ProcessRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /**
- * A read-only bind mount of a directory on itself, and a writable one that only the daemon can
- * reach. The mount table is its only state. Thread-safe.
+ * A read-only bind mount of a directory on itself, and a writable {@link TreeView} of it. The mount
+ * table is its only state. Thread-safe.
  *
  * @param staging an existing private directory for the mount points
  */
 record WriteProtection(Path directory, Path staging, AgentPaths paths) {
-
-    private static final int TIMEOUT_S = 60;
-    private static final int MESSAGE_BYTES = 1000;
-
-    /** The mount is private, or the one that covers the directory would also cover it. */
-    private static final String MOUNT_WRITABLE =
-            "mount --bind \"$1\" \"$2\" && mount --make-private \"$2\"";
 
     /**
      * Other mount namespaces, such as those of systemd's services, receive a new mount but not a
@@ -39,7 +28,12 @@ record WriteProtection(Path directory, Path staging, AgentPaths paths) {
             """;
 
     /** Returns the path under which the daemon can write to the protected directory. */
-    Path writable() {
+    Path view() throws IOException, InterruptedException {
+        new TreeView(writable(), paths).restrict();
+        return writable();
+    }
+
+    private Path writable() {
         return staging.resolve("writable");
     }
 
@@ -75,7 +69,7 @@ record WriteProtection(Path directory, Path staging, AgentPaths paths) {
 
         Files.createDirectories(writable());
         Files.createDirectories(staging.resolve("read-only"));
-        run(MOUNT_WRITABLE);
+        run(TreeView.MOUNT);
         run(MOUNT_READ_ONLY);
     }
 
@@ -89,24 +83,6 @@ record WriteProtection(Path directory, Path staging, AgentPaths paths) {
     }
 
     private void run(String script) throws IOException, InterruptedException {
-        List<String> command =
-                List.of(
-                        "/bin/sh",
-                        "-c",
-                        script,
-                        "sh",
-                        directory.toString(),
-                        writable().toString(),
-                        staging.resolve("read-only").toString());
-        ProcessRunner.Result result =
-                new ProcessRunner(command)
-                        .addEnvironment(Map.of("PATH", paths.searchPath()))
-                        .captureMerged(MESSAGE_BYTES)
-                        .run(TIMEOUT_S, TimeUnit.SECONDS);
-        if (result.status() != 0) {
-            throw new IOException(
-                    "cannot change the write protection of %s: %s"
-                            .formatted(directory, result.output().strip()));
-        }
+        TreeView.run(paths, script, directory, writable(), staging.resolve("read-only"));
     }
 }

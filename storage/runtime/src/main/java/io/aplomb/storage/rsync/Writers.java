@@ -32,7 +32,7 @@ final class Writers {
                             .or(() -> written(process.resolve("fd"), directory))
                             .or(() -> written(process.resolve("map_files"), directory));
             Optional<ProcessStatus> status = use.flatMap(_ -> ProcessTable.running(pid));
-            // The rsync that serves a run works in the directory, and only reads.
+            // The rsync that serves a run has the directory open, and only reads.
             if (status.isPresent() && !RsyncServer.isServer(pid)) {
                 found.add(
                         "%s (process %d) %s"

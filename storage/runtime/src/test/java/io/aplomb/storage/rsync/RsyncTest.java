@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.storage.mirror.End;
+import io.aplomb.storage.mirror.Mark;
 import io.aplomb.storage.mirror.Mirror;
 import io.aplomb.storage.mirror.MirrorSettings;
 import io.aplomb.storage.mirror.Run;
@@ -54,34 +55,44 @@ class RsyncTest {
 
     private RsyncReport pull(String... options) throws Exception {
         AgentPaths paths = AgentPaths.of("a", staging);
-        try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Thread _ =
+        try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                TreeView destination = TreeView.open(target, staging, paths)) {
+            Thread server =
                     Thread.ofVirtual()
                             .start(
                                     new FutureTask<>(
                                             () -> {
-                                                try (Socket socket = listener.accept()) {
+                                                try (Socket socket = listener.accept();
+                                                        TreeView view =
+                                                                TreeView.open(
+                                                                        source, staging, paths)) {
                                                     new RsyncServer.Greeting(sourceEpoch, "")
                                                             .send(socket);
                                                     if (changes.isPresent()) {
                                                         changes.get().send(socket);
                                                     }
                                                     RsyncServer.serve(
-                                                            socket, source, staging, paths);
+                                                            socket, source, view, staging);
                                                 }
                                                 return null;
                                             }));
-            return new RsyncClient(
-                            (_, _) ->
-                                    new Socket(listener.getInetAddress(), listener.getLocalPort()),
-                            paths)
-                    .pull(
-                            new MirrorStore.View(1, MIRROR, Map.of("a", 1L)),
-                            new Run(new Mirror.Receiver("b", 1), 1, 0, false),
-                            List.of(options),
-                            target,
-                            changes.map(_ -> new RsyncClient.Since("", staging.resolve("list"))))
-                    .report();
+            try {
+                return new RsyncClient(
+                                (_, _) ->
+                                        new Socket(
+                                                listener.getInetAddress(), listener.getLocalPort()),
+                                paths)
+                        .pull(
+                                new MirrorStore.View(1, MIRROR, Map.of("a", 1L)),
+                                new Run(new Mirror.Receiver("b", 1), 1, 0, false),
+                                List.of(options),
+                                destination.path(),
+                                changes.map(
+                                        _ -> new RsyncClient.Since("", staging.resolve("list"))))
+                        .report();
+            } finally {
+                server.join();
+            }
         }
     }
 
@@ -140,6 +151,86 @@ class RsyncTest {
         pull("--delete", "--max-delete=0");
 
         assertThat(TreeListing.of(target, Optional.empty()).digest()).isEqualTo(after.digest());
+    }
+
+    @Test
+    void links_arriveAsLinks() throws Exception {
+        Files.createSymbolicLink(source.resolve("out"), Path.of("/etc"));
+        Files.createSymbolicLink(source.resolve("in"), Path.of("sub/one"));
+
+        pull();
+
+        assertThat(Files.readSymbolicLink(target.resolve("out"))).isEqualTo(Path.of("/etc"));
+        assertThat(target.resolve("in")).isSymbolicLink().hasContent("1");
+        assertThat(staging).as("no view remains").isEmptyDirectory();
+    }
+
+    /** With this option, rsync does what it would do if a link appeared in the midst of a run. */
+    @Test
+    void linkInTheTarget_leadsRsyncNowhere() throws Exception {
+        Path other = Files.createDirectory(target.resolve("other"));
+        Files.createSymbolicLink(target.resolve("sub"), Path.of("other"));
+
+        pull("--keep-dirlinks");
+
+        assertThat(other).isEmptyDirectory();
+    }
+
+    @Test
+    void linkInTheSource_leadsRsyncNowhere() throws Exception {
+        Files.createSymbolicLink(source.resolve("stolen"), Path.of("sub/one"));
+
+        assertThatThrownBy(() -> pull("--copy-links")).isInstanceOf(IOException.class);
+
+        assertThat(target.resolve("stolen")).doesNotExist();
+    }
+
+    @Test
+    void writeProtection_followsLinksForReadersButNotForTheDaemon() throws Exception {
+        Files.createSymbolicLink(source.resolve("link"), Path.of("sub/one"));
+        WriteProtection protection =
+                new WriteProtection(source, staging, AgentPaths.of("a", staging));
+        try {
+            protection.enable();
+            Path view = protection.view();
+            assertThat(source.resolve("link")).hasContent("1");
+            Files.writeString(view.resolve("sub/one"), "2");
+            assertThatThrownBy(() -> Files.writeString(view.resolve("link"), "3"))
+                    .hasMessageContaining("symbolic link");
+        } finally {
+            protection.disable();
+        }
+    }
+
+    @Test
+    void drillCopy_hasTheOwnersAndLinks_andLeavesNothingBehind() throws Exception {
+        Path original = source.resolve("sub");
+        Files.setAttribute(original, "unix:uid", 65_534);
+        Files.createSymbolicLink(original.resolve("out"), target);
+        Path precious = Files.createFile(target.resolve("precious"));
+        DrillCopy drill = new DrillCopy(original, staging, AgentPaths.of("a", staging));
+
+        Path copy = drill.create();
+
+        assertThat(Files.getAttribute(copy, "unix:uid")).isEqualTo(65_534);
+        assertThat(copy.resolve("out")).isSymbolicLink();
+        drill.remove();
+        assertThat(FileTrees.children(source)).containsExactly(original);
+        assertThat(precious).exists();
+    }
+
+    @Test
+    void metadata_replacedByALink_isNeitherReadNorWritten() throws Exception {
+        Mark mark = Mark.of(MIRROR, MIRROR.source());
+        MirrorDirectory real = new MirrorDirectory(target);
+        real.initialize(mark);
+        Files.createSymbolicLink(source.resolve(MirrorDirectory.METADATA), real.metadata());
+        MirrorDirectory forged = new MirrorDirectory(source);
+
+        assertThat(forged.mark()).isEmpty();
+        assertThatThrownBy(() -> forged.write(Mark.of(MIRROR, MIRROR.target())))
+                .isInstanceOf(IOException.class);
+        assertThat(real.mark()).contains(mark);
     }
 
     @Test

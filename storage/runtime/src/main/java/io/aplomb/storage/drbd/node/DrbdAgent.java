@@ -16,9 +16,11 @@ import io.aplomb.storage.drbd.DrbdTransitions;
 import io.aplomb.storage.drbd.DrbdVolume;
 import io.aplomb.storage.drbd.host.DrbdDevice;
 import io.aplomb.storage.drbd.host.DrbdFiles;
+import io.aplomb.storage.program.FixedPath;
 import io.aplomb.storage.program.Program;
 import io.aplomb.storage.volume.node.ExportAgent;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -170,6 +172,9 @@ public final class DrbdAgent implements ResourceAgent {
     public ActionResult promote(AgentContext context) throws IOException, InterruptedException {
         List<String> service = service(context.call());
         DrbdDevice device = device(context.call());
+        if (!service.isEmpty()) {
+            FixedPath.require(Path.of(service.getFirst()));
+        }
         becomePrimary(device);
         if (!service.isEmpty()) {
             String _ = device.run("serve", service);

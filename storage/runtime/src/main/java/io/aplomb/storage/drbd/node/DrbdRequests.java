@@ -4,7 +4,9 @@ import io.aplomb.host.control.PlatformJson;
 import io.aplomb.storage.drbd.DeviceState;
 import io.aplomb.storage.drbd.host.DrbdDevice;
 import io.aplomb.storage.drbd.host.DrbdFiles;
+import io.aplomb.storage.program.FixedPath;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 
 /** One request of a {@link DrbdClient}, on the machine that it addresses. Not thread-safe. */
@@ -43,7 +45,10 @@ final class DrbdRequests {
             case GROW -> grow();
             case STOP -> device.run("stop");
             case DESTROY -> destroy();
-            case RELEASE -> device.run("release", arguments);
+            case RELEASE ->
+                    FixedPath.obstacle(Path.of(arguments.getFirst())).isPresent()
+                            ? ""
+                            : device.run("release", arguments);
         };
     }
 

@@ -14,6 +14,8 @@ owns_nfs() { [ -e "$nfs/$name.owner" ]; }
 has_threads() { [ -e $nfsd/threads ] && read -r threads <$nfsd/threads && [ "$threads" != 0 ]; }
 is_alive() { [ -e "$nfs/$1.pid" ] && read -r pid <"$nfs/$1.pid" && grep -qs "^[0-9]* ($1) [^Z]" "/proc/$pid/stat"; }
 
+root_runs() { for pid in $(pidof "$1"); do ! grep -qs '^Uid:[[:space:]]0[[:space:]]' "/proc/$pid/status" || return 0; done; return 1; }
+
 spawn() {
   is_alive "$1" && return
   setsid "$@" </dev/null >"$nfs/$1.log" 2>&1 &
@@ -22,7 +24,7 @@ spawn() {
 
 check_nfs() {
   need rpc.nfsd nfs-kernel-server
-  owns_nfs || ! { has_threads || pidof nfsdcld >/dev/null; } ||
+  owns_nfs || ! { has_threads || root_runs nfsdcld; } ||
     fail "another NFS server is running; run: systemctl disable --now nfs-server nfsdcld"
 }
 
@@ -40,7 +42,9 @@ mount_client_list() {
   fi
   chown 0:0 $nfs/clients
   chmod 700 $nfs/clients
-  find $nfs/clients -mindepth 1 -maxdepth 1 \( -type l -delete -o ! -user 0 -exec chown 0:0 {} + \)
+  # A file of another user may have a second name or be open, so it is replaced by a copy and never given to root.
+  find $nfs/clients -mindepth 1 -maxdepth 1 ! -type f -exec rm -rf --one-file-system {} +
+  find $nfs/clients -mindepth 1 -maxdepth 1 ! -user 0 -exec sh -ec 'install -m 600 "$1" "$1.new"; mv "$1.new" "$1"' sh {} \;
 }
 
 # DIRECTORY CLIENTS OPTIONS LEASE GRACE
