@@ -1,15 +1,18 @@
 package io.aplomb.platform.node;
 
+import io.aplomb.host.account.SystemAccount;
+import io.aplomb.host.file.PinnedFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -24,9 +27,9 @@ import java.util.concurrent.TimeoutException;
  * The files {@code .aplomb-drill-MACHINE} in the shared directory, to which a drill appends.
  * Thread-safe.
  *
- * <p>The applications own that directory, so links in it are never followed. A volume can block for
- * a long time, so all access is on one platform thread, and never on a carrier of the daemon's
- * virtual threads.
+ * <p>An application may own that directory, so the work is done as its owner, and only on regular
+ * files. A volume can block for a long time, so all access is on one platform thread, and never on
+ * a carrier of the daemon's virtual threads.
  */
 final class DrillLogs {
     private static final String PREFIX = ".aplomb-drill-";
@@ -63,12 +66,8 @@ final class DrillLogs {
                                                             directory.resolve(".."), "unix:dev"))) {
                                 throw new IOException(directory + " is not mounted");
                             }
-                            try (FileChannel channel =
-                                    FileChannel.open(
-                                            file,
-                                            StandardOpenOption.CREATE,
-                                            StandardOpenOption.APPEND,
-                                            LinkOption.NOFOLLOW_LINKS)) {
+                            SystemAccount owner = SystemAccount.controlling(directory);
+                            try (FileChannel channel = owner.call(() -> openForAppend(file))) {
                                 Channels.newOutputStream(channel)
                                         .write((line + "\n").getBytes(StandardCharsets.UTF_8));
                                 channel.force(true);
@@ -82,7 +81,10 @@ final class DrillLogs {
         Path file = file(directory, machine);
         return call(
                 () -> {
-                    try (InputStream in = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
+                    SystemAccount owner = SystemAccount.controlling(directory);
+                    try (InputStream in =
+                            Channels.newInputStream(
+                                    owner.call(() -> open(file, StandardOpenOption.READ)))) {
                         return new String(in.readNBytes(MAX_BYTES), StandardCharsets.UTF_8);
                     } catch (NoSuchFileException _) {
                         return "";
@@ -97,11 +99,37 @@ final class DrillLogs {
         String _ =
                 call(
                         () -> {
-                            if (Files.deleteIfExists(file) && !delete) {
-                                Files.createFile(file);
-                            }
+                            SystemAccount.controlling(directory)
+                                    .run(
+                                            () -> {
+                                                if (Files.deleteIfExists(file) && !delete) {
+                                                    Files.createFile(file);
+                                                }
+                                            });
                             return "";
                         });
+    }
+
+    private static FileChannel openForAppend(Path file) throws IOException {
+        try {
+            return open(file, StandardOpenOption.APPEND);
+        } catch (NoSuchFileException _) {
+            return FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.APPEND);
+        }
+    }
+
+    /** Opens an existing file, unless it is a link of either kind, a FIFO or a device. */
+    private static FileChannel open(Path file, StandardOpenOption option) throws IOException {
+        try (PinnedFile pinned =
+                PinnedFile.beneath(
+                        Objects.requireNonNull(file.getParent()),
+                        Objects.requireNonNull(file.getFileName()))) {
+            if (!Files.readAttributes(pinned.path(), "unix:isRegularFile,nlink")
+                    .equals(Map.of("isRegularFile", true, "nlink", 1))) {
+                throw new IOException(file + " is not a regular file with one name");
+            }
+            return FileChannel.open(pinned.path(), option);
+        }
     }
 
     private static Path file(Path directory, String machine) {

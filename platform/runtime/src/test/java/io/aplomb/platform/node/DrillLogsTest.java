@@ -3,9 +3,13 @@ package io.aplomb.platform.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aplomb.linux.Descriptors;
+import io.aplomb.testkit.RequiredPrivileges;
+import io.aplomb.testkit.SystemTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +42,34 @@ class DrillLogsTest {
         assertThatThrownBy(() -> logs.read(shared, "n1")).isInstanceOf(IOException.class);
         logs.clear(shared, "n1", false);
         assertThat(secret).hasContent("[7]");
+    }
+
+    @Test
+    void fifoOrHardLink_isRefusedAtOnce() throws Exception {
+        Descriptors.makePipe(shared.resolve(".aplomb-drill-n1").toString(), 0600);
+        Files.createLink(
+                shared.resolve(".aplomb-drill-n2"), Files.createFile(shared.resolve("other")));
+
+        for (String machine : List.of("n1", "n2")) {
+            assertThatThrownBy(() -> logs.append(shared, false, machine, "[1]"))
+                    .hasMessageContaining("not a regular file");
+            assertThatThrownBy(() -> logs.read(shared, machine))
+                    .hasMessageContaining("not a regular file");
+        }
+    }
+
+    @Test
+    @SystemTest
+    void directoryOfAnApplication_isWrittenAsItsAccount() throws Exception {
+        RequiredPrivileges.root();
+        Files.setAttribute(shared, "unix:uid", 65_534);
+
+        logs.append(shared, false, "n1", "[1]");
+        logs.append(shared, false, "n1", "[2]");
+
+        assertThat(Files.getAttribute(shared.resolve(".aplomb-drill-n1"), "unix:uid"))
+                .isEqualTo(65_534);
+        assertThat(logs.read(shared, "n1")).isEqualTo("[1]\n[2]\n");
     }
 
     @Test
