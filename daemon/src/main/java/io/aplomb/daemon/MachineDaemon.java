@@ -45,7 +45,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
     private final Components components;
     private final CacheReplication caches;
     private final Databases databases;
-    private final Volumes volumes = new Volumes();
+    private final Volumes volumes;
     private final DrbdVolumes drbd = new DrbdVolumes();
     private final Mirrors mirrors;
     private final Backups backups = new Backups();
@@ -81,6 +81,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
         // Agents call this executable to reach the cluster.
         Path launcher = Path.of(System.getProperty("aplomb.program", "aplomb"));
         this.databases = new Databases(state);
+        this.volumes = new Volumes(state);
         this.mirrors = new Mirrors(state);
         mirrors.protectSiteDirectories(this::hasNode);
         this.sites = new Sites(state);
@@ -111,6 +112,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
                         started ->
                                 databases.attach(started, new SiteGate(started, state)::database));
         cluster.lifecycle().followNodes(drbd::attach);
+        cluster.lifecycle().followNodes(_ -> volumes.refreshCertificates());
         volumes.start(cluster.lifecycle()::node, cluster.volumeServers());
         followSites(state, settings.name());
         followBackups(state, configuration);

@@ -17,7 +17,7 @@ public final class VolumeChecks {
     /**
      * Checks that the firewall of a Gluster server admits the other machines. These ports are not
      * among the {@link RequiredPorts}, which {@code aplomb system apply} opens to every sender,
-     * because Gluster gives its files to any client.
+     * because a volume without TLS gives its files to any client.
      */
     public static List<DetectedProblem> firewall(
             Firewall firewall, List<VolumeStatus> volumes, String machine) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.system.cluster.ClusterLab;
+import io.aplomb.system.storage.UnprivilegedUser;
 import io.aplomb.system.storage.VolumeLab;
 import io.aplomb.testkit.ProjectDirectory;
 import java.io.IOException;
@@ -60,15 +61,10 @@ class VolumeSoak {
      * Makes one machine's connections to another's brick fail at once. The cluster is unaffected.
      */
     private void cut(String from, String to, String volume) throws IOException {
-        String port =
-                lab.sh(
-                        to,
-                        "tr '\\0' '\\n' </proc/$(cat /run/gluster/vols/%s/*.pid)/cmdline | grep -A1 -x -- --brick-port | tail -1"
-                                .formatted(volume));
         lab.sh(
                 from,
                 "nft 'add table ip cut; add chain ip cut out { type filter hook output priority 0; }; add rule ip cut out ip daddr %s tcp dport %s reject with tcp reset'"
-                        .formatted(lab.cluster().machine(to).address(), port.strip()));
+                        .formatted(lab.cluster().machine(to).address(), lab.brickPort(to, volume)));
     }
 
     private void reconnect(String machine) throws IOException {
@@ -121,6 +117,7 @@ class VolumeSoak {
                 "glustervol1", "the files are healed", status -> status.state().equals("healthy"));
 
         oneSideIsRefusedAfterFix();
+        lab.volume("secure");
         assertThat(lab.volume("grow glustervol1 --arbiter witness"))
                 .contains("2 copies and an arbiter")
                 .doesNotContain("Warning");
@@ -147,13 +144,13 @@ class VolumeSoak {
     void scenario2_noCopyIsGoodDespiteTheArbiter_alertNamesTheFile() throws Exception {
         lab.sh("fs1", "echo text | dd of=%s/accused conv=fsync".formatted(MOUNT));
         String accuse =
-                "for i in 0 1; do setfattr -n trusted.afr.files-client-$i -v 0x0000000%d0000000000000000 /var/lib/aplomb/arbiters/files/accused; done";
+                "for i in 0 1; do setfattr -n trusted.afr.files-client-$i -v 0x0000000%d0000000000000000 /var/lib/aplomb/arbiters/files/brick/accused; done";
         String gfid =
                 lab.sh(
                         "fs1",
                         "getfattr --only-values --absolute-names -n glusterfs.gfid.string %s/accused | tr -d '\\0'"
                                 .formatted(MOUNT));
-        String entry = "/var/lib/aplomb/arbiters/files/.glusterfs/indices/xattrop/" + gfid;
+        String entry = "/var/lib/aplomb/arbiters/files/brick/.glusterfs/indices/xattrop/" + gfid;
         lab.sh("witness", accuse.formatted(1) + "; touch " + entry);
         long startNs = System.nanoTime();
         lab.awaitAlert("files", "/accused");
@@ -225,7 +222,7 @@ class VolumeSoak {
         lab.ask("pcs node unstandby fs1");
         reconnect("fs1");
         lab.volume("heal files");
-        assertThat(lab.sh("fs2", "ls %s/files/many".formatted(DISK)).lines()).hasSize(300);
+        assertThat(lab.sh("fs2", "ls %s/files/brick/many".formatted(DISK)).lines()).hasSize(300);
     }
 
     @Test
@@ -237,6 +234,13 @@ class VolumeSoak {
         awaitSuccess(
                 "client",
                 "nfs-cat 'nfs://192.168.1.12/files/nfs/passwd?version=4' | cmp - /etc/passwd");
+        for (String version : List.of("3", "4")) {
+            String list =
+                    "nfs-ls 'nfs://192.168.1.12/files/nfs?uid=1000&version=%s'".formatted(version);
+            assertThat(lab.sh("client", list)).contains("passwd");
+            assertThat(lab.trySh("client", UnprivilegedUser.AS_NOBODY + list).output())
+                    .doesNotContain("passwd");
+        }
         assertThat(lab.trySh("witness", "nfs-ls nfs://192.168.1.12/files").exitCode()).isNotZero();
     }
 
@@ -274,7 +278,7 @@ class VolumeSoak {
         assertThat(lab.volume("grow files --disk /srv/disk2"))
                 .contains("2 sets of 2 copies and an arbiter")
                 .containsPattern("[1-9]\\d* moved");
-        assertThat(lab.sh("fs2", "ls /srv/disk2/files")).contains("checked-");
-        lab.awaitFiles("fs2", DISK + "/files", "/srv/disk2/files");
+        assertThat(lab.sh("fs2", "ls /srv/disk2/files/brick")).contains("checked-");
+        lab.awaitFiles("fs2", VolumeLab.BRICK, "/srv/disk2/files/brick");
     }
 }

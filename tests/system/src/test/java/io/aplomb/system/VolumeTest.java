@@ -1,11 +1,13 @@
 package io.aplomb.system;
 
+import static io.aplomb.system.storage.VolumeLab.BRICK;
 import static io.aplomb.system.storage.VolumeLab.CREATE;
 import static io.aplomb.system.storage.VolumeLab.DISK;
 import static io.aplomb.system.storage.VolumeLab.MOUNT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.system.storage.FileChecker;
+import io.aplomb.system.storage.UnprivilegedUser;
 import io.aplomb.system.storage.VolumeLab;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,14 +25,19 @@ class VolumeTest {
                     .contains("2 copies and an arbiter", "Mounted at /srv/files on: fs1, fs2")
                     .containsPattern("witness .* arbiter +online")
                     .doesNotContain("Warning");
+            UnprivilegedUser user = new UnprivilegedUser(lab, "files", BRICK);
+            user.createFiles(MOUNT);
+            user.isRefused();
+            lab.replaceDisk("fs2", "files");
+            assertThat(lab.sh("fs2", "cat %s/secret".formatted(BRICK)))
+                    .contains(UnprivilegedUser.SECRET);
             FileChecker files = lab.startWriters();
             lab.awaitHealthy();
-
             standbyProtectsTheMountPointAndTheLastCopy(lab);
             lab.awaitAlert("files", "a brick is online again");
             lab.awaitHealthy();
             files.close();
-            lab.awaitFiles("fs2", DISK + "/files");
+            lab.awaitFiles("fs2", BRICK);
 
             assertThat(lab.tryVolume("remove files --destroy file").text())
                     .contains("must repeat the name");
@@ -39,7 +46,7 @@ class VolumeTest {
                     .contains("fs2: /srv/files is in use");
             assertThat(lab.sh("fs1", "grep fuse.glusterfs /proc/mounts")).contains("nosuid,nodev");
             lab.volume("remove files --force");
-            lab.awaitFiles("fs1", DISK + "/files");
+            lab.awaitFiles("fs1", BRICK);
             lab.sh("fs1", "touch " + MOUNT + "/writable-again");
         }
     }
@@ -51,6 +58,9 @@ class VolumeTest {
         lab.sh("fs1", "mkdir /srv/memory && mount -t tmpfs none /srv/memory");
         assertThat(lab.tryVolume(CREATE.replace(DISK, "/srv/memory")).text())
                 .contains("fs1: /srv/memory is on tmpfs");
+        lab.sh("fs1", "install -d -o nobody /srv/home");
+        assertThat(lab.tryVolume(CREATE.replace(MOUNT, "/srv/home/files")).text())
+                .contains("fs1: a user other than root can rename or replace /srv/home/files");
         assertThat(lab.trySh("fs1", "pidof glusterd").exitCode()).isNotZero();
         lab.sh("fs2", "rm -r " + MOUNT);
     }
@@ -77,7 +87,7 @@ class VolumeTest {
                         lab.cluster()
                                 .run(lab.cluster().machine("fs1"), "status")
                                 .output()
-                                .contains("files: brick fs2:/srv/disk/files is stopped"));
+                                .contains("files: brick fs2:/srv/disk/files/brick is stopped"));
         lab.ask("pcs node unstandby fs2");
     }
 }

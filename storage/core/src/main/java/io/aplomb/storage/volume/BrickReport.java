@@ -1,6 +1,7 @@
 package io.aplomb.storage.volume;
 
 import java.util.List;
+import java.util.Set;
 
 /**
  * What a server has observed of one of its bricks. Immutable.
@@ -9,6 +10,7 @@ import java.util.List;
  * @param pending the number of files and directories with changes that another brick lacks
  * @param splitFiles the first few files that are in split brain
  * @param stalledFiles the first few pending files, if healing makes no progress
+ * @param protections those that are in force
  */
 public record BrickReport(
         String brick,
@@ -17,7 +19,8 @@ public record BrickReport(
         long sizeBytes,
         long freeBytes,
         List<String> splitFiles,
-        List<String> stalledFiles) {
+        List<String> stalledFiles,
+        Set<Protection> protections) {
     /** Enough to recognize the problem. The reports are replicated, and appear in alerts. */
     private static final int MAX_FILES = 5;
 
@@ -25,24 +28,40 @@ public record BrickReport(
     public BrickReport {
         splitFiles = splitFiles.stream().sorted().limit(MAX_FILES).toList();
         stalledFiles = stalledFiles.stream().sorted().limit(MAX_FILES).toList();
+        // The JSON of an earlier release lacks this field.
+        protections = protections == null ? Set.of() : Set.copyOf(protections);
     }
 
     /** Returns the report of a brick whose files cannot be examined. */
     public static BrickReport of(Brick brick, BrickState state) {
-        return new BrickReport(brick.name(), state, 0, 0, 0, List.of(), List.of());
+        return new BrickReport(brick.name(), state, 0, 0, 0, List.of(), List.of(), Set.of());
     }
 
     /** Returns a copy with another state. */
     public BrickReport withState(BrickState changed) {
         return new BrickReport(
-                brick, changed, pending, sizeBytes, freeBytes, splitFiles, stalledFiles);
+                brick,
+                changed,
+                pending,
+                sizeBytes,
+                freeBytes,
+                splitFiles,
+                stalledFiles,
+                protections);
+    }
+
+    /** Returns a copy with other protections. */
+    public BrickReport withProtections(Set<Protection> changed) {
+        return new BrickReport(
+                brick, state, pending, sizeBytes, freeBytes, splitFiles, stalledFiles, changed);
     }
 
     /** Returns a copy with the files that block healing. There are none if nothing is pending. */
     public BrickReport withFiles(List<String> split, List<String> stalled) {
         return pending == 0
                 ? this
-                : new BrickReport(brick, state, pending, sizeBytes, freeBytes, split, stalled);
+                : new BrickReport(
+                        brick, state, pending, sizeBytes, freeBytes, split, stalled, protections);
     }
 
     /** Returns whether the brick serves. */
@@ -54,6 +73,7 @@ public record BrickReport(
     boolean hasSameCondition(BrickReport other) {
         return state == other.state
                 && (pending > 0) == (other.pending > 0)
+                && protections.equals(other.protections)
                 && splitFiles.equals(other.splitFiles)
                 && stalledFiles.equals(other.stalledFiles);
     }

@@ -17,8 +17,13 @@ public enum BrickState {
     /** Its server has not reported. */
     UNKNOWN;
 
+    /** Returns whether the brick's files are absent. */
+    public boolean lacksDisk() {
+        return this == MISSING || this == EMPTY;
+    }
+
     /** Returns the name in the status. */
     public String label() {
-        return this == MISSING || this == EMPTY ? "no-disk" : name().toLowerCase(Locale.ROOT);
+        return lacksDisk() ? "no-disk" : name().toLowerCase(Locale.ROOT);
     }
 }

@@ -43,8 +43,17 @@ public record Definition(
 
     /** Returns whether a self-heal daemon runs on each server, and is connected to each brick. */
     public boolean healsItself() {
+        return isOn("cluster.self-heal-daemon", "on");
+    }
+
+    /** Returns whether the bricks accept only TLS connections with a trusted certificate. */
+    public boolean requiresTls() {
+        return Safety.TLS_OPTIONS.keySet().stream().allMatch(option -> isOn(option, "off"));
+    }
+
+    private boolean isOn(String option, String byDefault) {
         return !Set.of("off", "disable", "no", "false", "0")
-                .contains(options.getOrDefault("cluster.self-heal-daemon", "on"));
+                .contains(options.getOrDefault(option, byDefault));
     }
 
     /**

@@ -43,6 +43,7 @@ public final class Diagnosis {
             }
             it.checkHeals();
             it.definition.bricks().forEach(it::checkBrick);
+            it.checkAccess();
         }
         it.checkSettings();
         return new VolumeStatus(
@@ -139,13 +140,41 @@ public final class Diagnosis {
                             name + " is " + report.state().label(),
                             "it is restarted unless its node is in standby or maintenance; see /var/log/glusterfs/bricks");
             case MISSING, EMPTY ->
-                    add("no-disk", false, name + " is waiting for its disk", "mount the disk");
+                    add(
+                            "no-disk",
+                            false,
+                            name + " is waiting for its disk",
+                            "mount the disk; if it is a new one, then run: aplomb volume heal %s --overwrite "
+                                    + volume.node(brick)
+                                    + ':'
+                                    + brick.path());
             case UNKNOWN ->
                     add(
                             "brick-unknown",
                             false,
                             name + " is on a node that does not report",
                             "start the node");
+        }
+    }
+
+    private void checkAccess() {
+        if (!volume.requiresTls()) {
+            add(
+                    "no-tls",
+                    false,
+                    "Gluster does not authenticate clients, so any local user can read and write all files",
+                    "aplomb volume secure, which restarts the volume");
+        }
+        for (Brick brick : definition.bricks()) {
+            BrickReport report = volume.report(brick);
+            if (report.isOnline() && !report.protections().contains(Protection.PRIVATE_DIRECTORY)) {
+                add(
+                        "brick-exposed",
+                        false,
+                        "local users can enter the brick %s:%s"
+                                .formatted(volume.node(brick), brick.path()),
+                        "let only root enter the directory above it (chmod 700)");
+            }
         }
     }
 

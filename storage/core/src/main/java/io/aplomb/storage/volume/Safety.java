@@ -21,6 +21,10 @@ public final class Safety {
     /** Longer than this, web requests time out while they wait for a dead server. */
     static final int MAX_PING_TIMEOUT_S = 10;
 
+    /** The options for TLS between clients and bricks. Both read them only when they start. */
+    public static final Map<String, String> TLS_OPTIONS =
+            Map.of("client.ssl", "on", "server.ssl", "on");
+
     static final String PING_TIMEOUT = "network.ping-timeout";
     static final String FAVORITE_CHILD = "cluster.favorite-child-policy";
 
@@ -118,5 +122,22 @@ public final class Safety {
                                 Set.of(BrickState.EMPTY, BrickState.UNKNOWN)
                                         .contains(volume.report(each).state()))
                 .findFirst();
+    }
+
+    /**
+     * Returns why a brick must not be created anew and filled from the others; nothing if it may.
+     *
+     * @param volume the volume with current reports
+     */
+    public static Optional<String> objectionToReset(Volume volume, Brick brick) {
+        if (!volume.report(brick).state().lacksDisk()) {
+            return Optional.of(
+                    "it is %s, and not waiting for its disk"
+                            .formatted(volume.report(brick).state().label()));
+        }
+        boolean hasSource =
+                volume.definition().setOf(brick).stream()
+                        .anyMatch(each -> !each.arbiter() && volume.report(each).isOnline());
+        return hasSource ? Optional.empty() : Optional.of("no other copy of its files is online");
     }
 }

@@ -47,6 +47,24 @@ public record Volume(
         return reports.getOrDefault(brick.name(), BrickReport.of(brick, BrickState.UNKNOWN));
     }
 
+    /**
+     * Returns whether a server has reported that its glusterd requires TLS, as clients then must.
+     */
+    public boolean hasManagementTls() {
+        return reports.values().stream()
+                .anyMatch(each -> each.protections().contains(Protection.MANAGEMENT_TLS));
+    }
+
+    /**
+     * Returns whether the bricks, and the glusterd of each server that has reported, require TLS.
+     */
+    public boolean requiresTls() {
+        return definition.requiresTls()
+                && reports.values().stream()
+                        .filter(each -> each.state() != BrickState.UNKNOWN)
+                        .allMatch(each -> each.protections().contains(Protection.MANAGEMENT_TLS));
+    }
+
     /** Returns a copy in which some reports are replaced. Those of other bricks are dropped. */
     public Volume withReports(Collection<BrickReport> changed) {
         Map<String, BrickReport> all = new HashMap<>(reports);

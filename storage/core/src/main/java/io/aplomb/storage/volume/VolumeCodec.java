@@ -5,6 +5,8 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.aplomb.storage.volume.proto.VolumeProto;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Converts a {@link Volume} to and from the bytes in the cluster's store. */
 public final class VolumeCodec {
@@ -71,6 +73,8 @@ public final class VolumeCodec {
                 .setFreeBytes(it.freeBytes())
                 .addAllSplitFiles(it.splitFiles())
                 .addAllStalledFiles(it.stalledFiles())
+                .addAllProtections(
+                        it.protections().stream().map(Protection::name).sorted().toList())
                 .build();
     }
 
@@ -97,6 +101,9 @@ public final class VolumeCodec {
                 it.getSizeBytes(),
                 it.getFreeBytes(),
                 it.getSplitFilesList(),
-                it.getStalledFilesList());
+                it.getStalledFilesList(),
+                Stream.of(Protection.values())
+                        .filter(each -> it.getProtectionsList().contains(each.name()))
+                        .collect(Collectors.toSet()));
     }
 }

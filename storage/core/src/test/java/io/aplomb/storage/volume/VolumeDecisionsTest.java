@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.api.platform.VolumeStatus;
 import io.aplomb.api.platform.VolumeStatus.VolumeProblem;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,13 +21,22 @@ class VolumeDecisionsTest {
     private static final Brick A = new Brick("1", "a", "/b", false);
     private static final Brick B = new Brick("2", "b", "/b", false);
     private static final Brick ARBITER = new Brick("3", "w", "/b", true);
+    private static final Set<Protection> PROTECTED = Set.of(Protection.values());
     private static final Volume HEALTHY =
             volume(Map.of("network.ping-timeout", "5"), A, B, ARBITER);
 
     private static Volume volume(Map<String, String> options, Brick... bricks) {
-        Definition definition = new Definition("id", true, bricks.length, List.of(bricks), options);
+        Map<String, String> all = new HashMap<>(Safety.TLS_OPTIONS);
+        all.putAll(options);
+        Definition definition = new Definition("id", true, bricks.length, List.of(bricks), all);
         return new Volume("v", VolumeEngine.GLUSTER, 3, definition, Map.of("1", "a"), Map.of())
-                .withReports(Stream.of(bricks).map(each -> BrickReport.of(each, ONLINE)).toList());
+                .withReports(
+                        Stream.of(bricks)
+                                .map(
+                                        each ->
+                                                BrickReport.of(each, ONLINE)
+                                                        .withProtections(PROTECTED))
+                                .toList());
     }
 
     private static Volume with(
@@ -34,7 +44,14 @@ class VolumeDecisionsTest {
         return volume.withReports(
                 List.of(
                         new BrickReport(
-                                brick.name(), state, pending, 100, 50, List.of(split), List.of())));
+                                brick.name(),
+                                state,
+                                pending,
+                                100,
+                                50,
+                                List.of(split),
+                                List.of(),
+                                PROTECTED)));
     }
 
     private static VolumeStatus status(Volume volume) {
@@ -67,6 +84,31 @@ class VolumeDecisionsTest {
         assertThat(status(volume(Safety.missingOptions(thesis.definition()), A, B)).problems())
                 .extracting(VolumeProblem::kind)
                 .containsExactly("no-arbiter");
+    }
+
+    @Test
+    void diagnosis_anyWayAroundTheMount_isReported() {
+        Volume plainBricks =
+                volume(Map.of("network.ping-timeout", "5", "server.ssl", "off"), A, B, ARBITER);
+        assertThat(status(plainBricks).problems())
+                .extracting(VolumeProblem::kind)
+                .containsExactly("no-tls");
+        Volume earlierRelease = HEALTHY.withReports(List.of(BrickReport.of(B, ONLINE)));
+        assertThat(status(earlierRelease).problems())
+                .extracting(VolumeProblem::kind)
+                .containsExactly("no-tls", "brick-exposed");
+        assertThat(status(HEALTHY.reportedBy(node -> !node.equals("b"))).problems())
+                .extracting(VolumeProblem::kind)
+                .containsExactly("brick-unknown");
+    }
+
+    @Test
+    void reset_needsAnAbsentBrickAndAnotherCopy() {
+        Volume replaced = with(HEALTHY, A, MISSING, 0);
+        assertThat(Safety.objectionToReset(replaced, A)).isEmpty();
+        assertThat(Safety.objectionToReset(with(HEALTHY, A, STOPPED, 0), A)).isPresent();
+        assertThat(Safety.objectionToReset(with(replaced, B, STOPPED, 0), A))
+                .contains("no other copy of its files is online");
     }
 
     @Test

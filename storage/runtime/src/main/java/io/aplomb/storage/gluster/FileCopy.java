@@ -1,11 +1,14 @@
 package io.aplomb.storage.gluster;
 
 import io.aplomb.host.file.AtomicFile;
+import io.aplomb.host.file.PinnedFile;
+import io.aplomb.storage.program.FixedPath;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFileAttributes;
@@ -28,13 +31,20 @@ import java.util.Objects;
  */
 public record FileCopy(
         String node, String type, long sizeBytes, String modified, String access, String sha256) {
-    /** Examines a file on this machine, without following a link. */
-    public static FileCopy of(String node, Path file) throws IOException {
-        if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+    /**
+     * Examines a file of a brick on this machine. Clients can create and replace links there at any
+     * time, so none is followed.
+     */
+    public static FileCopy of(String node, Path brick, String pathInBrick) throws IOException {
+        try (PinnedFile file = PinnedFile.beneath(brick, Path.of(pathInBrick))) {
+            return describe(node, file.path());
+        } catch (NoSuchFileException _) {
             return new FileCopy(node, "missing", 0, "", "", "");
         }
-        PosixFileAttributes it =
-                Files.readAttributes(file, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+    }
+
+    private static FileCopy describe(String node, Path file) throws IOException {
+        PosixFileAttributes it = Files.readAttributes(file, PosixFileAttributes.class);
         String other = it.isDirectory() ? "directory" : "other";
         return new FileCopy(
                 node,
@@ -62,8 +72,7 @@ public record FileCopy(
     private static String checksum(Path file) throws IOException {
         try (DigestInputStream in =
                 new DigestInputStream(
-                        Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS),
-                        MessageDigest.getInstance("SHA-256"))) {
+                        Files.newInputStream(file), MessageDigest.getInstance("SHA-256"))) {
             long _ = in.transferTo(OutputStream.nullOutputStream());
             return HexFormat.of().formatHex(in.getMessageDigest().digest());
         } catch (NoSuchAlgorithmException impossible) {
@@ -76,28 +85,48 @@ public record FileCopy(
      * read, and returns the copy once it is on disk.
      */
     public static Path keep(Path brick, String pathInBrick) throws IOException {
-        Path kept =
+        Path kept = Path.of(brick + ".kept");
+        FixedPath.require(kept.resolve("copy"));
+        Path _ =
                 Files.createDirectories(
-                        Path.of(brick + ".kept"),
+                        kept,
                         PosixFilePermissions.asFileAttribute(
                                 PosixFilePermissions.fromString("rwx------")));
         String time = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
-        Path copy = Files.createTempDirectory(kept, time + '-').resolve(pathInBrick);
-        Path parent = Files.createDirectories(Objects.requireNonNull(copy.getParent()));
-        Path _ =
-                Files.copy(
-                        brick.resolve(pathInBrick),
-                        copy,
-                        LinkOption.NOFOLLOW_LINKS,
-                        StandardCopyOption.COPY_ATTRIBUTES);
+        Path relative = Path.of(pathInBrick);
+        Path above = Objects.requireNonNullElse(relative.getParent(), Path.of(""));
+        Path name = Objects.requireNonNull(relative.getFileName());
+        try (PinnedFile directory = PinnedFile.beneath(brick, above);
+                PinnedFile file = PinnedFile.beneath(directory.path(), name)) {
+            Path parent =
+                    Files.createTempDirectory(kept, time + '-')
+                            .resolve(above.toString().replaceFirst("^/", ""));
+            Path copy = Files.createDirectories(parent).resolve(name);
+            PosixFileAttributes found =
+                    Files.readAttributes(file.path(), PosixFileAttributes.class);
+            if (found.isRegularFile()) {
+                Path _ = Files.copy(file.path(), copy, StandardCopyOption.COPY_ATTRIBUTES);
+            } else if (found.isSymbolicLink()) {
+                Path _ =
+                        Files.createSymbolicLink(
+                                copy, Files.readSymbolicLink(directory.path().resolve(name)));
+            } else {
+                // A FIFO or a device has no contents, and opening it could block.
+                Path _ = Files.createFile(copy);
+            }
+            sync(copy);
+            return copy;
+        }
+    }
+
+    private static void sync(Path copy) throws IOException {
         if (Files.isRegularFile(copy, LinkOption.NOFOLLOW_LINKS)) {
             try (FileChannel channel = FileChannel.open(copy)) {
                 channel.force(true);
             }
         }
-        for (Path each = parent; each != null; each = each.getParent()) {
+        for (Path each = copy.getParent(); each != null; each = each.getParent()) {
             AtomicFile.syncDirectory(each);
         }
-        return copy;
     }
 }

@@ -30,13 +30,14 @@ public record Ganesha(Path run, String volume) {
     /** A server that has lost its bricks may never finish an orderly shutdown. */
     private static final long STOP_GRACE_MS = 5_000;
 
+    /** A client states its user ID itself, and only root can send from a privileged port. */
     private String configuration(String host, List<String> clients) {
         return """
             NFS_CORE_PARAM { Protocols = 3, 4; Enable_RQUOTA = false; Enable_NLM = false; mount_path_pseudo = true; }
             NFSV4 { Only_Numeric_Owners = true; Lease_Lifetime = 10; Grace_Period = 15; }
             EXPORT {
               Export_Id = 1; Path = "/"; Pseudo = "/%1$s"; Access_Type = NONE; SecType = sys; Disable_ACL = true;
-              CLIENT { Clients = %2$s; Access_Type = RW; Squash = root_squash; }
+              CLIENT { Clients = %2$s; Access_Type = RW; Squash = root_squash; PrivilegedPort = true; }
               FSAL { Name = GLUSTER; Hostname = "%3$s"; Volume = "%1$s"; }
             }
             """

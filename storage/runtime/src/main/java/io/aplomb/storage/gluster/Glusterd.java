@@ -1,19 +1,31 @@
 package io.aplomb.storage.gluster;
 
-import io.aplomb.linux.ProcessTable;
+import io.aplomb.host.file.AtomicFile;
+import io.aplomb.linux.ChildProcess;
+import io.aplomb.linux.Processes;
+import io.aplomb.linux.RunningProcess;
 import io.aplomb.storage.program.Program;
 import io.aplomb.storage.volume.GlusterReply;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Gluster's management daemon on this machine. It starts the bricks, which outlive it. */
 public final class Glusterd {
-    private static final Path STATE = Path.of("/var/lib/glusterd");
+    static final Path STATE = Path.of("/var/lib/glusterd");
     private static final Path PID_FILE = Path.of("/run/glusterd.pid");
     private static final Object START_LOCK = new Object();
+    private static final long POLL_MS = 50;
+
+    /** The daemon exits within a second, unless its disk hangs. */
+    private static final long STOP_LIMIT_MS = 30_000;
 
     private Glusterd() {}
 
@@ -27,7 +39,7 @@ public final class Glusterd {
             if (isRunning()) {
                 return false;
             }
-            if (Files.isDirectory(Path.of("/run/systemd/system"))) {
+            if (hasSystemd()) {
                 Program.SYSTEMCTL.run("start", "glusterd");
             } else {
                 Program.GLUSTERD.run("-p", PID_FILE.toString());
@@ -36,24 +48,87 @@ public final class Glusterd {
         }
     }
 
+    private static boolean hasSystemd() {
+        return Files.isDirectory(Path.of("/run/systemd/system"));
+    }
+
     private static boolean isRunning() throws IOException {
         // One that was started by hand has no PID file.
         return Program.process(PID_FILE, "glusterd").isPresent()
-                || ProcessTable.pids().stream()
-                        .filter(
-                                pid ->
-                                        ProcessTable.find(pid)
-                                                .filter(each -> each.name().equals("glusterd"))
-                                                .isPresent())
-                        .anyMatch(pid -> ProcessTable.running(pid).isPresent());
+                || !Program.processes("glusterd").isEmpty();
+    }
+
+    /**
+     * Creates a file that the daemon looks for only when it starts. A running daemon is stopped
+     * first and started afterwards, so that the file never claims a setting that is not in force.
+     */
+    static void restartWith(Path file) throws IOException, InterruptedException {
+        synchronized (START_LOCK) {
+            boolean running = isRunning();
+            if (running) {
+                stop();
+            }
+            AtomicFile.write(file, new byte[0], AtomicFile.Mode.READABLE);
+            if (running) {
+                boolean _ = ensureRunning();
+            }
+        }
+    }
+
+    private static void stop() throws IOException, InterruptedException {
+        if (hasSystemd()) {
+            Program.SYSTEMCTL.run("stop", "glusterd");
+        }
+        for (RunningProcess each : Program.processes("glusterd")) {
+            boolean _ = Processes.signal(each.pid(), ChildProcess.SIGTERM);
+        }
+        for (long waitedMs = 0; isRunning(); waitedMs += POLL_MS) {
+            if (waitedMs > STOP_LIMIT_MS) {
+                throw new IOException("glusterd does not stop");
+            }
+            Thread.sleep(POLL_MS);
+        }
+    }
+
+    /** Returns the names of the started volumes of this server's pool. The daemon need not run. */
+    static List<String> startedVolumes() throws IOException {
+        List<String> started = new ArrayList<>();
+        for (Path volume : entries("vols")) {
+            if (value(volume.resolve("info"), "status").equals(Optional.of("1"))) {
+                started.add(String.valueOf(volume.getFileName()));
+            }
+        }
+        return started;
+    }
+
+    /** Returns the hosts of the other servers of the pool, by UUID. The daemon need not run. */
+    static Map<String, String> peers() throws IOException {
+        Map<String, String> hosts = new TreeMap<>();
+        for (Path peer : entries("peers")) {
+            String id = String.valueOf(peer.getFileName());
+            hosts.put(id, value(peer, "hostname1").orElse(id));
+        }
+        return hosts;
+    }
+
+    private static List<Path> entries(String directory) throws IOException {
+        try (Stream<Path> entries = Files.list(STATE.resolve(directory))) {
+            return entries.sorted().toList();
+        } catch (NoSuchFileException _) {
+            return List.of();
+        }
+    }
+
+    /** Returns the daemon's UUID, if it has ever needed one. */
+    static Optional<String> storedId() throws IOException {
+        return value(STATE.resolve("glusterd.info"), "UUID");
     }
 
     /** Returns the UUID of the running daemon. */
     public static String id() throws IOException, InterruptedException {
         GlusterReply _ =
                 Gluster.LOCAL.run("pool", "list"); // the UUID is generated at its first use
-        return value(STATE.resolve("glusterd.info"), "UUID")
-                .orElseThrow(() -> new IOException("glusterd has no UUID"));
+        return storedId().orElseThrow(() -> new IOException("glusterd has no UUID"));
     }
 
     /** Returns the number of changes to a volume's definition that this server has seen, or 0. */

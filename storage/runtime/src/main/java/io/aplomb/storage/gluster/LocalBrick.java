@@ -4,23 +4,28 @@ import io.aplomb.cluster.agent.Mounts;
 import io.aplomb.linux.ChildProcess;
 import io.aplomb.linux.Processes;
 import io.aplomb.linux.RunningProcess;
+import io.aplomb.storage.program.FixedPath;
 import io.aplomb.storage.program.Program;
 import io.aplomb.storage.volume.Brick;
 import io.aplomb.storage.volume.BrickReport;
 import io.aplomb.storage.volume.BrickState;
+import io.aplomb.storage.volume.Protection;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileStore;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A brick on this machine. It is examined through its files and its process, because Gluster's
@@ -30,6 +35,10 @@ public record LocalBrick(String volume, Brick brick) {
     /** Counting stops here, so that it takes a fraction of a second. */
     private static final long MAX_PENDING = 100_000;
 
+    /** The permission to enter a directory, for the group or for all. */
+    private static final int OTHERS_ENTER = 0011;
+
+    private static final Duration ERASE_LIMIT = Duration.ofDays(1);
     private static final int GFID_LENGTH = 36;
     private static final String TCP_ESTABLISHED = "01";
     private static final int LOCAL_ADDRESS_FIELD = 1;
@@ -49,7 +58,8 @@ public record LocalBrick(String volume, Brick brick) {
     public BrickReport examine() throws IOException {
         if (!Files.isDirectory(root().resolve(".glusterfs"))) {
             return BrickReport.of(
-                    brick, Files.exists(root()) ? BrickState.EMPTY : BrickState.MISSING);
+                            brick, Files.exists(root()) ? BrickState.EMPTY : BrickState.MISSING)
+                    .withProtections(protections());
         }
         FileStore disk = Files.getFileStore(root());
         return new BrickReport(
@@ -59,7 +69,53 @@ public record LocalBrick(String volume, Brick brick) {
                 disk.getTotalSpace(),
                 disk.getUsableSpace(),
                 List.of(),
-                List.of());
+                List.of(),
+                protections());
+    }
+
+    private Set<Protection> protections() throws IOException {
+        Set<Protection> found = EnumSet.noneOf(Protection.class);
+        if (GlusterTls.isEnabled()) {
+            found.add(Protection.MANAGEMENT_TLS);
+        }
+        for (Path above = root().getParent(); above != null; above = above.getParent()) {
+            if (isPrivate(above)) {
+                found.add(Protection.PRIVATE_DIRECTORY);
+            }
+        }
+        return found;
+    }
+
+    private static boolean isPrivate(Path directory) throws IOException {
+        if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
+            return false;
+        }
+        Map<String, Object> found = Files.readAttributes(directory, "unix:mode,uid");
+        return Objects.equals(found.get("uid"), Processes.getuid())
+                && ((int) found.getOrDefault("mode", OTHERS_ENTER) & OTHERS_ENTER) == 0;
+    }
+
+    /**
+     * Creates the directory above a brick, and lets only root enter it, unless other users may need
+     * something else in it. The brick itself has the mode of the volume's top directory. Whoever
+     * can write there directly can put links in the way of the brick's process, which runs as root.
+     *
+     * @throws IOException also if another user can replace the brick
+     */
+    public static void prepareParent(Path brick) throws IOException {
+        FixedPath.require(brick);
+        Path parent = Files.createDirectories(Objects.requireNonNull(brick.getParent()));
+        try (Stream<Path> entries = Files.list(parent)) {
+            for (Path each : entries.toList()) {
+                if (!each.equals(brick)
+                        && !isPrivate(each)
+                        && !Files.isDirectory(each.resolve(".glusterfs"))) {
+                    return;
+                }
+            }
+        }
+        Path _ =
+                Files.setPosixFilePermissions(parent, PosixFilePermissions.fromString("rwx------"));
     }
 
     /** This index has a link for each file whose last change did not reach all bricks. */
@@ -115,6 +171,7 @@ public record LocalBrick(String volume, Brick brick) {
      * @param volumeId the UUID that the directory must be marked with
      */
     public void erase(String volumeId) throws IOException, InterruptedException {
+        FixedPath.require(root());
         String mark =
                 Program.GETFATTR
                         .attempt(
@@ -136,27 +193,10 @@ public record LocalBrick(String volume, Brick brick) {
                     "a file system is mounted below %s, which was not deleted"
                             .formatted(brick.path()));
         }
-        boolean mountPoint = Mounts.read().at(root()).isPresent();
-        Path _ =
-                Files.walkFileTree(
-                        root(),
-                        new SimpleFileVisitor<>() {
-                            @Override
-                            public FileVisitResult visitFile(Path file, BasicFileAttributes unused)
-                                    throws IOException {
-                                Files.delete(file);
-                                return FileVisitResult.CONTINUE;
-                            }
-
-                            @Override
-                            public FileVisitResult postVisitDirectory(
-                                    Path directory, @Nullable IOException failed)
-                                    throws IOException {
-                                if (!mountPoint || !directory.equals(root())) {
-                                    Files.delete(directory);
-                                }
-                                return FileVisitResult.CONTINUE;
-                            }
-                        });
+        // find works on descriptors, so a link that appears meanwhile cannot lead it elsewhere.
+        Program.FIND.run(ERASE_LIMIT, brick.path() + '/', "-xdev", "-mindepth", "1", "-delete");
+        if (Mounts.read().at(root()).isEmpty()) {
+            Files.delete(root());
+        }
     }
 }

@@ -2,17 +2,20 @@ package io.aplomb.storage.gluster;
 
 import io.aplomb.cluster.agent.Mounts;
 import io.aplomb.linux.ChildProcess;
-import io.aplomb.linux.ProcessTable;
 import io.aplomb.linux.Processes;
 import io.aplomb.linux.RunningProcess;
+import io.aplomb.storage.program.FixedPath;
 import io.aplomb.storage.program.Program;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -35,11 +38,23 @@ public record MountPoint(Path directory) {
         return source.endsWith(":/" + volume) || source.endsWith(':' + volume);
     }
 
+    /** Returns the names of the volumes that root has mounted on this machine, by directory. */
+    static Map<String, String> volumes() throws IOException {
+        Map<String, String> found = new TreeMap<>();
+        for (Mounts.Mount mount : Mounts.read().all()) {
+            // Any user can give a FUSE mount this type.
+            if (mount.type().equals(TYPE)
+                    && new MountPoint(mount.directory()).client().isPresent()) {
+                found.put(mount.directory().toString(), mount.source().replaceFirst(".*:/?", ""));
+            }
+        }
+        return found;
+    }
+
     /** Returns the client process that serves the mount. */
     public Optional<RunningProcess> client() throws IOException {
-        return ProcessTable.pids().stream()
-                .flatMap(pid -> ProcessTable.find(pid).stream())
-                .filter(each -> each.name().equals("glusterfs") && !each.commandLine().isEmpty())
+        return Program.processes("glusterfs").stream()
+                .filter(each -> !each.commandLine().isEmpty())
                 .filter(each -> Path.of(each.commandLine().getLast()).equals(directory))
                 .findFirst();
     }
@@ -60,8 +75,9 @@ public record MountPoint(Path directory) {
         if (Mounts.read().at(directory).isPresent()) {
             return Optional.of("another file system is mounted on " + directory);
         }
-        if (!Files.exists(directory)) {
-            return Optional.empty();
+        Optional<String> replaceable = FixedPath.obstacle(directory);
+        if (replaceable.isPresent() || !Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
+            return replaceable;
         }
         if (!Files.isDirectory(directory) || !directory.toRealPath().equals(directory)) {
             return Optional.of(directory + " is not a directory, or its path has a symbolic link");
@@ -109,9 +125,14 @@ public record MountPoint(Path directory) {
         protect(true); // a volume that was mounted by hand has left it writable
     }
 
-    /** Sets or clears the immutable attribute of the directory, if it exists and is bare. */
+    /**
+     * Sets or clears the immutable attribute of the directory, if it exists, is bare and cannot be
+     * replaced by another user.
+     */
     public void protect(boolean immutable) throws IOException, InterruptedException {
-        if (Mounts.read().at(directory).isEmpty() && Files.isDirectory(directory)) {
+        if (Mounts.read().at(directory).isEmpty()
+                && FixedPath.obstacle(directory).isEmpty()
+                && Files.isDirectory(directory)) {
             Program.CHATTR.run(immutable ? "+i" : "-i", directory.toString());
         }
     }

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 record TreeView(Path path, AgentPaths paths) implements AutoCloseable {
     private static final String PREFIX = "view-";
 
-    /** Tells this process's views from those that a daemon has left when it died. */
+    /** Distinguishes this process's views from those that a daemon has left when it died. */
     private static final String OWN_PREFIX = PREFIX + UUID.randomUUID();
 
     private static final int TIMEOUT_S = 60;

@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 public final class VolumeLab implements AutoCloseable {
     public static final String DISK = "/srv/disk";
     public static final String MOUNT = "/srv/files";
+
+    /** The brick that {@link #CREATE} makes on each server. */
+    public static final String BRICK = DISK + "/files/brick";
 
     /** The command that creates the volume {@code files}, and mounts it on both servers. */
     public static final String CREATE =
@@ -48,12 +53,16 @@ public final class VolumeLab implements AutoCloseable {
         this.hooks = lab.receiveWebhooks(HOOK_PORT);
     }
 
-    /** Forms the cluster, without a volume. */
-    public static VolumeLab boot(Path directory, Path aplomb) throws Exception {
+    /** Forms the cluster, without a volume. Spare machines run a daemon, but are not members. */
+    public static VolumeLab boot(Path directory, Path aplomb, String... spare) throws Exception {
         List.of("glusterd", "mount.glusterfs", "mkfs.ext4").forEach(RequiredTool::path);
         ClusterLab cluster =
                 ClusterLab.boot(
-                        directory, aplomb, List.of("fs1", "fs2", "witness"), List.of("192.168.1."));
+                        directory,
+                        aplomb,
+                        Stream.concat(Stream.of("fs1", "fs2", "witness"), Stream.of(spare))
+                                .toList(),
+                        List.of("192.168.1."));
         VolumeLab lab = new VolumeLab(cluster);
         try {
             cluster.startDaemons(cluster.machines());
@@ -92,6 +101,30 @@ public final class VolumeLab implements AutoCloseable {
                         .formatted(image, directory));
     }
 
+    /** Gives a server a new, empty {@link #DISK}, and follows the advice of the status. */
+    public void replaceDisk(String machine, String name) throws Exception {
+        signalBrick(machine, name, "KILL");
+        sh(
+                machine,
+                "umount -l %s; rm %s/%s.img"
+                        .formatted(DISK, lab.machine(machine).directory(), DISK.replace('/', '-')));
+        mountDisk(machine, DISK);
+        Matcher advice =
+                Pattern.compile("new one, then run: aplomb volume (.*)")
+                        .matcher(volume("status " + name));
+        assertThat(advice.find()).as(this::details).isTrue();
+        assertThat(volume(advice.group(1))).doesNotContain("no-disk", "local users can enter");
+    }
+
+    /** Returns the TCP port of a machine's brick of a volume. */
+    public String brickPort(String machine, String volume) throws IOException {
+        return sh(
+                        machine,
+                        "tr '\\0' '\\n' </proc/$(cat /run/gluster/vols/%s/*.pid)/cmdline | grep -A1 -x -- --brick-port | tail -1"
+                                .formatted(volume))
+                .strip();
+    }
+
     /** Runs a script that must succeed, and returns its output. */
     public String sh(String machine, String script) throws IOException {
         return lab.machine(machine).runChecked("sh", "-ec", script);
@@ -111,7 +144,8 @@ public final class VolumeLab implements AutoCloseable {
         return result.text();
     }
 
-    private void pcs(String line) throws IOException {
+    /** Runs a pcs command that must succeed. */
+    public void pcs(String line) throws IOException {
         Result result = ask("pcs " + line);
         assertThat(result.exitCode()).as(() -> line + ": " + result.text() + lab.logs()).isZero();
     }

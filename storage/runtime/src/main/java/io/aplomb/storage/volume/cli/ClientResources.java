@@ -61,6 +61,18 @@ final class ClientResources {
         return volume + "-nfs";
     }
 
+    /** Returns the resources that export and mount a volume, as far as they exist. */
+    static List<String> of(Session session, String volume) {
+        List<String> found = new ArrayList<>();
+        if (session.resources().has(exportName(volume), VolumeResources.EXPORT_AGENT)) {
+            found.add(exportName(volume));
+        }
+        if (session.resources().has(volume, VolumeResources.MOUNT_AGENT)) {
+            found.add(volume);
+        }
+        return found;
+    }
+
     static int export(Session session) throws CommandFailure, IOException, InterruptedException {
         String name = session.parse(List.of("NAME"), Set.of(), Set.of(ON, "--clients")).getFirst();
         String resource = exportName(session.volume(name).name());

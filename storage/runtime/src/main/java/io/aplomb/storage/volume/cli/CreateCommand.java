@@ -77,7 +77,7 @@ final class CreateCommand {
         check(session, name, bricks, mount);
 
         session.progress("joining the servers");
-        Map<String, String> servers = bricks.formPool(List.of());
+        Map<String, String> servers = bricks.formPool(List.of(), true);
         Gluster gluster = session.peers().gluster(nodes.getFirst());
         session.progress("creating the volume");
         gluster.change(
@@ -87,6 +87,7 @@ final class CreateCommand {
                         ? bricks.arguments("replica", "3", "arbiter", "1")
                         : bricks.arguments("replica", Integer.toString(nodes.size())));
         gluster.set(name, Safety.missingOptions(gluster.definition(name)));
+        gluster.set(name, Safety.TLS_OPTIONS);
         gluster.change("start", name, List.of());
         session.store()
                 .add(new Volume(name, engine, 0, gluster.definition(name), servers, Map.of()));
@@ -134,6 +135,9 @@ final class CreateCommand {
             throw CommandFailure.because("the volume '%s' exists".formatted(name));
         }
         List<String> errors = new ArrayList<>(bricks.check());
+        List<String> users = new ArrayList<>(bricks.nodes());
+        mount.ifPresent(each -> users.addAll(each.nodes()));
+        errors.addAll(SecureCommand.obstacles(session, users, Set.of()));
         if (mount.isPresent()) {
             errors.addAll(mount.get().check(session));
             Path brick = Path.of(session.required("--disk"), name);

@@ -7,8 +7,8 @@ import io.aplomb.storage.volume.Definition;
 import io.aplomb.storage.volume.GlusterReply;
 import io.aplomb.storage.volume.Volume;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,8 +69,7 @@ final class GrowCommand {
         }
         bricks.addCopies(nodes, session.required("--disk"));
         if (definition.hasArbiter()) {
-            String usual =
-                    volume.node(last.getLast()) + ':' + Path.of(last.getLast().path()).getParent();
+            String usual = volume.node(last.getLast()) + ':' + NewBricks.disk(name, last.getLast());
             bricks.addArbiter(
                     session.arguments().value(NewBricks.ARBITER).orElse(usual),
                     definition.sets().size() + 1,
@@ -97,11 +96,16 @@ final class GrowCommand {
     private void add(List<String> arguments)
             throws CommandFailure, IOException, InterruptedException {
         ClientResources.refuse(bricks.check());
+        if (volume.hasManagementTls()) {
+            List<String> all = new ArrayList<>(volume.nodes());
+            all.addAll(bricks.nodes());
+            ClientResources.refuse(SecureCommand.obstacles(session, all, Set.of()));
+        }
         if (definition.bricks().stream().anyMatch(each -> volume.report(each).pending() > 0)) {
             throw CommandFailure.because(
                     "heals are pending", "  wait for them: aplomb volume heal " + name);
         }
-        Map<String, String> servers = bricks.formPool(volume.nodes());
+        Map<String, String> servers = bricks.formPool(volume.nodes(), volume.hasManagementTls());
         session.store().update(name, known -> known.withServers(servers));
         session.progress("adding the bricks");
         session.gluster(volume).change("add-brick", name, arguments);

@@ -1,12 +1,14 @@
 package io.aplomb.storage.volume.cli;
 
 import io.aplomb.api.platform.VolumeStatus.VolumeProblem;
+import io.aplomb.base.Suggestions;
 import io.aplomb.base.TextTable;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.storage.gluster.FileCopy;
 import io.aplomb.storage.volume.Brick;
 import io.aplomb.storage.volume.BrickReport;
 import io.aplomb.storage.volume.Conflict;
+import io.aplomb.storage.volume.Safety;
 import io.aplomb.storage.volume.Volume;
 import java.io.IOException;
 import java.time.Duration;
@@ -19,6 +21,7 @@ import java.util.Set;
 final class HealCommands {
     private static final Duration HEAL_LIMIT = Duration.ofDays(7);
     private static final int CHECKSUM_DIGITS = 16;
+    private static final String OVERWRITE = "--overwrite";
 
     private HealCommands() {}
 
@@ -30,10 +33,58 @@ final class HealCommands {
     private record Divergence(String path, List<FileCopy> copies, List<String> kept) {}
 
     static int heal(Session session) throws CommandFailure, IOException, InterruptedException {
-        String name = session.parse(List.of("NAME"), Set.of(), Set.of()).getFirst();
-        session.gluster(session.whole(name)).startHeal(name);
+        String name =
+                session.parse(List.of("NAME"), Set.of(NewBricks.ALLOW_ROOT_DISK), Set.of(OVERWRITE))
+                        .getFirst();
+        if (session.arguments().has(OVERWRITE)) {
+            reset(session, session.observe(name), session.required(OVERWRITE));
+        } else {
+            session.gluster(session.whole(name)).startHeal(name);
+        }
         awaitHealed(session, name);
         return session.finish(name);
+    }
+
+    /**
+     * Creates a brick anew on an empty disk. Gluster marks the other bricks as its sources before
+     * it starts it, and restarts the self-heal daemons, which begin by themselves. A brick that is
+     * online is left as it is, so the command can be repeated.
+     */
+    private static void reset(Session session, Volume volume, String label)
+            throws CommandFailure, IOException, InterruptedException {
+        List<Brick> bricks = volume.definition().bricks();
+        List<String> labels =
+                bricks.stream().map(each -> volume.node(each) + ':' + each.path()).toList();
+        if (!labels.contains(label)) {
+            throw CommandFailure.because(
+                    "the volume has no brick '%s'".formatted(label),
+                    "  " + Suggestions.advice(label, labels));
+        }
+        Brick brick = bricks.get(labels.indexOf(label));
+        if (volume.report(brick).isOnline()) {
+            return;
+        }
+        Optional<String> objection = Safety.objectionToReset(volume, brick);
+        if (objection.isPresent()) {
+            throw CommandFailure.because(
+                    "%s was not changed: %s".formatted(label, objection.get()),
+                    "  see: aplomb volume status " + volume.name());
+        }
+        boolean ownDisk = !brick.arbiter() && !session.arguments().has(NewBricks.ALLOW_ROOT_DISK);
+        session.peers().prepareReset(volume, brick, ownDisk);
+        session.progress("creating the brick " + label);
+        session.peers()
+                .gluster(volume.node(brick))
+                .change(
+                        "reset-brick",
+                        volume.name(),
+                        List.of(brick.name(), brick.name(), "commit", "force"));
+        session.await(
+                ClientResources.LIMIT,
+                () ->
+                        session.observe(volume.name()).report(brick).isOnline()
+                                ? Optional.empty()
+                                : Optional.of("waiting for the brick " + label));
     }
 
     /** Waits until nothing is pending, and fails if a brick is lost or the heals are blocked. */

@@ -2,14 +2,17 @@ package io.aplomb.storage.volume.cli;
 
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.storage.gluster.Gluster;
+import io.aplomb.storage.volume.Brick;
 import io.aplomb.storage.volume.GlusterReply;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -19,6 +22,7 @@ final class NewBricks {
     static final String ARBITER = "--arbiter";
 
     private static final String ARBITER_DIRECTORY = "/var/lib/aplomb/arbiters";
+    private static final String BRICK = "brick";
     private static final Duration POOL_LIMIT = Duration.ofSeconds(90);
 
     private final Session session;
@@ -62,8 +66,25 @@ final class NewBricks {
         add(parts[0], directory + '/' + volume + (set > 1 ? "." + set : ""), false);
     }
 
-    private void add(String node, String path, boolean ownDisk) throws CommandFailure {
-        planned.add(new Planned(node, session.member(node).addresses().getFirst(), path, ownDisk));
+    /** Adds a brick in a directory of its own, which only root will be able to enter. */
+    private void add(String node, String parent, boolean ownDisk) throws CommandFailure {
+        planned.add(
+                new Planned(
+                        node,
+                        session.member(node).addresses().getFirst(),
+                        parent + '/' + BRICK,
+                        ownDisk));
+    }
+
+    /** Returns the directory that was named for a brick. An adopted brick lies directly in it. */
+    static Path disk(String volume, Brick brick) {
+        Path parent = Objects.requireNonNull(Path.of(brick.path()).getParent());
+        boolean nested = brick.path().matches(".*/%s(\\.\\d+)?/%s".formatted(volume, BRICK));
+        return nested ? Objects.requireNonNull(parent.getParent()) : parent;
+    }
+
+    List<String> nodes() {
+        return planned.stream().map(Planned::node).distinct().toList();
     }
 
     /**
@@ -94,14 +115,18 @@ final class NewBricks {
      * nodes by UUID.
      *
      * @param existing the nodes that already have bricks of the volume
+     * @param tls whether the pool requires TLS
      */
-    Map<String, String> formPool(List<String> existing)
+    Map<String, String> formPool(List<String> existing, boolean tls)
             throws CommandFailure, IOException, InterruptedException {
         Map<String, String> servers = new LinkedHashMap<>();
         for (String node :
                 Stream.concat(existing.stream(), planned.stream().map(Planned::node))
                         .distinct()
                         .toList()) {
+            if (tls) {
+                session.peers().enableTls(node);
+            }
             servers.put(session.peers().start(node), node);
         }
         if (!servers.values().containsAll(planned.stream().map(Planned::node).toList())) {
@@ -115,8 +140,14 @@ final class NewBricks {
                 GlusterReply _ = session.peers().gluster(host).run("peer", "probe", each.address);
             }
         }
-        session.await(POOL_LIMIT, () -> missingPeer(servers));
+        awaitPool(session, servers);
         return servers;
+    }
+
+    /** Waits until some servers, given by UUID, are all connected to each other. */
+    static void awaitPool(Session session, Map<String, String> servers)
+            throws CommandFailure, IOException, InterruptedException {
+        session.await(POOL_LIMIT, () -> missingPeer(session, servers));
     }
 
     /** Only a member of an existing pool can invite others. */
@@ -131,7 +162,7 @@ final class NewBricks {
         return nodes.iterator().next();
     }
 
-    private Optional<String> missingPeer(Map<String, String> servers)
+    private static Optional<String> missingPeer(Session session, Map<String, String> servers)
             throws IOException, InterruptedException {
         for (String node : servers.values()) {
             Map<String, Boolean> peers =

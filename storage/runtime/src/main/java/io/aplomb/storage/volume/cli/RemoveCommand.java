@@ -8,7 +8,6 @@ import io.aplomb.storage.volume.Definition;
 import io.aplomb.storage.volume.Volume;
 import io.aplomb.storage.volume.node.VolumeResources;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -70,13 +69,7 @@ final class RemoveCommand {
     private static void removeResources(Session session, String name, Optional<String> directory)
             throws CommandFailure, IOException, InterruptedException {
         VolumeResources resources = session.resources();
-        List<String> own = new ArrayList<>();
-        if (resources.has(ClientResources.exportName(name), VolumeResources.EXPORT_AGENT)) {
-            own.add(ClientResources.exportName(name));
-        }
-        if (resources.has(name, VolumeResources.MOUNT_AGENT)) {
-            own.add(name);
-        }
+        List<String> own = ClientResources.of(session, name);
         ClientResources.refuse(
                 own.stream()
                         .flatMap(each -> resources.dependencies(each + "-clone").stream())

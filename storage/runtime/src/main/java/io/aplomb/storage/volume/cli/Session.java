@@ -5,6 +5,7 @@ import io.aplomb.base.Suggestions;
 import io.aplomb.cluster.cli.Arguments;
 import io.aplomb.cluster.cli.ClusterAccess;
 import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.cli.LiveCluster;
 import io.aplomb.cluster.cli.Tool;
 import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.cluster.controller.ClusterState;
@@ -269,6 +270,16 @@ final class Session {
     int finish(String name) throws CommandFailure {
         VolumeStatus status = status(name);
         return print(status, VolumeText.text(status));
+    }
+
+    /** Waits until the cluster has started and stopped what its configuration asks for. */
+    void awaitIdle() throws CommandFailure, IOException, InterruptedException {
+        await(
+                ClientResources.LIMIT,
+                () ->
+                        LiveCluster.await(store.node().awaitIdle(PROGRESS_INTERVAL))
+                                ? Optional.empty()
+                                : Optional.of("waiting for resources to start or stop"));
     }
 
     /** Work that a command waits for. */

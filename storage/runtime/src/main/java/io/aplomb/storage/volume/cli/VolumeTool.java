@@ -28,6 +28,9 @@ public final class VolumeTool implements Tool {
                                             add a third vote to two copies
               grow NAME                     spread the files again, or follow the progress
               heal NAME                     heal now, and wait until nothing is pending
+              heal NAME --overwrite NODE:BRICK [--allow-root-disk]
+                                            fill a brick whose disk has been replaced
+              secure                        restart with TLS the volumes that do not require it yet
               resolve NAME [PATH --keep NODE]
                                             compare the copies of diverged files, or choose one
               export NAME --on X,Y... --clients NETWORK,...
@@ -48,14 +51,24 @@ public final class VolumeTool implements Tool {
 
     private static final Map<String, Subcommand> SUBCOMMANDS =
             Map.of(
-                    "create", CreateCommand::run,
-                    "adopt", AdoptCommand::run,
-                    "status", VolumeText::run,
-                    "grow", GrowCommand::run,
-                    "heal", HealCommands::heal,
-                    "resolve", HealCommands::resolve,
-                    "export", ClientResources::export,
-                    "remove", RemoveCommand::run);
+                    "create",
+                    CreateCommand::run,
+                    "adopt",
+                    AdoptCommand::run,
+                    "status",
+                    VolumeText::run,
+                    "grow",
+                    GrowCommand::run,
+                    "heal",
+                    HealCommands::heal,
+                    "resolve",
+                    HealCommands::resolve,
+                    "secure",
+                    SecureCommand::run,
+                    "export",
+                    ClientResources::export,
+                    "remove",
+                    RemoveCommand::run);
 
     private static final Map<String, Subcommand> DRBD_SUBCOMMANDS =
             Map.of(

@@ -4,6 +4,7 @@ import io.aplomb.base.net.IpNetwork;
 import io.aplomb.cluster.agent.ActionResult;
 import io.aplomb.cluster.agent.AgentCall;
 import io.aplomb.cluster.agent.AgentContext;
+import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.cluster.agent.EmergencyStopPlan;
 import io.aplomb.cluster.agent.Failure;
 import io.aplomb.cluster.agent.MonitorResult;
@@ -23,7 +24,7 @@ public final class ExportAgent implements ResourceAgent {
 
     /** Creates an agent that only supplies metadata. The daemon uses {@link Volumes#agents}. */
     public ExportAgent() {
-        this(new Volumes());
+        this(new Volumes(AgentPaths.DEFAULT_STATE));
     }
 
     ExportAgent(Volumes volumes) {
@@ -69,7 +70,7 @@ public final class ExportAgent implements ResourceAgent {
         Ganesha server = server(context);
         if (server.process().isEmpty()) {
             server.start(
-                    volumes.hosts(server.volume()).getFirst(),
+                    volumes.prepareClient(server.volume()).getFirst(),
                     List.of(context.call().parameter("clients", "").split(",", -1)));
         }
         return ActionResult.DONE;

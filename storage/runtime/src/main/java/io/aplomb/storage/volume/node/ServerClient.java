@@ -4,6 +4,7 @@ import io.aplomb.host.control.ParallelCalls;
 import io.aplomb.host.control.PlatformJson;
 import io.aplomb.storage.gluster.FileCopy;
 import io.aplomb.storage.gluster.Gluster;
+import io.aplomb.storage.gluster.GlusterTls;
 import io.aplomb.storage.volume.Brick;
 import io.aplomb.storage.volume.BrickReport;
 import io.aplomb.storage.volume.Conflict;
@@ -45,13 +46,16 @@ public record ServerClient(Transport transport) {
         DESCRIBE_COPY,
         KEEP_COPY,
         RELEASE_MOUNT_POINT,
-        ERASE
+        ERASE,
+        TLS_STATUS,
+        ENABLE_TLS,
+        PREPARE_RESET
     }
 
     /**
      * Fails unless a node can hold a new brick.
      *
-     * @param ownDisk whether the parent directory must exist, on another file system than the root
+     * @param ownDisk whether the disk, two levels above the brick, must be mounted
      */
     public void checkBrick(String node, String path, boolean ownDisk) throws IOException {
         String _ = call(node, Request.CHECK_BRICK, path, Boolean.toString(ownDisk));
@@ -72,9 +76,37 @@ public record ServerClient(Transport transport) {
         String _ = call(node, Request.CHECK_EXPORT);
     }
 
-    /** Creates the directories above a new brick. Gluster creates only the last. */
+    /**
+     * Creates the directories above a brick, since Gluster creates only the last, and closes its
+     * parent to other users.
+     */
     public void createParent(String node, String path) throws IOException {
         String _ = call(node, Request.CREATE_PARENT, path);
+    }
+
+    /**
+     * Prepares a brick that has lost its files for being created anew, and ends its process.
+     *
+     * @param ownDisk whether it must be on another file system than the root
+     */
+    public void prepareReset(Volume volume, Brick brick, boolean ownDisk) throws IOException {
+        String _ =
+                call(
+                        volume.node(brick),
+                        Request.PREPARE_RESET,
+                        volume.name(),
+                        brick.name(),
+                        Boolean.toString(ownDisk));
+    }
+
+    /** Implements {@link GlusterTls#status} on a node. */
+    public GlusterTls.Status tlsStatus(String node) throws IOException {
+        return PlatformJson.read(call(node, Request.TLS_STATUS), GlusterTls.Status.class);
+    }
+
+    /** Implements {@link GlusterTls#enable} on a node. */
+    public void enableTls(String node) throws IOException {
+        String _ = call(node, Request.ENABLE_TLS);
     }
 
     /** Starts a node's glusterd unless it is running, and returns its UUID. */

@@ -5,9 +5,11 @@ import io.aplomb.host.control.PlatformJson;
 import io.aplomb.storage.gluster.FileCopy;
 import io.aplomb.storage.gluster.Ganesha;
 import io.aplomb.storage.gluster.Gluster;
+import io.aplomb.storage.gluster.GlusterTls;
 import io.aplomb.storage.gluster.Glusterd;
 import io.aplomb.storage.gluster.LocalBrick;
 import io.aplomb.storage.gluster.MountPoint;
+import io.aplomb.storage.program.FixedPath;
 import io.aplomb.storage.program.Program;
 import io.aplomb.storage.volume.Brick;
 import io.aplomb.storage.volume.BrickReport;
@@ -23,9 +25,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Serves the requests of {@link ServerClient}, whose methods describe them. Thread-safe. */
-record ServerRequests(Supplier<Optional<ClusterNode>> nodes, Map<String, Supervisor> supervisors) {
+record ServerRequests(
+        Supplier<Optional<ClusterNode>> nodes,
+        Map<String, Supervisor> supervisors,
+        GlusterTls tls) {
     /** Each is read on every brick for its checksum. */
     private static final int MAX_CONFLICTS = 100;
 
@@ -45,9 +51,17 @@ record ServerRequests(Supplier<Optional<ClusterNode>> nodes, Map<String, Supervi
                             + refuse(new MountPoint(Path.of(it.get(1))).obstacle(it.get(0)));
             case CHECK_UNUSED -> refuse(new MountPoint(Path.of(it.get(0))).usage());
             case CHECK_EXPORT -> refuse(Ganesha.absence());
-            case CREATE_PARENT ->
-                    Files.createDirectories(Objects.requireNonNull(Path.of(it.get(0)).getParent()))
-                            .toString();
+            case CREATE_PARENT -> {
+                LocalBrick.prepareParent(Path.of(it.get(0)));
+                yield "";
+            }
+            case PREPARE_RESET ->
+                    prepareReset(it.get(0), brick(it), Boolean.parseBoolean(it.get(2)));
+            case TLS_STATUS -> PlatformJson.write(GlusterTls.status());
+            case ENABLE_TLS -> {
+                tls.enable();
+                yield "";
+            }
             case START -> start();
             case FIND -> Glusterd.version(it.get(0)) > 0 ? start() : "";
             case GLUSTER -> Gluster.LOCAL.shell().run(it);
@@ -56,9 +70,8 @@ record ServerRequests(Supplier<Optional<ClusterNode>> nodes, Map<String, Supervi
             case CONFLICTS -> PlatformJson.write(conflicts(it.get(0), it.get(1)));
             case DESCRIBE_COPY ->
                     PlatformJson.write(
-                            FileCopy.of(
-                                    node().self(), Path.of(brick(it).path()).resolve(file(it))));
-            case KEEP_COPY -> FileCopy.keep(Path.of(brick(it).path()), file(it)).toString();
+                            FileCopy.of(node().self(), Path.of(brick(it).path()), it.get(2)));
+            case KEEP_COPY -> FileCopy.keep(Path.of(brick(it).path()), it.get(2)).toString();
             case RELEASE_MOUNT_POINT -> {
                 new MountPoint(Path.of(it.get(0))).protect(false);
                 yield "";
@@ -75,17 +88,44 @@ record ServerRequests(Supplier<Optional<ClusterNode>> nodes, Map<String, Supervi
     }
 
     private static Optional<String> brickObstacle(Path brick, boolean ownDisk) throws IOException {
-        Path disk = Objects.requireNonNull(brick.getParent());
+        Path parent = Objects.requireNonNull(brick.getParent());
+        Path disk = Objects.requireNonNull(parent.getParent());
         if (Program.GLUSTERD.absence().isPresent()) {
             return Program.GLUSTERD.absence();
         }
-        if (Files.exists(brick, LinkOption.NOFOLLOW_LINKS)) {
+        if (Files.exists(parent, LinkOption.NOFOLLOW_LINKS) && !isEmpty(parent, brick + ".kept")) {
             return Optional.of(
-                    brick + " already exists; remove it if a failed command has left it");
+                    parent + " already exists; remove it if a failed command has left it");
         }
         if (ownDisk && !Files.isDirectory(disk)) {
             return Optional.of("there is no directory %s; mount the disk there".formatted(disk));
         }
+        return diskObstacle(disk, ownDisk).or(() -> FixedPath.obstacle(brick));
+    }
+
+    private static boolean isEmpty(Path directory, String ignored) throws IOException {
+        if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
+            return false;
+        }
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.allMatch(each -> each.toString().equals(ignored));
+        }
+    }
+
+    private static String prepareReset(String name, Brick brick, boolean ownDisk)
+            throws IOException {
+        Path path = Path.of(brick.path());
+        boolean exists = Files.exists(path, LinkOption.NOFOLLOW_LINKS);
+        if (exists && !isEmpty(path, brick.path() + "/lost+found")) {
+            throw new IOException(path + " has files, but is no brick; move them away");
+        }
+        String _ = refuse(diskObstacle(exists ? path : FixedPath.existingAncestor(path), ownDisk));
+        LocalBrick.prepareParent(path);
+        new LocalBrick(name, brick).kill();
+        return "";
+    }
+
+    private static Optional<String> diskObstacle(Path disk, boolean ownDisk) throws IOException {
         if (ownDisk
                 && Files.getAttribute(disk, "unix:dev")
                         .equals(Files.getAttribute(Path.of("/"), "unix:dev"))) {
@@ -153,21 +193,5 @@ record ServerRequests(Supplier<Optional<ClusterNode>> nodes, Map<String, Supervi
                 .filter(each -> each.name().equals(arguments.get(1)))
                 .findFirst()
                 .orElseThrow(() -> new IOException("there is no brick " + arguments.get(1)));
-    }
-
-    /**
-     * Returns the third argument, a path that stays in the brick. Clients can create links there.
-     */
-    private String file(List<String> arguments) throws IOException {
-        Path root = Path.of(brick(arguments).path()).toRealPath();
-        Path file = root.resolve(arguments.get(2));
-        Path parent = Objects.requireNonNull(file.getParent());
-        if (!file.normalize().startsWith(root)
-                || (!file.equals(root)
-                        && Files.exists(parent)
-                        && !parent.toRealPath().startsWith(root))) {
-            throw new IOException(arguments.get(2) + " is outside the brick");
-        }
-        return arguments.get(2);
     }
 }

@@ -155,7 +155,9 @@ final class Supervisor {
                                             : known.stalledFiles());
         } catch (IOException failed) {
             log("examine " + local.brick().path(), failed);
-            report = BrickReport.of(local.brick(), BrickState.EMPTY);
+            report =
+                    BrickReport.of(local.brick(), BrickState.EMPTY)
+                            .withProtections(volume.report(local.brick()).protections());
         }
         latest.put(report.brick(), report);
         return report;

@@ -3,6 +3,7 @@ package io.aplomb.storage.volume.node;
 import io.aplomb.cluster.agent.ActionResult;
 import io.aplomb.cluster.agent.AgentCall;
 import io.aplomb.cluster.agent.AgentContext;
+import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.cluster.agent.EmergencyStopPlan;
 import io.aplomb.cluster.agent.Failure;
 import io.aplomb.cluster.agent.MonitorResult;
@@ -24,7 +25,7 @@ public final class VolumeAgent implements ResourceAgent {
 
     /** Creates an agent that only supplies metadata. The daemon uses {@link Volumes#agents}. */
     public VolumeAgent() {
-        this(new Volumes());
+        this(new Volumes(AgentPaths.DEFAULT_STATE));
     }
 
     VolumeAgent(Volumes volumes) {
@@ -77,7 +78,7 @@ public final class VolumeAgent implements ResourceAgent {
         if (obstacle.isPresent()) {
             return Failure.error(obstacle.get());
         }
-        point.mount(name, volumes.hosts(name));
+        point.mount(name, volumes.prepareClient(name));
         return ActionResult.DONE;
     }
 

@@ -2,8 +2,10 @@ package io.aplomb.storage.volume.node;
 
 import io.aplomb.cluster.agent.ResourceAgent;
 import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.storage.gluster.GlusterTls;
 import io.aplomb.storage.volume.Volume;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,9 +30,30 @@ public final class Volumes implements AutoCloseable {
     private static final long INTERVAL_MS = 1_000;
     private static final long NODE_POLL_MS = 20;
 
+    /** A node renews its certificate a year before it expires, so the copy need not hurry. */
+    private static final long REFRESH_ROUNDS = 60;
+
+    private final GlusterTls tls;
     private final Map<String, Supervisor> supervisors = new ConcurrentHashMap<>();
     private volatile Supplier<Optional<ClusterNode>> nodes = Optional::empty;
     private volatile @Nullable Thread thread;
+
+    /** Creates the volumes of the node that has a state directory. */
+    public Volumes(Path state) {
+        this.tls = new GlusterTls(state);
+    }
+
+    /**
+     * Passes the node's current certificates on to Gluster. Call it whenever the node has started,
+     * which it does in each step of a rotation.
+     */
+    public void refreshCertificates() {
+        try {
+            tls.refresh();
+        } catch (IOException failed) {
+            LOG.warn("cannot update Gluster's certificates: {}", failed.getMessage());
+        }
+    }
 
     /** Returns the resource agents that mount and export volumes. */
     public List<ResourceAgent> agents() {
@@ -49,7 +72,10 @@ public final class Volumes implements AutoCloseable {
 
     private void follow(ServerClient peers) {
         try {
-            while (true) {
+            for (long round = 0; ; round++) {
+                if (round % REFRESH_ROUNDS == 0 && nodes.get().isPresent()) {
+                    refreshCertificates();
+                }
                 supervisors.values().removeIf(Supervisor::hasEnded);
                 nodes.get().map(VolumeStore::new).ifPresent(store -> supervise(store, peers));
                 Thread.sleep(INTERVAL_MS);
@@ -83,17 +109,23 @@ public final class Volumes implements AutoCloseable {
         }
     }
 
-    /** Returns the hosts from which a volume can be mounted, the online ones first. */
-    List<String> hosts(String name) throws IOException, InterruptedException {
+    /**
+     * Prepares this machine for being a client of a volume, and returns the hosts from which it can
+     * be mounted, the online ones first.
+     */
+    List<String> prepareClient(String name) throws IOException, InterruptedException {
         VolumeStore store = awaitStore();
-        return store.find(name)
-                .map(store::reachable)
-                .orElseThrow(
-                        () ->
-                                new IOException(
-                                        "there is no volume '%s'; see aplomb volume create"
-                                                .formatted(name)))
-                .hosts();
+        Volume volume =
+                store.find(name)
+                        .orElseThrow(
+                                () ->
+                                        new IOException(
+                                                "there is no volume '%s'; see aplomb volume create"
+                                                        .formatted(name)));
+        if (volume.hasManagementTls()) {
+            tls.enable();
+        }
+        return store.reachable(volume).hosts();
     }
 
     /**
@@ -103,7 +135,7 @@ public final class Volumes implements AutoCloseable {
      */
     public String handle(List<String> request) throws IOException {
         try {
-            return new ServerRequests(nodes, supervisors).handle(request);
+            return new ServerRequests(nodes, supervisors, tls).handle(request);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new IOException("the daemon is shutting down", interrupted);
