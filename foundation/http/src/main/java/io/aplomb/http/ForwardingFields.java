@@ -1,7 +1,7 @@
 package io.aplomb.http;
 
 /**
- * The request fields by which a proxy tells a server about the original request. Any client can
+ * The request fields in which a proxy describes the original request to a server. Any client can
  * send them too, and a page that a server builds from them must not be cached for other clients.
  *
  * <p>The constants are regular expressions for names in lower case, which Java, PCRE2 and RE2 read
