@@ -14,8 +14,8 @@ import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
 /**
- * Lookup of users and groups through getpwnam(3) and getgrnam(3). Thread-safe. Calls may
- * block on a directory server.
+ * Lookup of users and groups through getpwnam(3) and getgrnam(3). Thread-safe. Calls may block on a
+ * directory server.
  */
 public final class UserDatabase {
 
@@ -96,7 +96,9 @@ public final class UserDatabase {
                     Libc.callOnce(
                             "getgrouplist",
                             (_, state) ->
-                                    (int) GETGROUPLIST.invokeExact(state, name, group, groups, size));
+                                    (int)
+                                            GETGROUPLIST.invokeExact(
+                                                    state, name, group, groups, size));
             return IntStream.range(0, count).mapToObj(i -> groups.getAtIndex(JAVA_INT, i)).toList();
         }
     }
