@@ -2,7 +2,7 @@ package io.aplomb.host.control;
 
 import io.aplomb.api.platform.Action;
 import io.aplomb.api.platform.ActionOutcome;
-import io.aplomb.host.rpc.RpcClient;
+import io.aplomb.host.rpc.CallFailedException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -151,7 +151,7 @@ public final class ControlSocketDirectory {
             throws Exception {
         try {
             return call.call();
-        } catch (RpcClient.CallFailedException failed) {
+        } catch (CallFailedException failed) {
             return Optional.of(new ActionOutcome(false, String.valueOf(failed.getMessage())));
         }
     }

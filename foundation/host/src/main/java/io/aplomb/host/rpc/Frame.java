@@ -115,8 +115,10 @@ record Frame(Kind kind, byte[] content) {
         return new Frame(Kind.values()[kind], content);
     }
 
-    /** The content of a {@link Kind#CALL} frame. */
-    record Call(String operation, String json) {}
+    /** Returns the answer to a call that has failed: the code, a space and the message. */
+    static Frame failure(IOException failed) {
+        return of(Kind.FAILED, CallFailedException.Code.of(failed) + " " + failed.getMessage());
+    }
 
     static <Q> Frame call(Operation<Q, ?> operation, Q request) {
         return of(Kind.CALL, VERSION + " " + operation.name() + " " + Json.write(request));
@@ -135,8 +137,13 @@ record Frame(Kind kind, byte[] content) {
         if (answer == null) {
             throw new EOFException("the process closed the connection before replying");
         }
+        if (answer.kind() == Kind.FAILED) {
+            String[] parts = answer.text().split(" ", 2);
+            throw new CallFailedException(
+                    CallFailedException.Code.named(parts[0]), parts[parts.length - 1]);
+        }
         if (answer.kind() != Kind.RESULT) {
-            throw new RpcClient.CallFailedException(answer.text());
+            throw CallFailedException.refused(answer.text());
         }
         return Json.read(answer.text(), operation.response());
     }

@@ -1,7 +1,7 @@
 package io.aplomb.host.rpc;
 
 /**
- * A call of the local protocol, with the record types of its request and response.
+ * A call between processes or machines, with the types of its request and response.
  *
  * <p>Processes of different program versions meet during an upgrade. A record may therefore gain
  * components that can be absent; any other change needs a new name.
@@ -12,4 +12,9 @@ public record Operation<Q, R>(String name, Class<Q> request, Class<R> response) 
 
     /** The value of {@link Empty}. */
     public static final Empty EMPTY = new Empty();
+
+    /** Returns an operation that has no response. */
+    public static <Q> Operation<Q, Empty> of(String name, Class<Q> request) {
+        return new Operation<>(name, request, Empty.class);
+    }
 }

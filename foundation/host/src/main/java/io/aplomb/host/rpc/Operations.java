@@ -1,5 +1,6 @@
 package io.aplomb.host.rpc;
 
+import io.aplomb.host.rpc.CallFailedException.Code;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -19,9 +20,16 @@ public final class Operations {
         /**
          * Returns the response. May block.
          *
-         * @throws IOException to make the call fail with the exception's message
+         * @throws IOException to make the call fail with the exception's message, and with the code
+         *     of a {@link CallFailedException}
          */
-        R handle(Q request) throws IOException;
+        R handle(Q request) throws IOException, InterruptedException;
+    }
+
+    /** The implementation of an operation that has no response. See {@link Handler}. */
+    public interface VoidHandler<Q> {
+        /** Carries out the request. May block. */
+        void handle(Q request) throws IOException, InterruptedException;
     }
 
     /** The response frame, and descriptors that the transport sends and then closes. */
@@ -34,6 +42,16 @@ public final class Operations {
                 request -> {
                     DescriptorConnection.closeAll(request.descriptors());
                     return Message.of(handler.handle(request.value()));
+                });
+    }
+
+    /** Adds the handler of an operation that has no response, and returns this object. */
+    public <Q> Operations onVoid(Operation<Q, Operation.Empty> operation, VoidHandler<Q> handler) {
+        return on(
+                operation,
+                request -> {
+                    handler.handle(request);
+                    return Operation.EMPTY;
                 });
     }
 
@@ -54,25 +72,48 @@ public final class Operations {
         return this;
     }
 
+    /**
+     * Runs a call on this thread, and returns the response as JSON.
+     *
+     * @throws IOException that of the handler, or a {@link CallFailedException}
+     */
+    public String handle(Call call) throws IOException {
+        return handle(call, List.of()).value();
+    }
+
+    /** Returns a transport that calls these handlers, whichever machine is named. */
+    public Transport local() {
+        return (_, call) -> handle(call);
+    }
+
     /** Runs the call in a frame. Every failure becomes a response. */
     Reply answer(Frame frame, List<Integer> descriptors) {
         try {
-            Frame.Call call = frame.call();
-            var handler = handlers.get(call.operation());
-            if (handler == null) {
-                DescriptorConnection.closeAll(descriptors);
-                throw new IOException(
-                        "unknown request '%s'; this process runs another version"
-                                .formatted(call.operation()));
-            }
-            Message<String> response = handler.handle(new Message<>(call.json(), descriptors));
+            Message<String> response = handle(frame.call(), descriptors);
             return new Reply(Frame.of(Frame.Kind.RESULT, response.value()), response.descriptors());
         } catch (IOException failed) {
-            return new Reply(
-                    Frame.of(Frame.Kind.FAILED, String.valueOf(failed.getMessage())), List.of());
+            return new Reply(Frame.failure(failed), List.of());
+        }
+    }
+
+    private Message<String> handle(Call call, List<Integer> descriptors) throws IOException {
+        var handler = handlers.get(call.operation());
+        if (handler == null) {
+            DescriptorConnection.closeAll(descriptors);
+            throw new CallFailedException(
+                    Code.UNSUPPORTED,
+                    "unknown request '%s'; this process runs another version"
+                            .formatted(call.operation()));
+        }
+        try {
+            return handler.handle(new Message<>(call.json(), descriptors));
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new CallFailedException(
+                    Code.UNAVAILABLE, "the daemon is shutting down", interrupted);
         } catch (RuntimeException bug) {
-            LOG.error("a local call failed", bug);
-            return new Reply(Frame.of(Frame.Kind.FAILED, "internal error: " + bug), List.of());
+            LOG.error("the request '{}' failed", call.operation(), bug);
+            throw new CallFailedException(Code.FAILED, "internal error: " + bug, bug);
         }
     }
 }

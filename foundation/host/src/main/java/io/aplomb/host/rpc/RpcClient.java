@@ -7,14 +7,6 @@ import java.nio.file.Path;
 
 /** The calling side of the local protocol. Thread-safe. */
 public interface RpcClient {
-    /** Thrown when the server received a call and answered with an error. */
-    final class CallFailedException extends IOException {
-        private static final long serialVersionUID = 1;
-
-        CallFailedException(String message) {
-            super(message);
-        }
-    }
 
     /**
      * Calls an operation and waits for the response.

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.aplomb.host.rpc.CallFailedException.Code;
 import io.aplomb.linux.Descriptors;
 import io.aplomb.linux.Processes;
 import io.aplomb.linux.UnixSockets;
@@ -48,7 +49,7 @@ class OperationsTest {
         try (AdminServer _ = AdminServer.open(socket, operations)) {
             RpcClient client = RpcClient.of(socket);
             assertThatThrownBy(() -> client.call(ECHO, new Text("way")))
-                    .isInstanceOf(RpcClient.CallFailedException.class)
+                    .isInstanceOf(CallFailedException.class)
                     .hasMessage("no way");
             assertThatThrownBy(
                             () ->
@@ -63,6 +64,32 @@ class OperationsTest {
                                 .frame()
                                 .text())
                 .contains("different versions");
+    }
+
+    @Test
+    void call_thatFailsWithACode_keepsCodeAndMessage() throws IOException {
+        Path socket = directory.resolve("socket");
+        Operations operations =
+                new Operations()
+                        .on(
+                                ECHO,
+                                request -> {
+                                    throw new CallFailedException(
+                                            Code.named(request.value()), "two words");
+                                });
+        try (AdminServer _ = AdminServer.open(socket, operations)) {
+            for (Code code : Code.values()) {
+                Text request = new Text(code.name());
+                assertThatThrownBy(() -> RpcClient.of(socket).call(ECHO, request))
+                        .hasMessage("two words")
+                        .hasFieldOrPropertyWithValue("code", code);
+                assertThatThrownBy(
+                                () -> operations.local().namingMachine().call("n1", ECHO, request))
+                        .hasMessage("n1: two words")
+                        .hasFieldOrPropertyWithValue("code", code);
+            }
+        }
+        assertThat(Code.named("OF_A_LATER_VERSION")).isEqualTo(Code.FAILED);
     }
 
     @Test
