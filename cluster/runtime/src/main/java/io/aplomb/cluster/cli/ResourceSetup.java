@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
  */
 public record ResourceSetup(ToolCall call, Tool pcs) {
 
+    private static final int MAX_ATTEMPTS = 10; // as for one pcs command
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_-]{0,23}");
 
     /** Requires a name to be valid, and to be unused for a resource and its clone. */
@@ -58,7 +59,7 @@ public record ResourceSetup(ToolCall call, Tool pcs) {
     }
 
     /**
-     * Creates a clone with one instance on each of the nodes.
+     * Creates a clone with one instance on each of the nodes, and its constraint, in one commit.
      *
      * @param definition the arguments of {@code pcs resource create} after the name, up to {@code
      *     clone} or {@code promotable}
@@ -67,23 +68,39 @@ public record ResourceSetup(ToolCall call, Tool pcs) {
             throws CommandFailure, InterruptedException {
         List<String> create = new ArrayList<>(List.of("resource", "create", name));
         create.addAll(List.of(definition));
-        create.addAll(List.of("clone-max=" + nodes.size(), "--disabled"));
-        run(create.toArray(String[]::new));
-        restrict(name, nodes);
-        run("resource", "enable", name + "-clone");
+        create.add("clone-max=" + nodes.size());
+        runAtOnce(List.of(create, restriction(name, nodes)));
     }
 
     /** Adds a constraint that keeps a clone off all other nodes. */
     public void restrict(String name, List<String> nodes)
             throws CommandFailure, InterruptedException {
+        runAtOnce(List.of(restriction(name, nodes)));
+    }
+
+    private static List<String> restriction(String name, List<String> nodes) {
         String others =
                 nodes.stream()
                         .map(node -> "#uname ne " + node)
                         .collect(Collectors.joining(" and "));
-        run(
+        return List.of(
                 "constraint location %s-clone rule resource-discovery=never score=-INFINITY %s"
                         .formatted(name, others)
                         .split(" "));
+    }
+
+    /** Runs pcs commands that only change the configuration, and commits them together. */
+    public void runAtOnce(List<List<String>> commands) throws CommandFailure, InterruptedException {
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+            DraftConfiguration draft = new DraftConfiguration(call.cluster());
+            for (List<String> command : commands) {
+                run(command, draft);
+            }
+            if (draft.commit() == ClusterAccess.StoreResult.DONE) {
+                return;
+            }
+        }
+        throw CommandFailure.because("the configuration keeps being changed concurrently");
     }
 
     /** Like {@link #run}, but prints the command's messages only if it fails. */
@@ -104,7 +121,12 @@ public record ResourceSetup(ToolCall call, Tool pcs) {
 
     /** Runs a pcs command, which prints its own messages. */
     public void run(String... arguments) throws CommandFailure, InterruptedException {
-        int code = pcs.run(new ToolCall(call.caller(), List.of(arguments), call.cluster()));
+        run(List.of(arguments), call.cluster());
+    }
+
+    private void run(List<String> command, ClusterAccess target)
+            throws CommandFailure, InterruptedException {
+        int code = pcs.run(new ToolCall(call.caller(), command, target));
         if (code != 0) {
             throw new CommandFailure(code, List.of());
         }

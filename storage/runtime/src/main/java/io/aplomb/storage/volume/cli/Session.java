@@ -3,9 +3,9 @@ package io.aplomb.storage.volume.cli;
 import io.aplomb.api.platform.VolumeStatus;
 import io.aplomb.base.Suggestions;
 import io.aplomb.cluster.cli.Arguments;
-import io.aplomb.cluster.cli.ClusterAccess;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.LiveCluster;
+import io.aplomb.cluster.cli.ResourceSetup;
 import io.aplomb.cluster.cli.Tool;
 import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.cluster.controller.ClusterState;
@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 /** One run of a subcommand of {@code aplomb volume}. Not thread-safe. */
 final class Session {
     private static final String JSON = "--json";
-    private static final int MAX_ATTEMPTS = 10; // as for one pcs command
+
     private static final long POLL_MS = 250;
     private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(2);
 
@@ -229,30 +229,13 @@ final class Session {
 
     /** Runs a pcs command, whose arguments are separated by spaces. */
     void pcs(String line) throws CommandFailure, InterruptedException {
-        pcs(line, call.cluster());
+        new ResourceSetup(call, pcs).run(line.split(" ", -1));
     }
 
     /** Runs pcs commands that only change the configuration, and commits them together. */
     void pcsAtOnce(String... lines) throws CommandFailure, InterruptedException {
-        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-            DraftConfiguration draft = new DraftConfiguration(call.cluster());
-            for (String line : lines) {
-                pcs(line, draft);
-            }
-            if (draft.commit("volume " + String.join(" ", call.arguments()))
-                    == ClusterAccess.StoreResult.DONE) {
-                return;
-            }
-        }
-        throw CommandFailure.because("the configuration keeps being changed concurrently");
-    }
-
-    private void pcs(String line, ClusterAccess target)
-            throws CommandFailure, InterruptedException {
-        int code = pcs.run(new ToolCall(call.caller(), List.of(line.split(" ", -1)), target));
-        if (code != 0) {
-            throw new CommandFailure(code, List.of());
-        }
+        new ResourceSetup(call, pcs)
+                .runAtOnce(Stream.of(lines).map(line -> List.of(line.split(" ", -1))).toList());
     }
 
     /** Prints a line of progress. It goes to standard error, which leaves the output to JSON. */

@@ -1,10 +1,10 @@
-package io.aplomb.storage.volume.cli;
+package io.aplomb.cluster.cli;
 
-import io.aplomb.cluster.cli.ClusterAccess;
-import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.node.ClusterNode;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * A target for pcs commands that collects their changes, to commit them as one. Not thread-safe.
@@ -12,6 +12,7 @@ import io.aplomb.cluster.node.ClusterNode;
 final class DraftConfiguration implements ClusterAccess {
     private final ClusterAccess cluster;
     private final Element base;
+    private final List<String> comments = new ArrayList<>();
     private Element draft;
 
     DraftConfiguration(ClusterAccess cluster) throws CommandFailure, InterruptedException {
@@ -21,8 +22,8 @@ final class DraftConfiguration implements ClusterAccess {
     }
 
     /** Stores the changes in the cluster, unless its configuration has changed meanwhile. */
-    StoreResult commit(String comment) throws CommandFailure, InterruptedException {
-        return cluster.store(base, draft, comment);
+    StoreResult commit() throws CommandFailure, InterruptedException {
+        return cluster.store(base, draft, String.join("; ", comments));
     }
 
     @Override
@@ -43,6 +44,7 @@ final class DraftConfiguration implements ClusterAccess {
     @Override
     public StoreResult store(Element before, Element changed, String comment) {
         draft = changed;
+        comments.add(comment);
         return StoreResult.DONE;
     }
 
