@@ -14,6 +14,10 @@
 
     <dependencies>
         <dependency>
+            <groupId>io.aplomb</groupId>
+            <artifactId>aplomb-base</artifactId>
+        </dependency>
+        <dependency>
             <groupId>com.google.protobuf</groupId>
             <artifactId>protobuf-javalite</artifactId>
         </dependency>

@@ -1,6 +1,7 @@
 package io.aplomb.daemon.cache;
 
 import io.aplomb.balancer.routing.cache.CacheReplica;
+import io.aplomb.host.time.Loop;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,7 +32,7 @@ public final class CacheReplication implements AutoCloseable {
     private final Map<String, LocalCache> caches = new ConcurrentHashMap<>();
     private final Map<String, PeerReplication> byPeer = new HashMap<>();
     private volatile @Nullable Peers peers;
-    private @Nullable RepeatedTask membership;
+    private @Nullable Loop membership;
 
     /**
      * Reads the log. Requests are served at once, and sent after {@link #start}.
@@ -53,11 +54,12 @@ public final class CacheReplication implements AutoCloseable {
     public synchronized void start(Peers others) {
         peers = others;
         membership =
-                new RepeatedTask(
-                        "cache-members",
-                        MEMBERSHIP_INTERVAL,
-                        MEMBERSHIP_INTERVAL,
-                        () -> followMembership(others));
+                new Loop(
+                                "cache-members",
+                                () -> followMembership(others),
+                                MEMBERSHIP_INTERVAL::toMillis)
+                        .expectingOutages();
+        membership.start();
     }
 
     private synchronized void followMembership(Peers others) throws IOException {
@@ -129,7 +131,7 @@ public final class CacheReplication implements AutoCloseable {
     @Override
     public synchronized void close() {
         if (membership != null) {
-            membership.close();
+            membership.stop();
             membership = null;
         }
         List.copyOf(caches.keySet()).forEach(this::detach);

@@ -3,6 +3,7 @@ package io.aplomb.daemon.cache;
 import io.aplomb.api.cache.CacheInvalidation;
 import io.aplomb.balancer.routing.cache.CacheReplica;
 import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.time.Loop;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ final class LocalCache implements AutoCloseable {
     private final InvalidationLog log;
     private final String self;
     private final Path appliedFile;
-    private final List<RepeatedTask> tasks;
+    private final List<Loop> tasks;
     private volatile Positions applied;
     private volatile String configuration = "";
 
@@ -61,9 +62,9 @@ final class LocalCache implements AutoCloseable {
         applied = read(appliedFile);
         tasks =
                 List.of(
-                        new RepeatedTask(
-                                "cache-collect", BATCH_PAUSE, RETRY, () -> collect(hasPeers)),
-                        new RepeatedTask("cache-apply", Duration.ZERO, RETRY, this::applyNext));
+                        new Loop("cache-collect", () -> collect(hasPeers), BATCH_PAUSE::toMillis),
+                        new Loop("cache-apply", this::applyNext, () -> 0));
+        tasks.forEach(each -> each.expectingOutages().retryingAfter(RETRY).start());
     }
 
     /** Applying an invalidation again is harmless, so the file is never synchronized. */
@@ -132,6 +133,6 @@ final class LocalCache implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
-        tasks.forEach(RepeatedTask::close);
+        tasks.forEach(Loop::stop);
     }
 }

@@ -1,6 +1,7 @@
 package io.aplomb.daemon.cache;
 
 import io.aplomb.api.cache.HotObject;
+import io.aplomb.host.time.Loop;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -30,7 +31,7 @@ final class PeerReplication implements AutoCloseable {
     private final InvalidationLog log;
     private final CacheRpc sending;
     private final CacheRpc copying;
-    private final List<RepeatedTask> tasks;
+    private final List<Loop> tasks;
 
     /** The positions that the peer has reported. Confined to the sending task. */
     private Positions received = Positions.NONE;
@@ -55,12 +56,13 @@ final class PeerReplication implements AutoCloseable {
         copying = new CacheRpc(peer.get());
         tasks =
                 List.of(
-                        new RepeatedTask("cache-send", Duration.ZERO, SEND_RETRY, this::send),
-                        new RepeatedTask(
-                                "cache-copy",
-                                copyInterval,
-                                copyInterval,
-                                () -> caches.forEach(this::warm)));
+                        new Loop("cache-send", this::send, () -> 0).retryingAfter(SEND_RETRY),
+                        new Loop(
+                                        "cache-copy",
+                                        () -> caches.forEach(this::warm),
+                                        copyInterval::toMillis)
+                                .retryingAfter(copyInterval));
+        tasks.forEach(each -> each.expectingOutages().start());
     }
 
     private void send() throws IOException, InterruptedException {
@@ -140,7 +142,7 @@ final class PeerReplication implements AutoCloseable {
 
     @Override
     public void close() {
-        tasks.forEach(RepeatedTask::close);
+        tasks.forEach(Loop::stop);
         for (CacheRpc each : List.of(sending, copying)) {
             try {
                 each.connection().close();

@@ -9,6 +9,11 @@ public interface Clock {
      */
     long monotonicNs();
 
+    /** Returns {@link #monotonicNs} in milliseconds. */
+    default long monotonicMs() {
+        return Math.floorDiv(monotonicNs(), 1_000_000);
+    }
+
     /**
      * Returns milliseconds since 1970-01-01T00:00:00Z. The value may jump; use it for timestamps
      * shown to users or sent to peers.

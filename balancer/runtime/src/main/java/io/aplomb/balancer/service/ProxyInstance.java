@@ -19,6 +19,7 @@ import io.aplomb.balancer.transport.Transport;
 import io.aplomb.base.Check;
 import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.process.Privileges;
+import io.aplomb.host.time.SystemClock;
 import io.aplomb.linux.ProcessFlags;
 import java.io.IOException;
 import java.nio.file.Path;

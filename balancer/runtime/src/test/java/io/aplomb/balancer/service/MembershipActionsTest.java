@@ -13,6 +13,7 @@ import io.aplomb.balancer.haproxy.syntax.ConfigSource;
 import io.aplomb.balancer.model.ProxyConfig;
 import io.aplomb.balancer.transport.Transport;
 import io.aplomb.base.Check;
+import io.aplomb.host.time.SystemClock;
 import io.aplomb.testkit.Polling;
 import java.nio.file.Path;
 import java.util.List;

@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.aplomb.balancer.service.SystemClock;
 import io.aplomb.cache.ban.Ban;
 import io.aplomb.cache.rules.Lifetime;
 import io.aplomb.cache.rules.RequestLimits;
 import io.aplomb.cache.rules.StoredHead;
 import io.aplomb.cache.rules.Variant;
+import io.aplomb.host.time.SystemClock;
 import io.aplomb.http.HttpHead;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;

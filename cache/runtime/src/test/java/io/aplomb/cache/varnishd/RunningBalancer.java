@@ -11,8 +11,8 @@ import io.aplomb.balancer.haproxy.syntax.ConfigSource;
 import io.aplomb.balancer.model.ProxyConfig;
 import io.aplomb.balancer.nginx.compile.NginxConfig;
 import io.aplomb.balancer.service.DiskFiles;
-import io.aplomb.balancer.service.SystemClock;
 import io.aplomb.balancer.transport.Transport;
+import io.aplomb.host.time.SystemClock;
 import java.nio.file.Path;
 import java.util.List;
 

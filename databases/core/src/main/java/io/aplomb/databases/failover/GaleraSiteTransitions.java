@@ -1,5 +1,6 @@
 package io.aplomb.databases.failover;
 
+import io.aplomb.base.RefusedException;
 import io.aplomb.databases.model.Component;
 import io.aplomb.databases.model.GtidDomain;
 import io.aplomb.databases.model.HistoryEntry.Kind;

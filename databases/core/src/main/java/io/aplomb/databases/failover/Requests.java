@@ -1,5 +1,6 @@
 package io.aplomb.databases.failover;
 
+import io.aplomb.base.RefusedException;
 import io.aplomb.databases.model.HistoryEntry.Kind;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Phase;

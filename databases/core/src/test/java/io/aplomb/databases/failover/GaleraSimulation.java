@@ -2,6 +2,7 @@ package io.aplomb.databases.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.base.RefusedException;
 import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Phase;

@@ -3,6 +3,7 @@ package io.aplomb.databases.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aplomb.base.RefusedException;
 import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.GtidDomain;
 import io.aplomb.databases.model.Member;

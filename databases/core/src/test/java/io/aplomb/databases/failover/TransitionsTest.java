@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.api.route.Route;
+import io.aplomb.base.RefusedException;
 import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.HistoryEntry;
 import io.aplomb.databases.model.Member;

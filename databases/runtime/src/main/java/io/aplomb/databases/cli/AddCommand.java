@@ -1,11 +1,11 @@
 package io.aplomb.databases.cli;
 
+import io.aplomb.base.RefusedException;
 import io.aplomb.cluster.cli.Arguments;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.databases.cli.Invocation.Operands;
 import io.aplomb.databases.failover.Change;
-import io.aplomb.databases.failover.RefusedException;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.node.SetStore;

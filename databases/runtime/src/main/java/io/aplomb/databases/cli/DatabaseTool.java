@@ -1,10 +1,10 @@
 package io.aplomb.databases.cli;
 
+import io.aplomb.base.RefusedException;
 import io.aplomb.base.Suggestions;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.Tool;
 import io.aplomb.cluster.cli.ToolCall;
-import io.aplomb.databases.failover.RefusedException;
 import io.aplomb.databases.node.MemberClient;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package io.aplomb.databases.cli;
 
+import io.aplomb.base.RefusedException;
 import io.aplomb.cluster.cli.Arguments;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.databases.cli.Invocation.Operands;
 import io.aplomb.databases.failover.Candidates;
 import io.aplomb.databases.failover.Change;
 import io.aplomb.databases.failover.Explanation;
-import io.aplomb.databases.failover.RefusedException;
 import io.aplomb.databases.model.HistoryEntry;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Phase;

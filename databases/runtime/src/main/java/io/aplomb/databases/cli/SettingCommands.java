@@ -1,10 +1,10 @@
 package io.aplomb.databases.cli;
 
+import io.aplomb.base.RefusedException;
 import io.aplomb.base.Suggestions;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.databases.cli.Invocation.Operands;
 import io.aplomb.databases.failover.Change;
-import io.aplomb.databases.failover.RefusedException;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Option;
 import io.aplomb.databases.model.ReplicaSet;

@@ -1,10 +1,10 @@
 package io.aplomb.databases.cli;
 
+import io.aplomb.base.RefusedException;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.ResourceSetup;
 import io.aplomb.cluster.node.SecretStore;
 import io.aplomb.databases.failover.Change;
-import io.aplomb.databases.failover.RefusedException;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.node.MemberClient;
 import io.aplomb.databases.node.SetStore;

@@ -1,6 +1,6 @@
 package io.aplomb.databases.mysql;
 
-import io.aplomb.databases.server.Poll;
+import io.aplomb.host.time.Poll;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;

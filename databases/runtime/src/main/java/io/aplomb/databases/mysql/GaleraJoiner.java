@@ -4,7 +4,7 @@ import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Position;
 import io.aplomb.databases.server.CopyProgress;
 import io.aplomb.databases.server.Environment;
-import io.aplomb.databases.server.Poll;
+import io.aplomb.host.time.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import io.aplomb.databases.model.Position;
 import io.aplomb.databases.server.Account;
 import io.aplomb.databases.server.Environment;
 import io.aplomb.databases.server.GaleraGroup;
-import io.aplomb.databases.server.Poll;
+import io.aplomb.host.time.Poll;
 import io.aplomb.linux.ProcessStatus;
 import io.aplomb.linux.ProcessTable;
 import io.aplomb.linux.RunningProcess;

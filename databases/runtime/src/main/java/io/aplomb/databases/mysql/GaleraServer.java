@@ -14,7 +14,7 @@ import io.aplomb.databases.server.DiskSpace;
 import io.aplomb.databases.server.Environment;
 import io.aplomb.databases.server.Health;
 import io.aplomb.databases.server.Inspection;
-import io.aplomb.databases.server.Poll;
+import io.aplomb.host.time.Poll;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

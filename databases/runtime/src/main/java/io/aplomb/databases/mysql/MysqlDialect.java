@@ -2,7 +2,7 @@ package io.aplomb.databases.mysql;
 
 import io.aplomb.databases.model.Position;
 import io.aplomb.databases.mysql.DataDirectory.Marker;
-import io.aplomb.databases.server.Poll;
+import io.aplomb.host.time.Poll;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

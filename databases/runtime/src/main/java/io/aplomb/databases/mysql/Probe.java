@@ -4,7 +4,7 @@ import io.aplomb.databases.model.Option;
 import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.DiskSpace;
 import io.aplomb.databases.server.Health;
-import io.aplomb.databases.server.Poll;
+import io.aplomb.host.time.Poll;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.mysql.DataDirectory.Marker;
 import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.DiskSpace;
-import io.aplomb.databases.server.Poll;
+import io.aplomb.host.time.Poll;
 import java.io.IOException;
 import java.time.Duration;
 

@@ -2,7 +2,7 @@ package io.aplomb.databases.mysql;
 
 import io.aplomb.databases.failover.Quorum;
 import io.aplomb.databases.server.Environment;
-import io.aplomb.databases.server.Poll;
+import io.aplomb.host.time.Poll;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;

@@ -2,6 +2,7 @@ package io.aplomb.databases.node;
 
 import io.aplomb.api.platform.DatabaseStatus.DatabaseLoad;
 import io.aplomb.api.platform.WritePermission;
+import io.aplomb.base.RefusedException;
 import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.databases.endpoint.NodeRole;
@@ -9,7 +10,6 @@ import io.aplomb.databases.endpoint.RoleEndpoint;
 import io.aplomb.databases.endpoint.RoleMetrics;
 import io.aplomb.databases.failover.Change;
 import io.aplomb.databases.failover.Observation;
-import io.aplomb.databases.failover.RefusedException;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Option;
 import io.aplomb.databases.model.OwnedDatabase;
@@ -18,15 +18,15 @@ import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.Settings;
 import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.Health;
+import io.aplomb.host.time.Loop;
+import io.aplomb.host.time.Poll;
+import io.aplomb.host.time.SystemClock;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,8 +36,8 @@ import org.slf4j.LoggerFactory;
  * This node's member of a replica set, from the start of its cluster resource to the stop.
  * Thread-safe.
  *
- * <p>It has three threads, so that none waits for another's blocking call. The {@link Worker} acts
- * on the server. The observer commits the consequences of lost nodes and of timeouts. The prober
+ * <p>It has three loops, so that none waits for another's blocking call. The {@link Worker} acts on
+ * the server. The observer commits the consequences of lost nodes and of timeouts. The prober
  * writes the heartbeat, and kills a server that hangs.
  */
 final class LocalMember {
@@ -53,7 +53,6 @@ final class LocalMember {
 
     private static final Duration SWITCHOVER_LIMIT = Duration.ofSeconds(20);
     private static final Duration JOIN_LIMIT = Duration.ofSeconds(10);
-    private static final long POLL_MS = 10;
 
     private final ClusterNode node;
     private final SetStore store;
@@ -61,12 +60,18 @@ final class LocalMember {
     private final DatabaseServer server;
     private final Worker worker;
     private final LoadSampler load;
-    private final Semaphore workerWakeUps = new Semaphore(0);
-    private final Semaphore observerWakeUps = new Semaphore(0);
-    private final List<Thread> threads;
+    private final Loop observer;
+    private final Loop prober;
     private final NodeEnvironment environment;
     private volatile @Nullable RoleEndpoint endpoint;
-    private volatile boolean closed;
+
+    /** The state that the worker was last told of. Confined to the observer. */
+    private @Nullable ReplicaSet known;
+
+    // The number of consecutive probes without an answer, and the time before the first of them.
+    // Confined to the prober.
+    private int timeouts;
+    private long answeredMs = SystemClock.nowMs();
 
     /**
      * Locates the server, without starting anything.
@@ -84,21 +89,23 @@ final class LocalMember {
         this.store = new SetStore(node, name, permissions);
         this.session = session;
         this.environment =
-                new NodeEnvironment(
-                        node, paths, store::set, workerWakeUps::release, this::tryCommit);
+                new NodeEnvironment(node, paths, store::set, this::wakeWorker, this::tryCommit);
         this.server = Engines.open(environment);
         this.load = new LoadSampler(server::activity, System::nanoTime, Thread::startVirtualThread);
-        this.worker = new Worker(node, store, environment, server, session, workerWakeUps);
-        Thread.Builder builder = Thread.ofPlatform().daemon();
-        this.threads =
-                List.of(
-                        builder.name("db-" + name).unstarted(worker::run),
-                        builder.name("db-" + name + "-observer").unstarted(this::observe),
-                        builder.name("db-" + name + "-probe").unstarted(this::probe));
+        this.worker = new Worker(node, store, environment, server, session);
+        this.observer =
+                new Loop("db-" + name + "-observer", this::observe, () -> OBSERVER_INTERVAL_MS)
+                        .onPlatformThread();
+        this.prober =
+                new Loop("db-" + name + "-probe", this::probe, PROBE_INTERVAL::toMillis)
+                        .onPlatformThread()
+                        .startingAfter(PROBE_INTERVAL);
     }
 
     void start() {
-        threads.forEach(Thread::start);
+        worker.start();
+        observer.start();
+        prober.start();
         store.set().settings().rolePort().ifPresent(this::openEndpoint);
     }
 
@@ -175,62 +182,47 @@ final class LocalMember {
 
     /** Notes that the cluster's state has changed. It does not block. */
     void wake() {
-        observerWakeUps.release();
+        observer.wake();
     }
 
-    private void observe() {
-        ReplicaSet known = null;
-        try {
-            while (!closed) {
-                ReplicaSet set = store.set();
-                if (!set.equals(known)) {
-                    known = set;
-                    worker.cancelOutdatedStep();
-                    workerWakeUps.release();
-                }
+    /** The server can report an exit while this object is still being constructed. */
+    private void wakeWorker() {
+        Optional.ofNullable(worker).ifPresent(Worker::wake);
+    }
 
-                tryCommit(new Change.Advance());
-                boolean _ = observerWakeUps.tryAcquire(OBSERVER_INTERVAL_MS, TimeUnit.MILLISECONDS);
-                int _ = observerWakeUps.drainPermits();
-            }
-        } catch (InterruptedException _) {
-            // The member is closed.
+    private void observe() throws InterruptedException {
+        ReplicaSet set = store.set();
+        if (!set.equals(known)) {
+            known = set;
+            worker.cancelOutdatedStep();
+            worker.wake();
         }
+        tryCommit(new Change.Advance());
     }
 
-    private void probe() {
-        int timeouts = 0;
-        long answeredNs = System.nanoTime();
-        try {
-            while (!closed) {
-                Thread.sleep(PROBE_INTERVAL);
-                ReplicaSet set = store.set();
-                long stepCount = worker.stepCount();
-                Duration hangLimit = set.settings().duration(Option.HANG_TIMEOUT);
-                Health health =
-                        server.probe(
-                                hangLimit.dividedBy(TIMEOUTS_OF_A_HANG),
-                                set.settings().duration(Option.REPLICA_TIMEOUT));
-                worker.probed(stepCount, health == Health.UNACKNOWLEDGED);
-                if (health == Health.UNACKNOWLEDGED && set.isGalera()) {
-                    worker.cancelFollow(); // its planner then takes the server out
-                }
-                boolean managed = !store.isPaused() && !store.isPausedOn(node.self());
-                timeouts = health == Health.UNRESPONSIVE && managed ? timeouts + 1 : 0;
-                answeredNs = timeouts == 0 ? System.nanoTime() : answeredNs;
-                // A probe fails at once while the server's listen queue is full.
-                if (timeouts >= TIMEOUTS_OF_A_HANG
-                        && System.nanoTime() - answeredNs >= hangLimit.toNanos()) {
-                    timeouts = 0;
-                    killHungServer(
-                            "its server has not responded for %d s"
-                                    .formatted(hangLimit.toSeconds()));
-                } else if (health == Health.DISK_FULL && hasBetterReplica(set)) {
-                    tryCommit(new Change.Switchover("", AUTOMATIC_DRAIN_MS, true));
-                }
-            }
-        } catch (InterruptedException _) {
-            // The member is closed.
+    private void probe() throws InterruptedException {
+        ReplicaSet set = store.set();
+        long stepCount = worker.stepCount();
+        Duration hangLimit = set.settings().duration(Option.HANG_TIMEOUT);
+        Health health =
+                server.probe(
+                        hangLimit.dividedBy(TIMEOUTS_OF_A_HANG),
+                        set.settings().duration(Option.REPLICA_TIMEOUT));
+        worker.probed(stepCount, health == Health.UNACKNOWLEDGED);
+        if (health == Health.UNACKNOWLEDGED && set.isGalera()) {
+            worker.cancelFollow(); // its planner then takes the server out
+        }
+        boolean managed = !store.isPaused() && !store.isPausedOn(node.self());
+        timeouts = health == Health.UNRESPONSIVE && managed ? timeouts + 1 : 0;
+        answeredMs = timeouts == 0 ? SystemClock.nowMs() : answeredMs;
+        // A probe fails at once while the server's listen queue is full.
+        if (timeouts >= TIMEOUTS_OF_A_HANG
+                && SystemClock.nowMs() - answeredMs >= hangLimit.toMillis()) {
+            timeouts = 0;
+            killHungServer(
+                    "its server has not responded for %d s".formatted(hangLimit.toSeconds()));
+        } else if (health == Health.DISK_FULL && hasBetterReplica(set)) {
+            tryCommit(new Change.Switchover("", AUTOMATIC_DRAIN_MS, true));
         }
     }
 
@@ -300,20 +292,17 @@ final class LocalMember {
 
     private void handOver() throws InterruptedException {
         tryCommit(new Change.Switchover("", AUTOMATIC_DRAIN_MS, true));
-        long deadlineNs = System.nanoTime() + SWITCHOVER_LIMIT.toNanos();
-        while (store.set().phase() instanceof Phase.SwitchingOver
-                && System.nanoTime() - deadlineNs < 0) {
-            Thread.sleep(POLL_MS);
-        }
+        new Poll(SWITCHOVER_LIMIT)
+                .until(() -> !(store.set().phase() instanceof Phase.SwitchingOver));
     }
 
     /** Ends the threads, and leaves the server running. */
     void close() throws InterruptedException {
-        closed = true;
+
         Optional.ofNullable(endpoint).ifPresent(RoleEndpoint::close);
-        worker.close();
-        threads.forEach(Thread::interrupt);
-        if (threads.getFirst().isAlive() && !threads.getFirst().join(JOIN_LIMIT)) {
+        observer.stop();
+        prober.stop();
+        if (!worker.stop(JOIN_LIMIT)) {
             LOG.warn("{}: a step is still running", store.set().name());
         }
         server.close();

@@ -2,6 +2,7 @@ package io.aplomb.databases.node;
 
 import io.aplomb.api.platform.WritePermission;
 import io.aplomb.api.route.Route;
+import io.aplomb.base.RefusedException;
 import io.aplomb.cluster.alert.AlertEvent.ResourceNotice;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Command;
@@ -13,7 +14,6 @@ import io.aplomb.cluster.node.ResourceStates;
 import io.aplomb.cluster.schedule.ManagedResources;
 import io.aplomb.databases.failover.Change;
 import io.aplomb.databases.failover.Facts;
-import io.aplomb.databases.failover.RefusedException;
 import io.aplomb.databases.failover.Transitions;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.ReplicaSet;

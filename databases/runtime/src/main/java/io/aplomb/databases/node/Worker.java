@@ -1,39 +1,39 @@
 package io.aplomb.databases.node;
 
+import io.aplomb.base.RefusedException;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.databases.failover.Change;
 import io.aplomb.databases.failover.Observation;
 import io.aplomb.databases.failover.Planner;
 import io.aplomb.databases.failover.Quorum;
-import io.aplomb.databases.failover.RefusedException;
 import io.aplomb.databases.failover.Step;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.server.DatabaseServer;
+import io.aplomb.host.time.Loop;
+import io.aplomb.host.time.SystemClock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The loop that observes the local server and performs the steps of a {@link Planner}. {@link #run}
- * is for one thread; the other methods are thread-safe.
+ * The loop that observes the local server and performs the steps of a {@link Planner}. Thread-safe.
  */
 final class Worker {
     private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
 
     /** The interval between observations while nothing happens. */
     private static final long IDLE_MS = 250;
+
+    private static final Duration DEFECT_PAUSE = Duration.ofSeconds(1);
 
     /** The planner looks at the voters again after this time. */
     private static final Duration REPLICATION_WAIT = Duration.ofSeconds(1);
@@ -50,14 +50,13 @@ final class Worker {
     private final DatabaseServer server;
     private final long session;
     private final Planner planner;
-    private final Semaphore wakeUps;
+    private final Loop loop;
 
     /** Counts the steps on the server, each of which makes an earlier probe's result outdated. */
     private final AtomicLong steps = new AtomicLong();
 
     private volatile long stalledAtStep = -1;
     private volatile Observation observation = new Observation.Unavailable("not yet observed");
-    private volatile boolean closed;
 
     /** The copy of the data that was last requested, and its identifier. Guarded by this. */
     private CompletableFuture<Path> copy =
@@ -85,32 +84,39 @@ final class Worker {
             SetStore store,
             NodeEnvironment environment,
             DatabaseServer server,
-            long session,
-            Semaphore wakeUps) {
+            long session) {
         this.node = node;
         this.store = store;
         this.environment = environment;
         this.server = server;
         this.session = session;
         this.planner = Planner.of(store.set().settings().engine(), node.self());
-        this.wakeUps = wakeUps;
+        this.loop =
+                new Loop("db-" + store.set().name(), this::round, () -> IDLE_MS)
+                        .onPlatformThread()
+                        .retryingAfter(DEFECT_PAUSE);
     }
 
-    /** Runs until {@link #close}. */
-    void run() {
-        while (!closed) {
-            try {
-                if (!advance()) {
-                    boolean _ = wakeUps.tryAcquire(IDLE_MS, TimeUnit.MILLISECONDS);
-                }
-                int _ = wakeUps.drainPermits();
-            } catch (InterruptedException _) {
-                uncertain = true;
-            } catch (RuntimeException defect) {
-                LOG.error("{}: internal error", store.set().name(), defect);
-                uncertain = true;
-                LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
+    void start() {
+        loop.start();
+    }
+
+    /** Has the server observed again at once. It does not block. */
+    void wake() {
+        loop.wake();
+    }
+
+    private void round() {
+        try {
+            if (advance()) {
+                wake();
             }
+        } catch (InterruptedException _) {
+            uncertain = true;
+            wake();
+        } catch (RuntimeException defect) {
+            uncertain = true;
+            throw defect;
         }
     }
 
@@ -146,7 +152,7 @@ final class Worker {
             }
             admitServers(set, observed);
             boolean stalled = stalledAtStep == steps.get();
-            return perform(planner.next(set, observed, stalled, nowMs()), set);
+            return perform(planner.next(set, observed, stalled, SystemClock.nowMs()), set);
         } catch (IOException | RefusedException failed) {
             LOG.debug("{}: cannot commit: {}", store.set().name(), failed.getMessage());
             uncertain = true;
@@ -196,7 +202,7 @@ final class Worker {
         } catch (IOException failed) {
             result.completeExceptionally(failed);
         } catch (InterruptedException _) {
-            if (closed) {
+            if (loop.isStopped()) {
                 result.completeExceptionally(new IOException("the member has been stopped"));
             }
         } finally {
@@ -210,7 +216,7 @@ final class Worker {
             copyId = id;
             copy = new CompletableFuture<>();
             cancelStep();
-            wakeUps.release();
+            wake();
         }
         return copy;
     }
@@ -229,24 +235,24 @@ final class Worker {
             return false;
         }
         Optional<Change> result;
-        long startMs = nowMs();
+        long startMs = SystemClock.nowMs();
         try {
             begin(Term.of(set), step);
             result = execute(step, set);
         } catch (IOException failed) {
             if (end()) {
                 LOG.warn("{}: {} failed: {}", set.name(), step, failed.getMessage());
-                planner.failed(step, String.valueOf(failed.getMessage()), nowMs());
+                planner.failed(step, String.valueOf(failed.getMessage()), SystemClock.nowMs());
             }
             return !(step instanceof Step.Kill);
         } finally {
             boolean _ = end();
         }
         if (!(step instanceof Step.CommitWhenReplicated)) {
-            LOG.info("{}: {} took {} ms", set.name(), step, nowMs() - startMs);
+            LOG.info("{}: {} took {} ms", set.name(), step, SystemClock.nowMs() - startMs);
             long _ = steps.incrementAndGet();
         }
-        planner.succeeded(step, nowMs());
+        planner.succeeded(step, SystemClock.nowMs());
         if (result.isPresent()) {
             boolean _ = store.commit(result.get());
         }
@@ -268,7 +274,7 @@ final class Worker {
                     server.promote(epoch, quorum, set.voters().floor());
             case Step.SetQuorum(Quorum quorum) -> server.setQuorum(quorum);
             case Step.HandOver it -> {
-                Thread.sleep(ROUTE_WITHDRAWAL);
+                Thread.sleep(ROUTE_WITHDRAWAL); // the balancers do not acknowledge a route
                 result = new Change.HandedOver(it.epoch(), server.handOver(it.switchover()));
             }
             case Step.Follow follow -> {
@@ -284,7 +290,7 @@ final class Worker {
     }
 
     private synchronized void begin(Term term, Step step) throws InterruptedException {
-        if (closed || !term.equals(Term.of(store.set()))) {
+        if (loop.isStopped() || !term.equals(Term.of(store.set()))) {
             throw new InterruptedException();
         }
         busyThread = Thread.currentThread();
@@ -341,14 +347,10 @@ final class Worker {
         return ServerStatus.of(observation, environment.progress());
     }
 
-    /** Makes {@link #run} return soon. */
-    void close() {
-        closed = true;
+    /** Cancels the step and ends the loop. Returns whether its thread has ended in time. */
+    boolean stop(Duration limit) throws InterruptedException {
+        loop.stop();
         cancelStep();
-        wakeUps.release();
-    }
-
-    private static long nowMs() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+        return loop.stop(limit);
     }
 }

@@ -4,7 +4,7 @@ import io.aplomb.databases.failover.Step;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Settings;
 import io.aplomb.databases.server.Environment;
-import io.aplomb.databases.server.Poll;
+import io.aplomb.host.time.Poll;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package io.aplomb.databases.postgresql;
 
 import io.aplomb.databases.failover.Quorum;
 import io.aplomb.databases.server.Environment;
-import io.aplomb.databases.server.Poll;
 import io.aplomb.databases.server.ServerProcesses;
+import io.aplomb.host.time.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

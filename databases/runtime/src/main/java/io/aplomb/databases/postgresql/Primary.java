@@ -5,7 +5,7 @@ import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
 import io.aplomb.databases.server.Environment;
-import io.aplomb.databases.server.Poll;
+import io.aplomb.host.time.Poll;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;

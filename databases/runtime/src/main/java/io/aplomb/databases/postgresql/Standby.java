@@ -1,7 +1,7 @@
 package io.aplomb.databases.postgresql;
 
 import io.aplomb.databases.server.Environment;
-import io.aplomb.databases.server.Poll;
+import io.aplomb.host.time.Poll;
 import io.aplomb.linux.ChildProcess;
 import io.aplomb.linux.ProcessStatus;
 import io.aplomb.linux.ProcessTable;

@@ -1,5 +1,6 @@
 package io.aplomb.databases.server;
 
+import io.aplomb.host.time.Poll;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

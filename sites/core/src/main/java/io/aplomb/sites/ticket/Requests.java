@@ -1,5 +1,6 @@
 package io.aplomb.sites.ticket;
 
+import io.aplomb.base.RefusedException;
 import io.aplomb.sites.model.Pairing;
 import io.aplomb.sites.model.Progress;
 import io.aplomb.sites.model.SiteEvent;

@@ -3,6 +3,7 @@ package io.aplomb.sites.ticket;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aplomb.base.RefusedException;
 import io.aplomb.sites.model.Lease;
 import io.aplomb.sites.model.Link;
 import io.aplomb.sites.model.Machine;

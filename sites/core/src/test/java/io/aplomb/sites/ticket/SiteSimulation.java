@@ -1,5 +1,6 @@
 package io.aplomb.sites.ticket;
 
+import io.aplomb.base.RefusedException;
 import io.aplomb.sites.model.Arbitration;
 import io.aplomb.sites.model.Configuration;
 import io.aplomb.sites.model.Divergence;

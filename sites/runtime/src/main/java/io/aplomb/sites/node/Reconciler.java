@@ -2,6 +2,7 @@ package io.aplomb.sites.node;
 
 import io.aplomb.databases.failover.Change;
 import io.aplomb.databases.model.SetSummary;
+import io.aplomb.host.time.Loop;
 import io.aplomb.sites.model.Item;
 import io.aplomb.sites.model.Pairing;
 import io.aplomb.sites.model.Progress;

@@ -1,8 +1,8 @@
 package io.aplomb.sites.node;
 
 import io.aplomb.api.platform.SiteStatus.SiteCopy;
+import io.aplomb.base.RefusedException;
 import io.aplomb.databases.failover.Change;
-import io.aplomb.databases.failover.RefusedException;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;

@@ -9,6 +9,7 @@ import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.NodeView;
 import io.aplomb.cluster.node.SecretStore;
 import io.aplomb.cluster.pki.HostIdentity;
+import io.aplomb.host.time.Loop;
 import io.aplomb.sites.model.Arbitration;
 import io.aplomb.sites.model.Item;
 import io.aplomb.sites.model.Machine;

@@ -2,6 +2,7 @@ package io.aplomb.sites.node;
 
 import com.google.protobuf.ByteString;
 import io.aplomb.api.event.EventKind;
+import io.aplomb.base.RefusedException;
 import io.aplomb.cluster.alert.AlertEvent.ResourceNotice;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Command;
@@ -14,7 +15,6 @@ import io.aplomb.sites.model.PairingCodec;
 import io.aplomb.sites.model.SiteEvent;
 import io.aplomb.sites.model.Ticket;
 import io.aplomb.sites.ticket.Decisions;
-import io.aplomb.sites.ticket.RefusedException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

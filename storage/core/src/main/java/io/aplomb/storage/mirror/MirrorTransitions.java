@@ -1,5 +1,6 @@
 package io.aplomb.storage.mirror;
 
+import io.aplomb.base.RefusedException;
 import io.aplomb.storage.mirror.MirrorEvent.Kind;
 import io.aplomb.storage.mirror.MirrorPhase.FailingOver;
 import io.aplomb.storage.mirror.MirrorPhase.Following;
@@ -57,7 +58,7 @@ public final class MirrorTransitions {
      */
     public static Mirror apply(
             Mirror mirror, MirrorChange change, Map<String, Long> sessions, long nowMs)
-            throws MirrorRefusedException {
+            throws RefusedException {
         MirrorTransitions next = new MirrorTransitions(mirror, sessions, nowMs);
         next.apply(change);
         if (next.phase instanceof FailingOver && !next.hasReceiver() && next.remote.isEmpty()) {
@@ -66,7 +67,7 @@ public final class MirrorTransitions {
         return next.state();
     }
 
-    private void apply(MirrorChange change) throws MirrorRefusedException {
+    private void apply(MirrorChange change) throws RefusedException {
         switch (change) {
             case MirrorChange.Claim(Mirror.Receiver candidate) -> claim(candidate);
             case MirrorChange.Release(String node) ->
@@ -219,7 +220,7 @@ public final class MirrorTransitions {
         }
     }
 
-    private void resume(long allowed) throws MirrorRefusedException {
+    private void resume(long allowed) throws RefusedException {
         require(phase instanceof Held, "the mirror is not held");
         phase = new Following();
         allowedDeletions = allowed;
@@ -230,12 +231,12 @@ public final class MirrorTransitions {
                         : allowed + " deletions are allowed");
     }
 
-    private void replaceTarget() throws MirrorRefusedException {
+    private void replaceTarget() throws RefusedException {
         require(!state().isReversing(), "the direction is being changed");
         phase = new Rejoining();
     }
 
-    private void switchOver(String node, long timeoutSeconds) throws MirrorRefusedException {
+    private void switchOver(String node, long timeoutSeconds) throws RefusedException {
         require(
                 remote.isEmpty(),
                 "the direction follows the active site; use: aplomb site switchover --to SITE");
@@ -255,7 +256,7 @@ public final class MirrorTransitions {
         phase = new SwitchingOver(history.getLast().number(), timeoutSeconds, List.of());
     }
 
-    private void failOver(long known) throws MirrorRefusedException {
+    private void failOver(long known) throws RefusedException {
         require(
                 remote.isEmpty(),
                 "the direction follows the active site; use: aplomb site failover");
@@ -290,9 +291,9 @@ public final class MirrorTransitions {
         }
     }
 
-    private static void require(boolean condition, String message) throws MirrorRefusedException {
+    private static void require(boolean condition, String message) throws RefusedException {
         if (!condition) {
-            throw new MirrorRefusedException(message);
+            throw new RefusedException(message);
         }
     }
 

@@ -2,6 +2,7 @@ package io.aplomb.storage.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.base.RefusedException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -116,7 +117,7 @@ class MirrorSimulationTest {
             Mirror before = mirror;
             try {
                 mirror = MirrorTransitions.apply(before, report.change(), sessions, 0);
-            } catch (MirrorRefusedException _) {
+            } catch (RefusedException _) {
                 return;
             }
             if (!mirror.equals(before)) {

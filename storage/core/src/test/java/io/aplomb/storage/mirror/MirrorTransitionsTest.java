@@ -3,6 +3,7 @@ package io.aplomb.storage.mirror;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aplomb.base.RefusedException;
 import io.aplomb.storage.mirror.MirrorChange.Cancel;
 import io.aplomb.storage.mirror.MirrorChange.Claim;
 import io.aplomb.storage.mirror.MirrorChange.Completed;
@@ -31,12 +32,12 @@ class MirrorTransitionsTest {
     }
 
     @BeforeEach
-    void follow() throws MirrorRefusedException {
+    void follow() throws RefusedException {
         apply(new Claim(new Mirror.Receiver("b1", 1)));
         apply(new Completed(due(), 0, 0));
     }
 
-    private void apply(MirrorChange change) throws MirrorRefusedException {
+    private void apply(MirrorChange change) throws RefusedException {
         mirror = MirrorTransitions.apply(mirror, change, sessions, 0);
     }
 
@@ -44,13 +45,13 @@ class MirrorTransitionsTest {
         return Run.due(mirror, "b1", sessions).orElseThrow();
     }
 
-    private long startSwitchover() throws MirrorRefusedException {
+    private long startSwitchover() throws RefusedException {
         apply(new Switchover("b1", 60));
         return ((MirrorPhase.SwitchingOver) mirror.phase()).attempt();
     }
 
     @Test
-    void switchover_endsOnlyWithARunThatBeganAfterTheFreeze() throws MirrorRefusedException {
+    void switchover_endsOnlyWithARunThatBeganAfterTheFreeze() throws RefusedException {
         long attempt = startSwitchover();
         apply(new Frozen("a1", attempt));
         Run early = due();
@@ -66,7 +67,7 @@ class MirrorTransitionsTest {
     }
 
     @Test
-    void switchover_withALostSource_isCancelledWithoutReversal() throws MirrorRefusedException {
+    void switchover_withALostSource_isCancelledWithoutReversal() throws RefusedException {
         long attempt = startSwitchover();
         sessions.keySet().removeAll(List.of("a1", "a2"));
         apply(new Completed(due(), 0, 0));
@@ -77,7 +78,7 @@ class MirrorTransitionsTest {
     }
 
     @Test
-    void switchover_repeated_neverMovesBack() throws MirrorRefusedException {
+    void switchover_repeated_neverMovesBack() throws RefusedException {
         long attempt = startSwitchover();
         assertThat(startSwitchover()).isEqualTo(attempt);
         assertThatThrownBy(() -> apply(new Switchover("a1", 60))).hasMessageContaining("under way");
@@ -94,7 +95,7 @@ class MirrorTransitionsTest {
     }
 
     @Test
-    void failover_waitsUntilTheReceiverHasStopped() throws MirrorRefusedException {
+    void failover_waitsUntilTheReceiverHasStopped() throws RefusedException {
         apply(new MirrorChange.Failover(1));
         assertThat(Run.due(mirror, "b1", sessions)).isEmpty();
         apply(new MirrorChange.Release("b2"));
@@ -110,7 +111,7 @@ class MirrorTransitionsTest {
     }
 
     @Test
-    void receiver_isReplacedOnlyAfterItsSession() throws MirrorRefusedException {
+    void receiver_isReplacedOnlyAfterItsSession() throws RefusedException {
         apply(new Claim(new Mirror.Receiver("b2", 1)));
         assertThat(mirror.activeReceiver(sessions)).contains("b1");
         sessions.put("b1", 2L);
@@ -121,7 +122,7 @@ class MirrorTransitionsTest {
     }
 
     @Test
-    void allowedDeletions_applyToOneRun() throws MirrorRefusedException {
+    void allowedDeletions_applyToOneRun() throws RefusedException {
         apply(new MirrorChange.Hold(due(), 5000));
         assertThat(Run.due(mirror, "b1", sessions)).isEmpty();
         apply(new MirrorChange.Resume(5000));

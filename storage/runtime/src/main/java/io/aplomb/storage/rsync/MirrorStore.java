@@ -1,6 +1,7 @@
 package io.aplomb.storage.rsync;
 
 import io.aplomb.api.event.EventKind;
+import io.aplomb.base.RefusedException;
 import io.aplomb.cluster.alert.AlertEvent.ResourceNotice;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Command;
@@ -12,7 +13,6 @@ import io.aplomb.storage.mirror.Mirror;
 import io.aplomb.storage.mirror.MirrorChange;
 import io.aplomb.storage.mirror.MirrorCodec;
 import io.aplomb.storage.mirror.MirrorEvent;
-import io.aplomb.storage.mirror.MirrorRefusedException;
 import io.aplomb.storage.mirror.MirrorTransitions;
 import java.io.IOException;
 import java.util.HashMap;
@@ -83,7 +83,7 @@ record MirrorStore(ClusterNode node, String name) {
                                 change,
                                 known.sessions(),
                                 System.currentTimeMillis());
-            } catch (MirrorRefusedException refused) {
+            } catch (RefusedException refused) {
                 throw new IOException(refused.getMessage(), refused);
             }
             long last = known.mirror().history().getLast().number();
