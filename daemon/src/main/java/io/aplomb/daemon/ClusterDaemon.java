@@ -21,7 +21,10 @@ import io.aplomb.host.control.MachineStreams;
 import io.aplomb.host.process.StateDirectory;
 import io.aplomb.host.rpc.AdminRequest;
 import io.aplomb.host.rpc.AdminServer;
+import io.aplomb.host.rpc.Call;
 import io.aplomb.host.rpc.Caller;
+import io.aplomb.host.rpc.Operations;
+import io.aplomb.host.rpc.Transport;
 import io.aplomb.sites.cli.SiteTool;
 import io.aplomb.sites.node.Sites;
 import io.aplomb.storage.backup.cli.BackupTool;
@@ -68,7 +71,8 @@ final class ClusterDaemon implements AutoCloseable {
      *
      * @param services serves local and remote requests about this machine
      */
-    record Extensions(MachineServices services, Backups backups, Sites sites) {}
+    record Extensions(
+            MachineServices services, Operations operations, Backups backups, Sites sites) {}
 
     private ClusterDaemon(
             DaemonSettings settings,
@@ -81,7 +85,7 @@ final class ClusterDaemon implements AutoCloseable {
         Sites sites = extensions.sites();
         this.clock = clock;
         this.lifecycle = new NodeLifecycle(state, nodes);
-        MachineServices services = withPlugins(extensions.services(), state, lifecycle);
+        MachineServices services = withPlugins(extensions, state, lifecycle);
         this.saved = new SavedConfiguration(state.path());
 
         EnrolTokens tokens =
@@ -126,8 +130,8 @@ final class ClusterDaemon implements AutoCloseable {
                         settings,
                         lifecycle,
                         others,
-                        services.with(ConfigRpc.NAME, documents::handle)
-                                .with(Sites.SERVICE, sites::handle),
+                        services.with(ConfigRpc.NAME, documents::handle),
+                        sites,
                         this::execute,
                         clock);
         this.environment = settings.environment();
@@ -148,12 +152,12 @@ final class ClusterDaemon implements AutoCloseable {
     }
 
     private static MachineServices withPlugins(
-            MachineServices own, StateDirectory state, NodeLifecycle lifecycle) {
-        MachineServices all = own;
+            Extensions own, StateDirectory state, NodeLifecycle lifecycle) {
+
         for (DaemonService each : ServiceLoader.load(DaemonService.class)) {
-            all = all.with(each.name(), each.open(state.path(), lifecycle::node));
+            each.addHandlers(own.operations(), state.path(), lifecycle::node);
         }
-        return all;
+        return own.services().with(own.operations());
     }
 
     private static EnrolServer enrolment(
@@ -213,7 +217,7 @@ final class ClusterDaemon implements AutoCloseable {
     }
 
     /** Returns a channel to the machines that keeps its connections. */
-    MemberClient.Transport pooledTransport(String self) {
+    Transport pooledTransport(String self) {
         return new PooledTransport(self, this::forward, platform);
     }
 
@@ -225,8 +229,8 @@ final class ClusterDaemon implements AutoCloseable {
         return new BackupClient(this::forward);
     }
 
-    private String forward(String machine, List<String> request) throws IOException {
-        return platform.forward(machine, request);
+    private String forward(String machine, Call call) throws IOException {
+        return platform.forward(machine, List.of(call.operation(), call.json()));
     }
 
     ClusterDocuments documents() {

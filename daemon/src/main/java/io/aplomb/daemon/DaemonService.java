@@ -1,7 +1,7 @@
 package io.aplomb.daemon;
 
 import io.aplomb.cluster.node.ClusterNode;
-import io.aplomb.host.control.MachineService;
+import io.aplomb.host.rpc.Operations;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -11,14 +11,12 @@ import java.util.function.Supplier;
  * java.util.ServiceLoader}.
  */
 public interface DaemonService {
-    /** Returns the name under which local commands and other machines call it. */
-    String name();
 
     /**
-     * Creates the service, without blocking.
+     * Adds the handlers of its requests, without blocking.
      *
      * @param state the state directory
      * @param node supplies this machine's node while it runs
      */
-    MachineService open(Path state, Supplier<Optional<ClusterNode>> node);
+    void addHandlers(Operations operations, Path state, Supplier<Optional<ClusterNode>> node);
 }

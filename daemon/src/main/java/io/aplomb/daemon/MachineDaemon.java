@@ -16,6 +16,7 @@ import io.aplomb.host.control.MachineServices;
 import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.control.RuntimeDirectory;
 import io.aplomb.host.process.ChildEnvironment;
+import io.aplomb.host.rpc.Operations;
 import io.aplomb.monitoring.node.NodeAttributes;
 import io.aplomb.sites.node.Services;
 import io.aplomb.sites.node.SiteGate;
@@ -103,7 +104,8 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
                         settings,
                         new LiveNodeFactory(node),
                         LocalAgents.of(settings.state()),
-                        new ClusterDaemon.Extensions(services(environment), backups, sites),
+                        new ClusterDaemon.Extensions(
+                                services(environment), operations(), backups, sites),
                         InstantSource.system());
         cluster.lifecycle().followRoutes(components::routes);
         caches.start(cluster.peers());
@@ -123,13 +125,19 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
         LOG.info("the daemon is listening on {}", settings.state().socket());
     }
 
+    private Operations operations() {
+        Operations operations = new Operations();
+        databases.addHandlers(operations);
+        volumes.addHandlers(operations);
+        backups.addHandlers(operations);
+        drbd.addHandlers(operations);
+        mirrors.addHandlers(operations);
+        sites.addHandlers(operations);
+        return operations;
+    }
+
     private MachineServices services(Map<String, String> environment) {
         return ConsoleRpcServices.of(environment)
-                .with(Databases.SERVICE, databases::handle)
-                .with(Volumes.SERVICE, volumes::handle)
-                .with(Backups.SERVICE, backups::handle)
-                .with(DrbdVolumes.SERVICE, drbd::handle)
-                .with(Mirrors.SERVICE, mirrors::handle)
                 .withStream(Mirrors.SERVICE, mirrors::serve)
                 .with(CacheReplication.SERVICE, caches::handle)
                 .with(

@@ -27,6 +27,7 @@ import io.aplomb.host.control.MachineStreams;
 import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.rpc.AdminHandler;
 import io.aplomb.host.rpc.Caller;
+import io.aplomb.host.rpc.Transport;
 import io.aplomb.sites.node.Sites;
 import io.aplomb.storage.backup.node.CatalogStore;
 import io.aplomb.storage.drbd.node.DrbdStore;
@@ -92,6 +93,7 @@ final class NodeRpcRouter implements Peers, MachineStreams, AutoCloseable {
     private final NodeLifecycle lifecycle;
     private final RemoteMachineClient others;
     private final MachineServices services;
+    private final Sites sites;
     private final LocalStatusCache machine;
     private final InstantSource clock;
     private final Map<String, RemoteMachineStatus> remotes = new ConcurrentHashMap<>();
@@ -103,6 +105,7 @@ final class NodeRpcRouter implements Peers, MachineStreams, AutoCloseable {
             NodeLifecycle lifecycle,
             RemoteMachineClient others,
             MachineServices services,
+            Sites sites,
             AdminHandler commands,
             InstantSource clock) {
         this.self = settings.name();
@@ -111,6 +114,7 @@ final class NodeRpcRouter implements Peers, MachineStreams, AutoCloseable {
         this.lifecycle = lifecycle;
         this.others = others;
         this.services = services;
+        this.sites = sites;
         this.machine = new LocalStatusCache(self, settings.environment());
         this.clock = clock;
     }
@@ -244,18 +248,20 @@ final class NodeRpcRouter implements Peers, MachineStreams, AutoCloseable {
                 site());
     }
 
+    private Transport local() {
+        return (_, call) -> services.handle(List.of(call.operation(), call.json()));
+    }
+
     private @Nullable SiteStatus site() throws IOException {
-        String json = services.handle(List.of(Sites.SERVICE, Sites.OWN_STATUS));
-        return json.isEmpty() ? null : PlatformJson.read(json, SiteStatus.class);
+        return sites.ownStatus().orElse(null);
     }
 
     private List<MirrorStatus> mirrors(ClusterNode node) {
-        return MirrorStatuses.ofNode(
-                node, new MirrorClient((_, request) -> services.handle(request)));
+        return MirrorStatuses.ofNode(node, new MirrorClient(local()));
     }
 
     private List<DatabaseStatus> databases(ClusterNode node) {
-        return SetStatus.ofNode(node, new MemberClient((_, request) -> services.handle(request)));
+        return SetStatus.ofNode(node, new MemberClient(local()));
     }
 
     private ClusterOverview cluster(ClusterNode node) {

@@ -1,7 +1,8 @@
 package io.aplomb.daemon;
 
 import io.aplomb.daemon.cache.Peers;
-import io.aplomb.databases.node.MemberClient;
+import io.aplomb.host.rpc.Call;
+import io.aplomb.host.rpc.Transport;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -9,10 +10,10 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Requests to the machines of the cluster, on one lasting connection for each. Thread-safe. */
-final class PooledTransport implements MemberClient.Transport {
+final class PooledTransport implements Transport {
 
     private final String self;
-    private final MemberClient.Transport local;
+    private final Transport local;
     private final Peers peers;
     private final Map<String, Peers.Connection> connections = new ConcurrentHashMap<>();
 
@@ -21,23 +22,23 @@ final class PooledTransport implements MemberClient.Transport {
      *
      * @param local serves the requests to this machine
      */
-    PooledTransport(String self, MemberClient.Transport local, Peers peers) {
+    PooledTransport(String self, Transport local, Peers peers) {
         this.self = self;
         this.local = local;
         this.peers = peers;
     }
 
     @Override
-    public String call(String machine, List<String> request) throws IOException {
+    public String send(String machine, Call call) throws IOException {
         if (machine.equals(self)) {
-            return local.call(machine, request);
+            return local.send(machine, call);
         }
         // A connection that is in use is not in the map, so a slow request delays no other.
         Peers.Connection connection =
                 Objects.requireNonNullElseGet(
                         connections.remove(machine), () -> peers.connection(machine));
         try {
-            return connection.call(request);
+            return connection.call(List.of(call.operation(), call.json()));
         } finally {
             if (connections.putIfAbsent(machine, connection) != null) {
                 connection.close();

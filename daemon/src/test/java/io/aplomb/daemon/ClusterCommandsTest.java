@@ -20,6 +20,7 @@ import io.aplomb.doctor.facts.HeartbeatStatus;
 import io.aplomb.doctor.gather.RunningCluster;
 import io.aplomb.host.control.MachineServices;
 import io.aplomb.host.process.StateDirectory;
+import io.aplomb.host.rpc.Operations;
 import io.aplomb.sites.node.Sites;
 import io.aplomb.storage.backup.node.Backups;
 import io.aplomb.testkit.Polling;
@@ -565,7 +566,10 @@ class ClusterCommandsTest {
                 new OneNode(node),
                 AgentCatalog.none(),
                 new ClusterDaemon.Extensions(
-                        MachineServices.of(Map.of()), new Backups(), new Sites(directory)),
+                        MachineServices.of(Map.of()),
+                        new Operations(),
+                        new Backups(),
+                        new Sites(directory)),
                 InstantSource.system());
     }
 

@@ -1,20 +1,22 @@
 package io.aplomb.databases.node;
 
+import com.google.protobuf.ByteString;
 import io.aplomb.api.platform.WritePermission;
 import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.cluster.agent.ResourceAgent;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.watchdog.StopStep;
-import io.aplomb.databases.model.OwnedDatabase;
 import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.model.ReplicaSetCodec;
 import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.Environment;
 import io.aplomb.databases.server.Inspection;
 import io.aplomb.databases.server.ServerProcesses;
 import io.aplomb.host.backup.DatabaseCatalog;
-import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.file.AtomicFile;
+import io.aplomb.host.rpc.CallFailedException;
+import io.aplomb.host.rpc.Operations;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -37,8 +39,6 @@ import org.slf4j.LoggerFactory;
  * with the node's session, so that the next daemon resumes the member.
  */
 public final class Databases implements AutoCloseable {
-    /** The name under which other machines call {@link #handle}. */
-    public static final String SERVICE = "databases";
 
     private static final Logger LOG = LoggerFactory.getLogger(Databases.class);
 
@@ -103,7 +103,7 @@ public final class Databases implements AutoCloseable {
     private ClusterNode node() throws IOException {
         ClusterNode known = node;
         if (known == null) {
-            throw new IOException("the cluster is not running on this node");
+            throw CallFailedException.unavailable("the cluster is not running on this node");
         }
         return known;
     }
@@ -222,45 +222,32 @@ public final class Databases implements AutoCloseable {
         }
     }
 
-    /**
-     * Serves a request that {@link MemberClient} has sent.
-     *
-     * @throws IOException with a message for the administrator
-     */
-    public String handle(List<String> request) throws IOException {
-        try {
-            return switch (request.getFirst()) {
-                case MemberClient.STATUS -> PlatformJson.write(member(request.get(1)).status());
-                case MemberClient.LOAD ->
-                        member(request.get(1)).load().map(PlatformJson::write).orElse("");
-                case MemberClient.INSPECT ->
-                        PlatformJson.write(inspect(MemberClient.decode(request.get(1))));
-                case MemberClient.PREPARE -> {
-                    member(request.get(1)).prepareHandOver();
-                    yield "";
-                }
-                case MemberClient.CREATE -> {
-                    member(request.get(1))
-                            .createDatabase(PlatformJson.read(request.get(2), OwnedDatabase.class));
-                    yield "";
-                }
-                case MemberClient.COPY -> member(request.get(1)).copyData(request.get(2));
-                case MemberClient.REMOVE_COPY -> {
-                    member(request.get(1)).removeCopy();
-                    yield "";
-                }
-                default -> throw new IOException("unknown request: " + request.getFirst());
-            };
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new IOException("the daemon is shutting down", interrupted);
-        }
+    /** Adds the handlers of the requests that {@link MemberClient} sends. */
+    public void addHandlers(Operations operations) {
+        var _ =
+                operations
+                        .on(MemberClient.STATUS, set -> member(set).status())
+                        .on(MemberClient.LOAD, set -> new MemberClient.Load(member(set).load()))
+                        .on(
+                                MemberClient.INSPECT,
+                                set ->
+                                        inspect(
+                                                ReplicaSetCodec.decode(
+                                                        ByteString.copyFrom(set.toArray()))))
+                        .onVoid(MemberClient.PREPARE, set -> member(set).prepareHandOver())
+                        .onVoid(
+                                MemberClient.CREATE,
+                                request -> member(request.set()).createDatabase(request.database()))
+                        .on(
+                                MemberClient.COPY,
+                                request -> member(request.set()).copyData(request.id()))
+                        .onVoid(MemberClient.REMOVE_COPY, set -> member(set).removeCopy());
     }
 
     private LocalMember member(String name) throws IOException {
         LocalMember member = members.get(name);
         if (member == null) {
-            throw new IOException("the resource " + name + " is not started");
+            throw CallFailedException.unavailable("the resource " + name + " is not started");
         }
         return member;
     }

@@ -2,6 +2,8 @@ package io.aplomb.host.control;
 
 import io.aplomb.api.platform.Action;
 import io.aplomb.api.platform.ActionOutcome;
+import io.aplomb.host.rpc.Call;
+import io.aplomb.host.rpc.Operations;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,6 +43,12 @@ public final class MachineServices {
         return new MachineServices(Map.of(ACT, arguments -> act(sockets, arguments)), Map.of());
     }
 
+    /** Returns a copy that also serves typed requests, given as an operation and its JSON. */
+    public MachineServices with(Operations operations) {
+        return with(
+                "", request -> operations.handle(new Call(request.getFirst(), request.getLast())));
+    }
+
     /** Returns a copy with one more service. */
     public MachineServices with(String name, MachineService service) {
         Map<String, MachineService> more = new LinkedHashMap<>(byName);
@@ -75,6 +83,10 @@ public final class MachineServices {
      */
     public String handle(List<String> request) throws IOException {
         MachineService service = request.isEmpty() ? null : byName.get(request.getFirst());
+        MachineService typed = byName.get("");
+        if (service == null && typed != null && request.size() == 2) {
+            return typed.handle(request);
+        }
         if (service == null) {
             throw new IOException(
                     "this machine does not support the request '%s'; it may run an older version"

@@ -64,7 +64,10 @@ public final class DaemonCluster implements Cluster {
 
     @Override
     public MachineClient machine(String name) {
-        return new MachineClient(request -> platform.askDaemon(name, request));
+        return new MachineClient(
+                (machine, call) ->
+                        platform.askDaemon(machine, List.of(call.operation(), call.json())),
+                name);
     }
 
     @Override

@@ -1,31 +1,58 @@
 package io.aplomb.platform.node;
 
-import io.aplomb.host.control.MachineService;
-import io.aplomb.host.control.PlatformJson;
+import static io.aplomb.host.rpc.Operation.EMPTY;
+
+import io.aplomb.base.Bytes;
+import io.aplomb.host.rpc.Operation;
+import io.aplomb.host.rpc.Operation.Empty;
+import io.aplomb.host.rpc.Transport;
 import io.aplomb.platform.model.Account;
 import io.aplomb.platform.model.SharedFiles;
-import io.aplomb.platform.node.PlatformService.Request;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
-import java.util.ArrayList;
+import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The client of one machine's {@link PlatformService}. Each method blocks, and throws an {@link
  * IOException} with a message for the administrator.
- *
- * @param transport sends a request, which begins with the name of the service, to that machine
  */
-public record MachineClient(MachineService transport) {
+public record MachineClient(Transport transport, String machine) {
+    static final Operation<Empty, State> STATE =
+            new Operation<>("platform.state", Empty.class, State.class);
+    static final Operation<Entry, Empty> RECORD = Operation.of("platform.record", Entry.class);
+    static final Operation<Empty, String> DATABASE_PASSWORD =
+            new Operation<>("platform.database-password", Empty.class, String.class);
+    static final Operation<Empty, Boolean> APPLYING =
+            new Operation<>("platform.applying", Empty.class, Boolean.class);
+    static final Operation<String[], String[]> SIGNS =
+            new Operation<>("platform.signs", String[].class, String[].class);
+    static final Operation<Chunk, Empty> APPEND = Operation.of("platform.append", Chunk.class);
+    static final Operation<String, Empty> UNPACK = Operation.of("platform.unpack", String.class);
+    static final Operation<String[], Empty> PRUNE = Operation.of("platform.prune", String[].class);
+    static final Operation<NewAccount, Empty> ACCOUNT =
+            Operation.of("platform.account", NewAccount.class);
+    static final Operation<Ownership, Empty> OWN = Operation.of("platform.own", Ownership.class);
+    static final Operation<Path, Empty> CREATE_FILE =
+            Operation.of("platform.create-file", Path.class);
+    static final Operation<Page, Problem> CHECK =
+            new Operation<>("platform.check", Page.class, Problem.class);
+    static final Operation<Integer, Integer> CONNECTIONS =
+            new Operation<>("platform.connections", Integer.class, Integer.class);
+    static final Operation<Integer, Empty> KILL = Operation.of("platform.kill", Integer.class);
+    static final Operation<DrillLine, Empty> DRILL_APPEND =
+            Operation.of("platform.drill-append", DrillLine.class);
+    static final Operation<DrillFile, String> DRILL_READ =
+            new Operation<>("platform.drill-read", DrillFile.class, String.class);
+    static final Operation<DrillClearing, Empty> DRILL_CLEAR =
+            Operation.of("platform.drill-clear", DrillClearing.class);
+
     /** Small enough for the daemon's heap, which holds several copies of a request. */
     private static final int CHUNK_BYTES = 1 << 20;
 
@@ -41,39 +68,51 @@ public record MachineClient(MachineService transport) {
             Map<String, String> journal,
             Map<String, String> addresses) {}
 
-    private String ask(Request request, List<String> arguments) throws IOException {
-        List<String> all = new ArrayList<>(List.of(PlatformService.NAME, request.name()));
-        all.addAll(arguments);
-        return transport.handle(all);
+    record Entry(String key, String value) {}
+
+    record Chunk(String digest, long offset, Bytes content) {}
+
+    record NewAccount(String name, int id) {}
+
+    record Ownership(Path directory, List<String> accounts) {}
+
+    record Page(URI address, String host) {}
+
+    record Problem(Optional<String> text) {}
+
+    record DrillFile(Path mount, String writer) {
+        DrillFile(SharedFiles files, String writer) {
+            this(Path.of(files.mount()), writer);
+        }
     }
 
-    private void send(Request request, List<String> arguments) throws IOException {
-        String _ = ask(request, arguments);
-    }
+    record DrillLine(DrillFile file, boolean isVolume, String line) {}
+
+    record DrillClearing(DrillFile file, boolean delete) {}
 
     /** Returns the state, with every change that was accepted before the call. */
     public State state() throws IOException {
-        return PlatformJson.read(ask(Request.STATE, List.of()), State.class);
+        return transport.call(machine, STATE, EMPTY);
     }
 
     /** Commits an entry of the journal. An empty value removes it. */
     public void record(String key, String value) throws IOException {
-        send(Request.RECORD, List.of(key, value));
+        transport.run(machine, RECORD, new Entry(key, value));
     }
 
     /** Returns the password of the applications' database account. */
     public String databasePassword() throws IOException {
-        return ask(Request.DATABASE_PASSWORD, List.of());
+        return transport.call(machine, DATABASE_PASSWORD, EMPTY);
     }
 
     /** Returns whether {@code aplomb apply} is running on the machine. */
     public boolean isApplying() throws IOException {
-        return Boolean.parseBoolean(ask(Request.APPLYING, List.of()));
+        return transport.call(machine, APPLYING, EMPTY);
     }
 
     /** Returns those {@linkplain Requirement#anyOf signs} that the machine has. */
     public Set<String> present(List<String> signs) throws IOException {
-        return ask(Request.SIGNS, signs).lines().collect(Collectors.toSet());
+        return Set.copyOf(List.of(transport.call(machine, SIGNS, signs.toArray(String[]::new))));
     }
 
     /** Copies a file or directory to the machine, where it appears completely or not at all. */
@@ -81,7 +120,7 @@ public record MachineClient(MachineService transport) {
         try (OutputStream out = new BufferedOutputStream(new Chunks(digest), CHUNK_BYTES)) {
             Archive.write(source, reader, out);
         }
-        send(Request.UNPACK, List.of(digest));
+        transport.run(machine, UNPACK, digest);
     }
 
     private final class Chunks extends OutputStream {
@@ -99,24 +138,20 @@ public record MachineClient(MachineService transport) {
 
         @Override
         public void write(byte[] bytes, int from, int length) throws IOException {
-            String text =
-                    Base64.getEncoder()
-                            .encodeToString(Arrays.copyOfRange(bytes, from, from + length));
-            send(Request.APPEND, List.of(digest, Long.toString(offset), text));
+            Bytes content = Bytes.of(Arrays.copyOfRange(bytes, from, from + length));
+            transport.run(machine, APPEND, new Chunk(digest, offset, content));
             offset += length;
         }
     }
 
     /** Removes the copies other than those with the digests. */
     public void prune(Set<String> kept) throws IOException {
-        send(Request.PRUNE, List.copyOf(kept));
+        transport.run(machine, PRUNE, kept.toArray(String[]::new));
     }
 
     /** Creates an application's own account, unless it exists. */
     public void createAccount(Account account) throws IOException {
-        send(
-                Request.ACCOUNT,
-                List.of(account.name(), Integer.toString(account.id().orElseThrow())));
+        transport.run(machine, ACCOUNT, new NewAccount(account.name(), account.id().orElseThrow()));
     }
 
     /**
@@ -124,46 +159,47 @@ public record MachineClient(MachineService transport) {
      * alone.
      */
     public void own(String directory, List<String> accounts) throws IOException {
-        send(Request.OWN, Stream.concat(Stream.of(directory), accounts.stream()).toList());
+        transport.run(machine, OWN, new Ownership(Path.of(directory), accounts));
     }
 
     /** Creates an empty file, unless something of that name exists. */
     public void createFile(String path) throws IOException {
-        send(Request.CREATE_FILE, List.of(path));
+        transport.run(machine, CREATE_FILE, Path.of(path));
     }
 
     /** Requests a page from the machine, and returns the problem unless its status is below 400. */
     public Optional<String> check(URI page, String host) throws IOException {
-        return Optional.of(ask(Request.CHECK, List.of(page.toString(), host)))
-                .filter(text -> !text.isEmpty());
+        return transport.call(machine, CHECK, new Page(page, host)).text();
     }
 
     /** Returns the number of established TCP connections to a port of the machine. */
     public int connections(int port) throws IOException {
-        return Integer.parseInt(ask(Request.CONNECTIONS, List.of(Integer.toString(port))));
+        return transport.call(machine, CONNECTIONS, port);
     }
 
     /**
      * Sends SIGKILL to the processes that listen on a TCP port, except for the daemon and PID 1.
      */
     public void kill(int port) throws IOException {
-        send(Request.KILL, List.of(Integer.toString(port)));
+        transport.run(machine, KILL, port);
     }
 
     /** Appends a line to a writer's drill file in the shared directory, and flushes it to disk. */
     public void appendDrillLog(SharedFiles files, String writer, String line) throws IOException {
-        send(
-                Request.DRILL_APPEND,
-                List.of(files.mount(), Boolean.toString(files.isVolume()), writer, line));
+        transport.run(
+                machine,
+                DRILL_APPEND,
+                new DrillLine(new DrillFile(files, writer), files.isVolume(), line));
     }
 
     /** Returns the text of a writer's drill file, which is empty if there is none. */
     public String readDrillLog(SharedFiles files, String writer) throws IOException {
-        return ask(Request.DRILL_READ, List.of(files.mount(), writer));
+        return transport.call(machine, DRILL_READ, new DrillFile(files, writer));
     }
 
     /** Deletes a writer's drill file if there is one, or only empties it. */
     public void clearDrillLog(SharedFiles files, String writer, boolean delete) throws IOException {
-        send(Request.DRILL_CLEAR, List.of(files.mount(), writer, Boolean.toString(delete)));
+        transport.run(
+                machine, DRILL_CLEAR, new DrillClearing(new DrillFile(files, writer), delete));
     }
 }

@@ -25,10 +25,10 @@ import io.aplomb.cluster.pcs.CibPush;
 import io.aplomb.cluster.pcs.Pcs;
 import io.aplomb.cluster.pcs.PcsRequest;
 import io.aplomb.cluster.pcs.PcsResult;
-import io.aplomb.host.control.PlatformJson;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Instance;
+import io.aplomb.platform.node.FakeMachine;
 import io.aplomb.platform.node.MachineClient;
 import io.aplomb.platform.plan.Health;
 import java.io.IOException;
@@ -328,56 +328,69 @@ final class FakeCluster implements Cluster {
 
     @Override
     public MachineClient machine(String machine) {
-        return new MachineClient(
-                request -> handle(machine, request.get(1), request.subList(2, request.size())));
+        return new Machine(machine).client();
     }
 
-    private String handle(String machine, String request, List<String> arguments)
-            throws IOException {
-        switch (request) {
-            case "STATE" -> {
-                journal.values().removeIf(String::isEmpty);
-                return PlatformJson.write(
-                        new MachineClient.State(configuration(), secrets, journal, addresses));
-            }
-            case "APPLYING" -> {
-                return Boolean.toString(applying.equals(machine));
-            }
-            case "SIGNS" -> {
-                return arguments.stream()
-                        .filter(each -> has(machine, each))
-                        .collect(Collectors.joining("\n"));
-            }
-            case "CHECK" -> {
-                URI page = URI.create(arguments.getFirst());
-                return instances.stream()
-                                .anyMatch(each -> each.health().equals(page) && isHealthy(each))
-                        ? ""
-                        : page + " is refused";
-            }
-            case "RECORD" ->
-                    change(
-                            "record " + arguments,
-                            () -> journal.put(arguments.get(0), arguments.get(1)));
-            case "UNPACK" ->
-                    change(
-                            "upload to " + machine,
-                            () -> releases.add(machine + " " + arguments.getFirst()));
-            case "PRUNE" ->
-                    releases.removeIf(
-                            each ->
-                                    each.startsWith(machine + " ")
-                                            && !arguments.contains(
-                                                    each.substring(machine.length() + 1)));
-            case "ACCOUNT" ->
-                    change(
-                            "account on " + machine,
-                            () -> accounts.add(machine + " user:" + String.join(":", arguments)));
-            case "CREATE_FILE" -> change("create " + arguments, () -> {});
-            case "OWN" -> change("own " + arguments, () -> {});
-            default -> assertThat(request).isIn("APPEND", "CONNECTIONS");
+    private final class Machine implements FakeMachine {
+        private final String machine;
+
+        Machine(String machine) {
+            this.machine = machine;
         }
-        return "0";
+
+        @Override
+        public MachineClient.State state() throws IOException {
+            journal.values().removeIf(String::isEmpty);
+            return new MachineClient.State(configuration(), secrets, journal, addresses);
+        }
+
+        @Override
+        public boolean isApplying() {
+            return applying.equals(machine);
+        }
+
+        @Override
+        public boolean has(String sign) {
+            return FakeCluster.this.has(machine, sign);
+        }
+
+        @Override
+        public boolean isHealthy(URI page) {
+            return instances.stream()
+                    .anyMatch(
+                            each -> each.health().equals(page) && FakeCluster.this.isHealthy(each));
+        }
+
+        @Override
+        public void record(String key, String value) throws IOException {
+            FakeCluster.this.change("record " + List.of(key, value), () -> journal.put(key, value));
+        }
+
+        @Override
+        public void unpack(String digest) throws IOException {
+            FakeCluster.this.change(
+                    "upload to " + machine, () -> releases.add(machine + " " + digest));
+        }
+
+        @Override
+        public void prune(List<String> kept) {
+            releases.removeIf(
+                    each ->
+                            each.startsWith(machine + " ")
+                                    && !kept.contains(each.substring(machine.length() + 1)));
+        }
+
+        @Override
+        public void createAccount(String name, int id) throws IOException {
+            FakeCluster.this.change(
+                    "account on " + machine,
+                    () -> accounts.add(machine + " user:" + name + ":" + id));
+        }
+
+        @Override
+        public void change(String description) throws IOException {
+            FakeCluster.this.change(description, () -> {});
+        }
     }
 
     private boolean has(String machine, String sign) {

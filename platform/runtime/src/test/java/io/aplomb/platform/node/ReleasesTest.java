@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.host.account.SystemAccount;
+import io.aplomb.host.rpc.Operations;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
@@ -12,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Base64;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,17 +42,17 @@ class ReleasesTest {
         releases = new Releases(root);
         client =
                 new MachineClient(
-                        request -> {
-                            if (request.get(1).equals("UNPACK")) {
-                                releases.unpack(request.get(2));
-                            } else {
-                                releases.append(
-                                        request.get(2),
-                                        Long.parseLong(request.get(3)),
-                                        Base64.getDecoder().decode(request.get(4)));
-                            }
-                            return "";
-                        });
+                        new Operations()
+                                .onVoid(MachineClient.UNPACK, releases::unpack)
+                                .onVoid(
+                                        MachineClient.APPEND,
+                                        chunk ->
+                                                releases.append(
+                                                        chunk.digest(),
+                                                        chunk.offset(),
+                                                        chunk.content().toArray()))
+                                .local(),
+                        "n1");
     }
 
     private static SourceTree tree(Path path) {

@@ -3,6 +3,7 @@ package io.aplomb.sites.node;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.databases.node.Databases;
 import io.aplomb.databases.node.MemberClient;
+import io.aplomb.host.rpc.Transport;
 import io.aplomb.storage.rsync.MirrorClient;
 import io.aplomb.storage.rsync.SiteMirror;
 import java.io.IOException;
@@ -15,10 +16,7 @@ import java.nio.file.Path;
  * @param transport the channel to the machines of this cluster
  */
 public record Services(
-        Path state,
-        MemberClient.Transport transport,
-        Databases databases,
-        ConfigurationFiles files) {
+        Path state, Transport transport, Databases databases, ConfigurationFiles files) {
 
     /** The cluster's configuration files. */
     public interface ConfigurationFiles {
@@ -38,6 +36,6 @@ public record Services(
 
     /** Returns this site's end of a mirror. */
     public SiteMirror mirror(ClusterNode node, String name) {
-        return new SiteMirror(node, new MirrorClient(transport::call), name);
+        return new SiteMirror(node, new MirrorClient(transport), name);
     }
 }

@@ -377,11 +377,7 @@ public final class SiteMember {
 
     private long remainingLeaseMsOn(String other, long epoch) {
         try {
-            return Long.parseLong(
-                    services.transport()
-                            .call(
-                                    other,
-                                    List.of(Sites.SERVICE, Sites.LEASE, Long.toString(epoch))));
+            return services.transport().call(other, Sites.LEASE, epoch);
         } catch (IOException _) {
             return 0;
         }

@@ -13,6 +13,10 @@ import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.pki.HostIdentity;
 import io.aplomb.host.control.MachineStreams;
 import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.rpc.CallFailedException;
+import io.aplomb.host.rpc.Operation;
+import io.aplomb.host.rpc.Operation.Empty;
+import io.aplomb.host.rpc.Operations;
 import io.aplomb.sites.model.Item;
 import io.aplomb.sites.model.Link;
 import io.aplomb.sites.model.Machine;
@@ -40,9 +44,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class Sites implements ForeignMachines, AutoCloseable {
 
-    /** The name under which the machines of this cluster call {@link #handle(List)}. */
-    public static final String SERVICE = "sites";
-
     /** The request of a cluster to become the recovery site of this one. It needs a token. */
     public static final String LINK = "link";
 
@@ -60,15 +61,17 @@ public final class Sites implements ForeignMachines, AutoCloseable {
     /** The other site's request to {@link #catchUp}. */
     public static final String CATCH_UP = "catch-up";
 
-    /** The request for the status of the site, to which only its coordinator gives a response. */
-    public static final String OWN_STATUS = "own-status";
-
     static final String EXCHANGE = "exchange";
-    static final String LEASE = "lease";
-    static final String CONFIRMED = "confirmed";
+    static final Operation<Long, Long> LEASE =
+            new Operation<>("sites.lease", Long.class, Long.class);
+    static final Operation<Empty, Boolean> CONFIRMED =
+            new Operation<>("sites.confirmed", Empty.class, Boolean.class);
 
-    private static final String STATUS = "status";
-    private static final String FINGERPRINT = "fingerprint";
+    private static final Operation<Empty, SiteStatus> STATUS =
+            new Operation<>("sites.status", Empty.class, SiteStatus.class);
+    private static final Operation<Empty, String> FINGERPRINT =
+            new Operation<>("sites.fingerprint", Empty.class, String.class);
+
     private static final Duration STREAM_TIMEOUT = Duration.ofSeconds(10);
     private static final Logger LOG = LoggerFactory.getLogger(Sites.class);
 
@@ -143,7 +146,7 @@ public final class Sites implements ForeignMachines, AutoCloseable {
     private Attachment attachment() throws IOException {
         Attachment known = attachment;
         if (known == null) {
-            throw new IOException("the cluster is not running on this node");
+            throw CallFailedException.unavailable("the cluster is not running on this node");
         }
         return known;
     }
@@ -175,7 +178,8 @@ public final class Sites implements ForeignMachines, AutoCloseable {
         return known != null && (pairing().isEmpty() || (running != null && running.isSettled()));
     }
 
-    private Optional<SiteStatus> ownStatus() {
+    /** Returns the status of the site if this node is its coordinator. */
+    public Optional<SiteStatus> ownStatus() {
         return Optional.ofNullable(member)
                 .filter(SiteMember::isCoordinator)
                 .flatMap(running -> pairing().map(site -> SiteStatuses.of(site, running)));
@@ -185,9 +189,7 @@ public final class Sites implements ForeignMachines, AutoCloseable {
     public SiteStatus status() throws IOException {
         String coordinator =
                 member().online().stream().findFirst().orElse(attachment().node().self());
-        return PlatformJson.read(
-                services().transport().call(coordinator, List.of(SERVICE, STATUS)),
-                SiteStatus.class);
+        return services().transport().call(coordinator, STATUS, Operation.EMPTY);
     }
 
     /** Returns this cluster as a site. Every member that can run resources must answer. */
@@ -197,28 +199,30 @@ public final class Sites implements ForeignMachines, AutoCloseable {
         for (var each : membership.members()) {
             if (each.runsResources()) {
                 String fingerprint =
-                        services().transport().call(each.name(), List.of(SERVICE, FINGERPRINT));
+                        services().transport().call(each.name(), FINGERPRINT, Operation.EMPTY);
                 machines.add(new Machine(each.name(), each.addresses().getFirst(), fingerprint));
             }
         }
         return new Site(membership.cluster(), machines);
     }
 
-    /** Serves a request of a machine of this cluster. */
-    public String handle(List<String> request) throws IOException {
-        return switch (request.getFirst()) {
-            case FINGERPRINT -> HostIdentity.of(state).fingerprint();
-            case LEASE -> Long.toString(member().remainingLeaseMs(Long.parseLong(request.get(1))));
-            case CONFIRMED ->
-                    Boolean.toString(
-                            new SiteGate(attachment().node(), state).isConfirmedAndLeased());
-            case OWN_STATUS -> ownStatus().map(PlatformJson::write).orElse("");
-            case STATUS ->
-                    PlatformJson.write(
-                            SiteStatuses.of(
-                                    new SiteStore(attachment().node()).pairing(), member()));
-            default -> throw new IOException("unknown request: " + request.getFirst());
-        };
+    /** Adds the handlers of the requests that the machines of this cluster send. */
+    public void addHandlers(Operations operations) {
+        var _ =
+                operations
+                        .on(FINGERPRINT, _ -> HostIdentity.of(state).fingerprint())
+                        .on(LEASE, epoch -> member().remainingLeaseMs(epoch))
+                        .on(
+                                CONFIRMED,
+                                _ ->
+                                        new SiteGate(attachment().node(), state)
+                                                .isConfirmedAndLeased())
+                        .on(
+                                STATUS,
+                                _ ->
+                                        SiteStatuses.of(
+                                                new SiteStore(attachment().node()).pairing(),
+                                                member()));
     }
 
     @Override

@@ -1,10 +1,10 @@
 package io.aplomb.sites.node;
 
 import io.aplomb.cluster.controller.ClusterState;
+import io.aplomb.host.rpc.Operation;
 import io.aplomb.sites.model.Pairing;
 import io.aplomb.sites.ticket.Decisions;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -69,9 +69,7 @@ final class StartupCheck {
         for (String other : member.online()) {
             try {
                 if (!other.equals(gate.node().self())
-                        && Boolean.parseBoolean(
-                                services.transport()
-                                        .call(other, List.of(Sites.SERVICE, Sites.CONFIRMED)))) {
+                        && services.transport().call(other, Sites.CONFIRMED, Operation.EMPTY)) {
                     return true;
                 }
             } catch (IOException silent) {

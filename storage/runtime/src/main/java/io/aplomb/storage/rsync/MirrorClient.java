@@ -1,32 +1,44 @@
 package io.aplomb.storage.rsync;
 
-import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.rpc.Operation;
+import io.aplomb.host.rpc.Operation.Empty;
+import io.aplomb.host.rpc.Transport;
 import io.aplomb.storage.mirror.End;
 import io.aplomb.storage.mirror.Mark;
 import java.io.IOException;
-import java.util.List;
+import java.nio.file.Path;
 
 /** A client of the {@link Mirrors} of any machine. Thread-safe; its calls block. */
 public record MirrorClient(Transport transport) {
 
-    static final String STATUS = "status";
-    static final String VERIFY = "verify";
-    static final String PROTECTED = "protected";
-    static final String INSPECT = "inspect";
-    static final String MARK = "mark";
-    static final String KEPT = "kept";
-    static final String CATCH_UP = "catch-up";
-    static final String COPY = "copy";
-    static final String REMOVE_COPY = "remove-copy";
+    static final Operation<String, MemberStatus> STATUS =
+            new Operation<>("mirrors.status", String.class, MemberStatus.class);
+    static final Operation<Verify, Long> VERIFY =
+            new Operation<>("mirrors.verify", Verify.class, Long.class);
+    static final Operation<String, Boolean> PROTECTED =
+            new Operation<>("mirrors.protected", String.class, Boolean.class);
+    static final Operation<Path, DirectoryInspection> INSPECT =
+            new Operation<>("mirrors.inspect", Path.class, DirectoryInspection.class);
+    static final Operation<Marking, Empty> MARK = Operation.of("mirrors.mark", Marking.class);
+    static final Operation<Kept, KeptFiles.Listing> KEPT =
+            new Operation<>("mirrors.kept", Kept.class, KeptFiles.Listing.class);
+    static final Operation<String, Boolean> CATCH_UP =
+            new Operation<>("mirrors.catch-up", String.class, Boolean.class);
+    static final Operation<Copy, String> COPY =
+            new Operation<>("mirrors.copy", Copy.class, String.class);
+    static final Operation<String, Empty> REMOVE_COPY =
+            Operation.of("mirrors.remove-copy", String.class);
 
-    /** The daemon's authenticated channel to the machines of the cluster, including itself. */
-    public interface Transport {
-        /** Sends a request whose first element names a service, and returns the response. */
-        String call(String machine, List<String> request) throws IOException;
-    }
+    record Verify(String mirror, long afterMs) {}
+
+    record Marking(Path directory, Mark mark) {}
+
+    record Kept(Path directory, String part) {}
+
+    record Copy(String mirror, String id) {}
 
     MemberStatus status(String node, String mirror) throws IOException {
-        return call(MemberStatus.class, node, STATUS, mirror, "");
+        return transport.call(node, STATUS, mirror);
     }
 
     /**
@@ -35,28 +47,28 @@ public record MirrorClient(Transport transport) {
      * @param afterMs milliseconds since 1970, or 0 for now
      */
     long verify(String node, String mirror, long afterMs) throws IOException {
-        return call(Long.class, node, VERIFY, mirror, Long.toString(afterMs));
+        return transport.call(node, VERIFY, new Verify(mirror, afterMs));
     }
 
     /** See {@link CatchUp#request}. */
     boolean catchUp(String node, String mirror) throws IOException {
-        return call(Boolean.class, node, CATCH_UP, mirror, "");
+        return transport.call(node, CATCH_UP, mirror);
     }
 
     boolean isProtected(String node, String mirror) throws IOException {
-        return call(Boolean.class, node, PROTECTED, mirror, "");
+        return transport.call(node, PROTECTED, mirror);
     }
 
     DirectoryInspection inspect(String node, End end) throws IOException {
-        return call(DirectoryInspection.class, node, INSPECT, end.directory(), "");
+        return transport.call(node, INSPECT, Path.of(end.directory()));
     }
 
     void mark(String node, End end, Mark mark) throws IOException {
-        Boolean _ = call(Boolean.class, node, MARK, end.directory(), PlatformJson.write(mark));
+        transport.run(node, MARK, new Marking(Path.of(end.directory()), mark));
     }
 
     KeptFiles.Listing kept(String node, End end, String part) throws IOException {
-        return call(KeptFiles.Listing.class, node, KEPT, end.directory(), part);
+        return transport.call(node, KEPT, new Kept(Path.of(end.directory()), part));
     }
 
     /**
@@ -66,17 +78,10 @@ public record MirrorClient(Transport transport) {
      * @return its directory, or an empty text while it is being made
      */
     String copy(String node, String mirror, String id) throws IOException {
-        return call(String.class, node, COPY, mirror, id);
+        return transport.call(node, COPY, new Copy(mirror, id));
     }
 
     void removeCopy(String node, String mirror) throws IOException {
-        Boolean _ = call(Boolean.class, node, REMOVE_COPY, mirror, "");
-    }
-
-    private <T> T call(
-            Class<T> type, String node, String operation, String subject, String argument)
-            throws IOException {
-        return PlatformJson.read(
-                transport.call(node, List.of(Mirrors.SERVICE, operation, subject, argument)), type);
+        transport.run(node, REMOVE_COPY, mirror);
     }
 }

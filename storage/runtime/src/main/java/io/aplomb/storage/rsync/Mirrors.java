@@ -7,8 +7,8 @@ import io.aplomb.cluster.agent.ResourceAgent;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.host.control.MachineStreams;
-import io.aplomb.host.control.PlatformJson;
-import io.aplomb.storage.mirror.Mark;
+import io.aplomb.host.rpc.CallFailedException;
+import io.aplomb.host.rpc.Operations;
 import io.aplomb.storage.mirror.Mirror;
 import io.aplomb.storage.mirror.MirrorChange;
 import io.aplomb.storage.mirror.MirrorPhase;
@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Mirrors implements AutoCloseable {
 
-    /** The name under which other machines call {@link #handle} and {@link #serve}. */
+    /** The name under which other machines call {@link #serve}. */
     public static final String SERVICE = "mirrors";
 
     private static final Logger LOG = LoggerFactory.getLogger(Mirrors.class);
@@ -185,7 +185,7 @@ public final class Mirrors implements AutoCloseable {
     private Attachment attachment() throws IOException {
         Attachment known = attachment;
         if (known == null) {
-            throw new IOException("the cluster is not running on this node");
+            throw CallFailedException.unavailable("the cluster is not running on this node");
         }
         return known;
     }
@@ -274,49 +274,40 @@ public final class Mirrors implements AutoCloseable {
     MirrorMember member(String name) throws IOException {
         MirrorMember member = members.get(name);
         if (member == null) {
-            throw new IOException("the resource " + name + " is not started");
+            throw CallFailedException.unavailable("the resource " + name + " is not started");
         }
         return member;
     }
 
-    /**
-     * Serves a request of {@link MirrorClient}.
-     *
-     * @throws IOException with a message for the administrator
-     */
-    public String handle(List<String> request) throws IOException {
-        String subject = request.get(1);
-        return PlatformJson.write(
-                switch (request.getFirst()) {
-                    case MirrorClient.STATUS -> member(subject).status();
-                    case MirrorClient.VERIFY ->
-                            member(subject).verify(Long.parseLong(request.get(2)));
-                    case MirrorClient.PROTECTED ->
-                            files(subject).protection(store(subject).mirror()).isOn();
-                    case MirrorClient.INSPECT ->
-                            DirectoryInspection.of(Path.of(subject), files("").paths());
-                    case MirrorClient.MARK -> {
-                        new MirrorDirectory(Path.of(subject))
-                                .initialize(PlatformJson.read(request.get(2), Mark.class));
-                        yield true;
-                    }
-                    case MirrorClient.CATCH_UP -> member(subject).catchUp();
-                    case MirrorClient.COPY -> member(subject).copy(request.get(2));
-                    case MirrorClient.REMOVE_COPY -> removeCopy(subject);
-                    case MirrorClient.KEPT ->
-                            new MirrorDirectory(Path.of(subject)).listKept(request.get(2));
-                    default -> throw new IOException("unknown request: " + request.getFirst());
-                });
-    }
-
-    private boolean removeCopy(String name) throws IOException {
-        try {
-            member(name).removeCopy();
-            return true;
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new IOException("the daemon is shutting down", interrupted);
-        }
+    /** Adds the handlers of the requests that {@link MirrorClient} sends. */
+    public void addHandlers(Operations operations) {
+        var _ =
+                operations
+                        .on(MirrorClient.STATUS, name -> member(name).status())
+                        .on(
+                                MirrorClient.VERIFY,
+                                request -> member(request.mirror()).verify(request.afterMs()))
+                        .on(
+                                MirrorClient.PROTECTED,
+                                name -> files(name).protection(store(name).mirror()).isOn())
+                        .on(
+                                MirrorClient.INSPECT,
+                                directory -> DirectoryInspection.of(directory, files("").paths()))
+                        .onVoid(
+                                MirrorClient.MARK,
+                                request ->
+                                        new MirrorDirectory(request.directory())
+                                                .initialize(request.mark()))
+                        .on(MirrorClient.CATCH_UP, name -> member(name).catchUp())
+                        .on(
+                                MirrorClient.COPY,
+                                request -> member(request.mirror()).copy(request.id()))
+                        .onVoid(MirrorClient.REMOVE_COPY, name -> member(name).removeCopy())
+                        .on(
+                                MirrorClient.KEPT,
+                                request ->
+                                        new MirrorDirectory(request.directory())
+                                                .listKept(request.part()));
     }
 
     /**

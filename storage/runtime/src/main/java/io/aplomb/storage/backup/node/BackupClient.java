@@ -1,67 +1,74 @@
 package io.aplomb.storage.backup.node;
 
-import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.rpc.Operation;
+import io.aplomb.host.rpc.Operation.Empty;
+import io.aplomb.host.rpc.Transport;
 import io.aplomb.storage.backup.Destination;
 import io.aplomb.storage.backup.RepositoryLock;
 import java.io.IOException;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** A client of the {@link Backups} of any machine. Thread-safe; its calls block. */
 public record BackupClient(Transport transport) {
-    static final String START = "start";
-    static final String TASK = "task";
-    static final String TASKS = "tasks";
-    static final String CANCEL = "cancel";
-    static final String PROBE = "probe";
-    static final String LOCK_OWNER = "lock-owner";
-    static final String INSTALL_FILE = "install-file";
-    static final String STOP_DATABASE = "stop-database";
-    static final String REPLACE_DATA = "replace-data";
+    static final Operation<Request, String> START =
+            new Operation<>("backups.start", Request.class, String.class);
+    static final Operation<String, TaskStatus> TASK =
+            new Operation<>("backups.task", String.class, TaskStatus.class);
+    static final Operation<Empty, TaskStatus[]> TASKS =
+            new Operation<>("backups.tasks", Empty.class, TaskStatus[].class);
+    static final Operation<String, Empty> CANCEL = Operation.of("backups.cancel", String.class);
+    static final Operation<Destination, String> PROBE =
+            new Operation<>("backups.probe", Destination.class, String.class);
+    static final Operation<RepositoryLock, RepositoryLock.Owner> LOCK_OWNER =
+            new Operation<>("backups.lock-owner", RepositoryLock.class, RepositoryLock.Owner.class);
+    static final Operation<InstallFile, String> INSTALL_FILE =
+            new Operation<>("backups.install-file", InstallFile.class, String.class);
+    static final Operation<String, Empty> STOP_DATABASE =
+            Operation.of("backups.stop-database", String.class);
+    static final Operation<ReplaceData, String> REPLACE_DATA =
+            new Operation<>("backups.replace-data", ReplaceData.class, String.class);
 
-    /** The daemon's authenticated channel to the machines of the cluster, including itself. */
-    public interface Transport {
-        /** Sends a request whose first element names a service, and returns the response. */
-        String call(String machine, List<String> request) throws IOException;
-    }
+    record InstallFile(String name, String text) {}
+
+    record ReplaceData(String job, boolean restored) {}
 
     /** Starts a task, and returns its identifier. */
     public String start(String node, Request request) throws IOException {
-        return call(node, START, PlatformJson.write(request));
+        return transport.call(node, START, request);
     }
 
     /** Returns the state of a task, after waiting a few seconds for its end. */
     public TaskStatus await(String node, String task) throws IOException {
-        return PlatformJson.read(call(node, TASK, task), TaskStatus.class);
+        return transport.call(node, TASK, task);
     }
 
     /** Returns the tasks that are running on a node. */
     public List<TaskStatus> tasks(String node) throws IOException {
-        return List.of(PlatformJson.read(call(node, TASKS), TaskStatus[].class));
+        return List.of(transport.call(node, TASKS, Operation.EMPTY));
     }
 
     /** Ends a task. */
     public void cancel(String node, String task) throws IOException {
-        String _ = call(node, CANCEL, task);
+        transport.run(node, CANCEL, task);
     }
 
     /** Starts a task that opens a destination, and returns its identifier. */
     public String probe(String node, Destination destination) throws IOException {
-        return call(node, PROBE, PlatformJson.write(destination));
+        return transport.call(node, PROBE, destination);
     }
 
     RepositoryLock.Owner owner(String node, RepositoryLock lock) throws IOException {
-        return RepositoryLock.Owner.valueOf(call(node, LOCK_OWNER, PlatformJson.write(lock)));
+        return transport.call(node, LOCK_OWNER, lock);
     }
 
     /** Writes a configuration file, and returns its path, or an empty text if it is unchanged. */
     String installFile(String node, String name, String text) throws IOException {
-        return call(node, INSTALL_FILE, name, text);
+        return transport.call(node, INSTALL_FILE, new InstallFile(name, text));
     }
 
     /** Requires a job's set to be stopped, and stops a server that the cluster has not started. */
     public void stopDatabase(String node, String job) throws IOException {
-        String _ = call(node, STOP_DATABASE, job);
+        transport.run(node, STOP_DATABASE, job);
     }
 
     /**
@@ -70,11 +77,6 @@ public record BackupClient(Transport transport) {
      * @param restored whether the restored data is beside it, and takes its place
      */
     public String replaceData(String node, String job, boolean restored) throws IOException {
-        return call(node, REPLACE_DATA, job, Boolean.toString(restored));
-    }
-
-    private String call(String node, String... request) throws IOException {
-        return transport.call(
-                node, Stream.concat(Stream.of(Backups.SERVICE), Stream.of(request)).toList());
+        return transport.call(node, REPLACE_DATA, new ReplaceData(job, restored));
     }
 }

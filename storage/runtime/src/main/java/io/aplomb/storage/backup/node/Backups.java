@@ -3,8 +3,8 @@ package io.aplomb.storage.backup.node;
 import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.backup.BackupEngine;
 import io.aplomb.host.backup.DatabaseCatalog;
-import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.file.AtomicFile;
+import io.aplomb.host.rpc.CallFailedException;
 import io.aplomb.storage.backup.Destination;
 import io.aplomb.storage.backup.Job;
 import io.aplomb.storage.backup.RepositoryLock;
@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -27,8 +26,6 @@ import org.jspecify.annotations.Nullable;
  * The backups of this machine: its part of the schedule, and the requests of commands. Thread-safe.
  */
 public final class Backups implements AutoCloseable {
-    /** The name under which other machines call {@link #handle}. */
-    public static final String SERVICE = "backups";
 
     /** The time for which a request waits for the end of a task before it returns the progress. */
     private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(2);
@@ -62,69 +59,64 @@ public final class Backups implements AutoCloseable {
     public Site site() throws IOException {
         Site known = site;
         if (known == null) {
-            throw new IOException("the cluster is not running on this node");
+            throw CallFailedException.unavailable("the cluster is not running on this node");
         }
         return known;
     }
 
     /**
-     * Serves a request of {@link BackupClient}.
-     *
-     * @throws IOException with a message for the administrator
+     * Adds the handlers of the requests that {@link BackupClient} sends. They fail until a node has
+     * been attached.
      */
-    public String handle(List<String> request) throws IOException {
-        try {
-            return serve(site(), request.getFirst(), request.subList(1, request.size()));
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new IOException("the daemon is shutting down", interrupted);
-        }
+    public void addHandlers(io.aplomb.host.rpc.Operations operations) {
+        var _ =
+                operations
+                        .on(BackupClient.START, request -> start(site(), request))
+                        .on(BackupClient.TASK, id -> awaitProgress(tasks().find(id)))
+                        .on(
+                                BackupClient.TASKS,
+                                _ ->
+                                        tasks().running().stream()
+                                                .map(Task::status)
+                                                .toArray(TaskStatus[]::new))
+                        .onVoid(BackupClient.CANCEL, id -> tasks().find(id).cancel())
+                        .on(BackupClient.PROBE, destination -> probe(site(), destination))
+                        .on(BackupClient.LOCK_OWNER, this::lockOwner)
+                        .on(
+                                BackupClient.INSTALL_FILE,
+                                file ->
+                                        ClusterArchive.installLocally(
+                                                site().configuration(), file.name(), file.text()))
+                        .onVoid(
+                                BackupClient.STOP_DATABASE,
+                                job -> stoppedEngine(site(), job).stop())
+                        .on(BackupClient.REPLACE_DATA, request -> startReplacing(site(), request));
     }
 
-    private String serve(Site here, String operation, List<String> arguments)
-            throws IOException, InterruptedException {
-        return switch (operation) {
-            case BackupClient.START -> {
-                Request request = PlatformJson.read(arguments.getFirst(), Request.class);
-                yield tasks.start(
-                                request, task -> new Operations(here, runs, task).perform(request))
-                        .id();
-            }
-            case BackupClient.TASK -> {
-                Task task = tasks.find(arguments.getFirst());
-                boolean _ = task.await(PROGRESS_INTERVAL);
-                yield PlatformJson.write(task.status());
-            }
-            case BackupClient.TASKS ->
-                    PlatformJson.write(
-                            tasks.running().stream().map(Task::status).toArray(TaskStatus[]::new));
-            case BackupClient.CANCEL -> {
-                tasks.find(arguments.getFirst()).cancel();
-                yield "";
-            }
-            case BackupClient.PROBE ->
-                    probe(here, PlatformJson.read(arguments.getFirst(), Destination.class));
-            case BackupClient.LOCK_OWNER ->
-                    Cleaning.localOwner(
-                                    PlatformJson.read(arguments.getFirst(), RepositoryLock.class))
-                            .name();
-            case BackupClient.INSTALL_FILE ->
-                    ClusterArchive.installLocally(
-                            here.configuration(), arguments.get(0), arguments.get(1));
-            case BackupClient.STOP_DATABASE -> {
-                stoppedEngine(here, arguments.getFirst()).stop();
-                yield "";
-            }
-            case BackupClient.REPLACE_DATA ->
-                    tasks.start(
-                                    Request.of(Run.Kind.RESTORE, arguments.getFirst()),
-                                    _ ->
-                                            replaceData(
-                                                    stoppedEngine(here, arguments.getFirst()),
-                                                    Boolean.parseBoolean(arguments.get(1))))
-                            .id();
-            default -> throw new IOException("unknown request: " + operation);
-        };
+    private Tasks tasks() throws IOException {
+        Site _ = site();
+        return tasks;
+    }
+
+    private RepositoryLock.Owner lockOwner(RepositoryLock lock) throws IOException {
+        Site _ = site();
+        return Cleaning.localOwner(lock);
+    }
+
+    private String start(Site here, Request request) {
+        return tasks.start(request, task -> new Operations(here, runs, task).perform(request)).id();
+    }
+
+    private static TaskStatus awaitProgress(Task task) throws InterruptedException {
+        boolean _ = task.await(PROGRESS_INTERVAL);
+        return task.status();
+    }
+
+    private String startReplacing(Site here, BackupClient.ReplaceData request) {
+        return tasks.start(
+                        Request.of(Run.Kind.RESTORE, request.job()),
+                        _ -> replaceData(stoppedEngine(here, request.job()), request.restored()))
+                .id();
     }
 
     private String probe(Site here, Destination destination) {
@@ -146,7 +138,8 @@ public final class Backups implements AutoCloseable {
         Job job = RunContext.job(here, name);
         if (!(job.settings().source() instanceof Source.Database(String set))
                 || here.databases().isStarted(set)) {
-            throw new IOException("the cluster has not stopped " + job.settings().source().label());
+            throw CallFailedException.refused(
+                    "the cluster has not stopped " + job.settings().source().label());
         }
         BackupEngine engine = RunContext.engine(here, job);
         requireUnshared(here.databases(), set, here.node().self(), engine.dataDirectory());

@@ -1,37 +1,51 @@
 package io.aplomb.storage.drbd.node;
 
-import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.rpc.Operation;
+import io.aplomb.host.rpc.Operation.Empty;
+import io.aplomb.host.rpc.Transport;
 import io.aplomb.storage.drbd.DeviceState;
 import io.aplomb.storage.drbd.config.ResourceFile;
-import io.aplomb.storage.volume.node.ServerClient;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * The operations of {@code aplomb volume} on one node's copy of a DRBD volume. Thread-safe; its
  * calls block.
  */
-public record DrbdClient(ServerClient.Transport transport, String node, String name) {
-    /** The requests, which {@link DrbdRequests} serves. */
-    enum Request {
-        CHECK_HOST,
-        CHECK_NFS,
-        INSPECT,
-        READ,
-        STATE,
-        WRITE,
-        INITIALIZE,
-        START,
-        FORMAT,
-        RECONNECT,
-        DISCARD,
-        GROW,
-        STOP,
-        DESTROY,
-        RELEASE
-    }
+public record DrbdClient(Transport transport, String node, String name) {
+    static final Operation<Host, Empty> CHECK_HOST = Operation.of("drbd.check-host", Host.class);
+    static final Operation<String, Empty> CHECK_NFS = Operation.of("drbd.check-nfs", String.class);
+    static final Operation<Device, Disk> INSPECT =
+            new Operation<>("drbd.inspect", Device.class, Disk.class);
+    static final Operation<String, Configuration> READ =
+            new Operation<>("drbd.read", String.class, Configuration.class);
+    static final Operation<String, DeviceState> STATE =
+            new Operation<>("drbd.state", String.class, DeviceState.class);
+    static final Operation<FileText, Empty> WRITE = Operation.of("drbd.write", FileText.class);
+    static final Operation<Device, Empty> INITIALIZE =
+            Operation.of("drbd.initialize", Device.class);
+    static final Operation<String, Empty> START = Operation.of("drbd.start", String.class);
+    static final Operation<Format, Empty> FORMAT = Operation.of("drbd.format", Format.class);
+    static final Operation<String, Empty> RECONNECT = Operation.of("drbd.reconnect", String.class);
+    static final Operation<String, Empty> DISCARD = Operation.of("drbd.discard", String.class);
+    static final Operation<Device, String> GROW =
+            new Operation<>("drbd.grow", Device.class, String.class);
+    static final Operation<Device, Empty> STOP = Operation.of("drbd.stop", Device.class);
+    static final Operation<Device, Empty> DESTROY = Operation.of("drbd.destroy", Device.class);
+    static final Operation<MountDirectory, Empty> RELEASE =
+            Operation.of("drbd.release", MountDirectory.class);
+
+    record Host(String volume, String node) {}
+
+    /** A volume, and the path of its DRBD device or of its disk. */
+    record Device(String volume, String path) {}
+
+    record FileText(String volume, String text) {}
+
+    record Format(Device device, boolean withFileSystem) {}
+
+    record MountDirectory(String volume, String path) {}
 
     /**
      * A disk that is not in use.
@@ -55,42 +69,42 @@ public record DrbdClient(ServerClient.Transport transport, String node, String n
 
     /** Fails unless the node has the programs and the kernel module. */
     public void checkHost() throws IOException {
-        String _ = call(Request.CHECK_HOST, node);
+        run(CHECK_HOST, new Host(name, node));
     }
 
     /** Fails unless the node can run an NFS server for the volume. */
     public void checkNfs() throws IOException {
-        String _ = call(Request.CHECK_NFS);
+        run(CHECK_NFS, name);
     }
 
     /** Examines a disk, and fails if it is in use. */
     public Disk inspect(String disk) throws IOException {
-        return PlatformJson.read(call(Request.INSPECT, disk), Disk.class);
+        return call(INSPECT, new Device(name, disk));
     }
 
     /** Reads the configuration. */
     public Configuration read() throws IOException {
-        return PlatformJson.read(call(Request.READ), Configuration.class);
+        return call(READ, name);
     }
 
     /** Asks the node's kernel for the state of the device. */
     public DeviceState state() throws IOException {
-        return PlatformJson.read(call(Request.STATE), DeviceState.class);
+        return call(STATE, name);
     }
 
     /** Replaces the resource's file. */
     public void write(ResourceFile file) throws IOException {
-        String _ = call(Request.WRITE, file.text());
+        run(WRITE, new FileText(name, file.text()));
     }
 
     /** Gives a disk new metadata, which marks all of its data as invalid. */
     public void initialize(String disk) throws IOException {
-        String _ = call(Request.INITIALIZE, disk);
+        run(INITIALIZE, new Device(name, disk));
     }
 
     /** Starts the device, or applies a changed file to it. */
     public void start() throws IOException {
-        String _ = call(Request.START);
+        run(START, name);
     }
 
     /**
@@ -98,49 +112,44 @@ public record DrbdClient(ServerClient.Transport transport, String node, String n
      * file system.
      */
     public void format(String device, boolean withFileSystem) throws IOException {
-        String _ = call(Request.FORMAT, device, Boolean.toString(withFileSystem));
+        run(FORMAT, new Format(new Device(name, device), withFileSystem));
     }
 
     /** Drops the connection, and connects again. */
     public void reconnect() throws IOException {
-        String _ = call(Request.RECONNECT);
+        run(RECONNECT, name);
     }
 
     /** Connects a secondary so that it gives up its changes in a split brain. */
     public void discard() throws IOException {
-        String _ = call(Request.DISCARD);
+        run(DISCARD, name);
     }
 
     /** Enlarges a primary's device and file system, and returns the messages. */
     public String grow(String device) throws IOException {
-        return call(Request.GROW, device);
+        return call(GROW, new Device(name, device));
     }
 
     /** Unmounts and stops the device. */
     public void stop(String device) throws IOException {
-        String _ = call(Request.STOP, device);
+        run(STOP, new Device(name, device));
     }
 
     /** Deletes the resource's file, and the signatures on its stopped disk if one is DRBD's. */
     public void destroy(String disk) throws IOException {
-        String _ = call(Request.DESTROY, disk);
+        run(DESTROY, new Device(name, disk));
     }
 
     /** Makes a bare mount point writable again. */
     public void release(String directory) throws IOException {
-        String _ = call(Request.RELEASE, directory);
+        run(RELEASE, new MountDirectory(name, directory));
     }
 
-    private String call(Request request, String... arguments) throws IOException {
-        try {
-            return transport.call(
-                    node,
-                    Stream.concat(
-                                    Stream.of(DrbdVolumes.SERVICE, request.name(), name),
-                                    Stream.of(arguments))
-                            .toList());
-        } catch (IOException failed) {
-            throw new IOException(node + ": " + failed.getMessage(), failed);
-        }
+    private <Q, R> R call(Operation<Q, R> operation, Q request) throws IOException {
+        return transport.namingMachine().call(node, operation, request);
+    }
+
+    private <Q> void run(Operation<Q, Empty> operation, Q request) throws IOException {
+        transport.namingMachine().run(node, operation, request);
     }
 }

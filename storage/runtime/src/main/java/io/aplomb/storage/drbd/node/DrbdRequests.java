@@ -1,108 +1,113 @@
 package io.aplomb.storage.drbd.node;
 
-import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.rpc.CallFailedException;
+import io.aplomb.host.rpc.Operations;
 import io.aplomb.storage.drbd.DeviceState;
 import io.aplomb.storage.drbd.host.DrbdDevice;
 import io.aplomb.storage.drbd.host.DrbdFiles;
+import io.aplomb.storage.drbd.node.DrbdClient.Device;
 import io.aplomb.storage.program.FixedPath;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** One request of a {@link DrbdClient}, on the machine that it addresses. Not thread-safe. */
+/** The handlers of the requests of {@link DrbdClient}, whose methods describe them. Thread-safe. */
 final class DrbdRequests {
-    private final List<String> arguments;
-    private final DrbdFiles files;
+    private DrbdRequests() {}
 
-    /** Most requests name the block device that they concern in their first argument. */
-    private final DrbdDevice device;
-
-    DrbdRequests(String name, List<String> arguments) {
-        this.arguments = arguments;
-        this.files = new DrbdFiles(name);
-        this.device = new DrbdDevice(name, arguments.isEmpty() ? "" : arguments.getFirst());
+    static void addHandlers(Operations operations) {
+        var _ =
+                operations
+                        .onVoid(
+                                DrbdClient.CHECK_HOST,
+                                host -> run(device(host.volume()), "check-host", host.node()))
+                        .onVoid(DrbdClient.CHECK_NFS, name -> run(device(name), "check-nfs"))
+                        .on(DrbdClient.INSPECT, DrbdRequests::inspect)
+                        .on(DrbdClient.READ, DrbdRequests::read)
+                        .on(DrbdClient.STATE, name -> device(name).state())
+                        .onVoid(
+                                DrbdClient.WRITE,
+                                file -> new DrbdFiles(file.volume()).write(file.text()))
+                        .onVoid(DrbdClient.INITIALIZE, DrbdRequests::initialize)
+                        .onVoid(DrbdClient.START, DrbdRequests::start)
+                        .onVoid(DrbdClient.FORMAT, DrbdRequests::format)
+                        .onVoid(DrbdClient.RECONNECT, name -> device(name).reconnect(false))
+                        .onVoid(DrbdClient.DISCARD, name -> device(name).reconnect(true))
+                        .on(DrbdClient.GROW, DrbdRequests::grow)
+                        .onVoid(DrbdClient.STOP, named -> run(device(named), "stop"))
+                        .onVoid(DrbdClient.DESTROY, DrbdRequests::destroy)
+                        .onVoid(DrbdClient.RELEASE, DrbdRequests::release);
     }
 
-    String handle(DrbdClient.Request request) throws IOException, InterruptedException {
-        return switch (request) {
-            case CHECK_HOST -> device.run("check-host", arguments);
-            case CHECK_NFS -> device.run("check-nfs");
-            case INSPECT -> PlatformJson.write(inspect());
-            case READ ->
-                    PlatformJson.write(
-                            new DrbdClient.Configuration(
-                                    files.text(),
-                                    DrbdFiles.commonText(),
-                                    DrbdFiles.usedMinors(),
-                                    DrbdFiles.usedDisks()));
-            case STATE -> PlatformJson.write(device.state());
-            case WRITE -> write();
-            case INITIALIZE -> initialize();
-            case START -> start();
-            case FORMAT -> format();
-            case RECONNECT -> reconnect(false);
-            case DISCARD -> reconnect(true);
-            case GROW -> grow();
-            case STOP -> device.run("stop");
-            case DESTROY -> destroy();
-            case RELEASE ->
-                    FixedPath.obstacle(Path.of(arguments.getFirst())).isPresent()
-                            ? ""
-                            : device.run("release", arguments);
-        };
+    private static DrbdDevice device(String volume) {
+        return new DrbdDevice(volume, "");
     }
 
-    private DrbdClient.Disk inspect() throws IOException, InterruptedException {
-        List<String> lines = device.run("inspect").lines().toList();
+    private static DrbdDevice device(Device named) {
+        return new DrbdDevice(named.volume(), named.path());
+    }
+
+    private static void run(DrbdDevice device, String action, String... arguments)
+            throws IOException, InterruptedException {
+        String _ = device.run(action, List.of(arguments));
+    }
+
+    private static DrbdClient.Disk inspect(Device disk) throws IOException, InterruptedException {
+        List<String> lines = device(disk).run("inspect").lines().toList();
         return new DrbdClient.Disk(Long.parseLong(lines.getFirst()), lines.getLast());
     }
 
-    private String write() throws IOException {
-        files.write(arguments.getFirst());
-        return "";
+    private static DrbdClient.Configuration read(String volume) throws IOException {
+        return new DrbdClient.Configuration(
+                new DrbdFiles(volume).text(),
+                DrbdFiles.commonText(),
+                DrbdFiles.usedMinors(),
+                DrbdFiles.usedDisks());
     }
 
-    private String initialize() throws IOException, InterruptedException {
+    private static void initialize(Device disk) throws IOException, InterruptedException {
+        DrbdDevice device = device(disk);
         DeviceState state = device.state();
         if (state.isPrimary()) {
-            throw new IOException("the node is primary; nothing was changed");
+            throw CallFailedException.refused("the node is primary; nothing was changed");
         }
         if (state.disk() != DeviceState.Disk.NONE) {
             device.adm("detach");
         }
-        String _ = device.run("erase");
+        run(device, "erase");
         device.adm("create-md", "--force");
-        files.clearSplit();
-        return "";
+        new DrbdFiles(disk.volume()).clearSplit();
     }
 
-    private String start() throws IOException, InterruptedException {
-        files.markStarted();
-        device.adjust();
-        return "";
+    private static void start(String volume) throws IOException, InterruptedException {
+        new DrbdFiles(volume).markStarted();
+        device(volume).adjust();
     }
 
-    private String format() throws IOException, InterruptedException {
+    private static void format(DrbdClient.Format request) throws IOException, InterruptedException {
+        DrbdDevice device = device(request.device());
         device.adm("primary", "--force");
-        if (Boolean.parseBoolean(arguments.get(1))) {
-            String _ = device.run("format");
+        if (request.withFileSystem()) {
+            run(device, "format");
         }
-        return device.run("demote");
+        run(device, "demote");
     }
 
-    private String reconnect(boolean discard) throws IOException, InterruptedException {
-        device.reconnect(discard);
-        return "";
-    }
-
-    private String grow() throws IOException, InterruptedException {
+    private static String grow(Device named) throws IOException, InterruptedException {
+        DrbdDevice device = device(named);
         device.adm("resize");
         return device.run("grow");
     }
 
-    private String destroy() throws IOException, InterruptedException {
-        String _ = device.run("erase-copy");
-        files.delete();
-        return "";
+    private static void destroy(Device disk) throws IOException, InterruptedException {
+        run(device(disk), "erase-copy");
+        new DrbdFiles(disk.volume()).delete();
+    }
+
+    private static void release(DrbdClient.MountDirectory directory)
+            throws IOException, InterruptedException {
+        if (FixedPath.obstacle(Path.of(directory.path())).isEmpty()) {
+            run(device(directory.volume()), "release", directory.path());
+        }
     }
 }

@@ -2,10 +2,9 @@ package io.aplomb.storage.drbd.node;
 
 import io.aplomb.cluster.agent.ResourceAgent;
 import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.host.rpc.Operations;
 import io.aplomb.storage.drbd.DrbdVolume;
-import java.io.IOException;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -15,8 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The DRBD volumes that have a copy on this machine. Thread-safe. */
 public final class DrbdVolumes implements AutoCloseable {
-    /** The name under which other machines call {@link #handle}. */
-    public static final String SERVICE = "drbd";
 
     private static final long POLL_MS = 20;
 
@@ -72,19 +69,9 @@ public final class DrbdVolumes implements AutoCloseable {
         return Optional.ofNullable(copies.get(name));
     }
 
-    /**
-     * Serves a request of {@link DrbdClient}.
-     *
-     * @throws IOException with a message for the administrator
-     */
-    public String handle(List<String> request) throws IOException {
-        try {
-            return new DrbdRequests(request.get(1), request.subList(2, request.size()))
-                    .handle(DrbdClient.Request.valueOf(request.getFirst()));
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new IOException("the daemon is shutting down", interrupted);
-        }
+    /** Adds the handlers of the requests that {@link DrbdClient} sends. */
+    public void addHandlers(Operations operations) {
+        DrbdRequests.addHandlers(operations);
     }
 
     /** Ends the supervision. The devices and the mounts keep running. */

@@ -1,7 +1,11 @@
 package io.aplomb.storage.volume.node;
 
+import static io.aplomb.host.rpc.Operation.EMPTY;
+
 import io.aplomb.host.control.ParallelCalls;
-import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.rpc.Operation;
+import io.aplomb.host.rpc.Operation.Empty;
+import io.aplomb.host.rpc.Transport;
 import io.aplomb.storage.gluster.FileCopy;
 import io.aplomb.storage.gluster.Gluster;
 import io.aplomb.storage.gluster.GlusterTls;
@@ -10,6 +14,7 @@ import io.aplomb.storage.volume.BrickReport;
 import io.aplomb.storage.volume.Conflict;
 import io.aplomb.storage.volume.Volume;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,40 +22,63 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** A client of the {@link Volumes} of any machine. Thread-safe; its calls block. */
 public record ServerClient(Transport transport) {
     /** A server reads only local files for a report. One that takes longer is cut off. */
     private static final Duration OBSERVE_LIMIT = Duration.ofSeconds(5);
 
-    /** The daemon's authenticated channel to the machines of the cluster, including itself. */
-    public interface Transport {
-        /** Sends a request whose first element names a service, and returns the response. */
-        String call(String machine, List<String> request) throws IOException;
+    static final Operation<NewBrick, Empty> CHECK_BRICK =
+            Operation.of("volumes.check-brick", NewBrick.class);
+    static final Operation<VolumePath, Empty> CHECK_MOUNT =
+            Operation.of("volumes.check-mount", VolumePath.class);
+    static final Operation<Path, Empty> CHECK_UNUSED =
+            Operation.of("volumes.check-unused", Path.class);
+    static final Operation<Empty, Empty> CHECK_EXPORT =
+            Operation.of("volumes.check-export", Empty.class);
+    static final Operation<Path, Empty> CREATE_PARENT =
+            Operation.of("volumes.create-parent", Path.class);
+    static final Operation<Reset, Empty> PREPARE_RESET =
+            Operation.of("volumes.prepare-reset", Reset.class);
+    static final Operation<Empty, GlusterTls.Status> TLS_STATUS =
+            new Operation<>("volumes.tls-status", Empty.class, GlusterTls.Status.class);
+    static final Operation<Empty, Empty> ENABLE_TLS =
+            Operation.of("volumes.enable-tls", Empty.class);
+    static final Operation<Empty, String> START =
+            new Operation<>("volumes.start", Empty.class, String.class);
+    static final Operation<String, Found> FIND =
+            new Operation<>("volumes.find", String.class, Found.class);
+    static final Operation<String[], String> GLUSTER =
+            new Operation<>("volumes.gluster", String[].class, String.class);
+    static final Operation<String, BrickReport[]> OBSERVE =
+            new Operation<>("volumes.observe", String.class, BrickReport[].class);
+    static final Operation<String, String[]> SINGLE_SERVER_MOUNTS =
+            new Operation<>("volumes.single-server-mounts", String.class, String[].class);
+    static final Operation<VolumePath, Conflict[]> CONFLICTS =
+            new Operation<>("volumes.conflicts", VolumePath.class, Conflict[].class);
+    static final Operation<BrickFile, FileCopy> DESCRIBE_COPY =
+            new Operation<>("volumes.describe-copy", BrickFile.class, FileCopy.class);
+    static final Operation<BrickFile, String> KEEP_COPY =
+            new Operation<>("volumes.keep-copy", BrickFile.class, String.class);
+    static final Operation<Path, Empty> RELEASE_MOUNT_POINT =
+            Operation.of("volumes.release-mount-point", Path.class);
+    static final Operation<BrickName, Empty> ERASE = Operation.of("volumes.erase", BrickName.class);
+
+    record NewBrick(Path path, boolean ownDisk) {}
+
+    record VolumePath(String volume, String path) {}
+
+    record Found(Optional<String> serverId) {}
+
+    record BrickName(String volume, String name) {
+        BrickName(Volume volume, Brick brick) {
+            this(volume.name(), brick.name());
+        }
     }
 
-    /** The requests, which {@link ServerRequests} serves. */
-    enum Request {
-        CHECK_BRICK,
-        CHECK_MOUNT,
-        CHECK_UNUSED,
-        CHECK_EXPORT,
-        CREATE_PARENT,
-        START,
-        FIND,
-        GLUSTER,
-        OBSERVE,
-        SINGLE_SERVER_MOUNTS,
-        CONFLICTS,
-        DESCRIBE_COPY,
-        KEEP_COPY,
-        RELEASE_MOUNT_POINT,
-        ERASE,
-        TLS_STATUS,
-        ENABLE_TLS,
-        PREPARE_RESET
-    }
+    record Reset(BrickName brick, boolean ownDisk) {}
+
+    record BrickFile(BrickName brick, String path) {}
 
     /**
      * Fails unless a node can hold a new brick.
@@ -58,22 +86,22 @@ public record ServerClient(Transport transport) {
      * @param ownDisk whether the disk, two levels above the brick, must be mounted
      */
     public void checkBrick(String node, String path, boolean ownDisk) throws IOException {
-        String _ = call(node, Request.CHECK_BRICK, path, Boolean.toString(ownDisk));
+        named().run(node, CHECK_BRICK, new NewBrick(Path.of(path), ownDisk));
     }
 
     /** Fails unless a node can mount a volume on a directory. */
     public void checkMount(String node, String volume, String directory) throws IOException {
-        String _ = call(node, Request.CHECK_MOUNT, volume, directory);
+        named().run(node, CHECK_MOUNT, new VolumePath(volume, directory));
     }
 
     /** Fails if processes of a node use what is mounted on a directory. */
     public void checkUnused(String node, String directory) throws IOException {
-        String _ = call(node, Request.CHECK_UNUSED, directory);
+        named().run(node, CHECK_UNUSED, Path.of(directory));
     }
 
     /** Fails unless a node has the NFS server. */
     public void checkExport(String node) throws IOException {
-        String _ = call(node, Request.CHECK_EXPORT);
+        named().run(node, CHECK_EXPORT, EMPTY);
     }
 
     /**
@@ -81,7 +109,7 @@ public record ServerClient(Transport transport) {
      * parent to other users.
      */
     public void createParent(String node, String path) throws IOException {
-        String _ = call(node, Request.CREATE_PARENT, path);
+        named().run(node, CREATE_PARENT, Path.of(path));
     }
 
     /**
@@ -90,39 +118,36 @@ public record ServerClient(Transport transport) {
      * @param ownDisk whether it must be on another file system than the root
      */
     public void prepareReset(Volume volume, Brick brick, boolean ownDisk) throws IOException {
-        String _ =
-                call(
+        named().run(
                         volume.node(brick),
-                        Request.PREPARE_RESET,
-                        volume.name(),
-                        brick.name(),
-                        Boolean.toString(ownDisk));
+                        PREPARE_RESET,
+                        new Reset(new BrickName(volume, brick), ownDisk));
     }
 
     /** Implements {@link GlusterTls#status} on a node. */
     public GlusterTls.Status tlsStatus(String node) throws IOException {
-        return PlatformJson.read(call(node, Request.TLS_STATUS), GlusterTls.Status.class);
+        return named().call(node, TLS_STATUS, EMPTY);
     }
 
     /** Implements {@link GlusterTls#enable} on a node. */
     public void enableTls(String node) throws IOException {
-        String _ = call(node, Request.ENABLE_TLS);
+        named().run(node, ENABLE_TLS, EMPTY);
     }
 
     /** Starts a node's glusterd unless it is running, and returns its UUID. */
     public String start(String node) throws IOException {
-        return call(node, Request.START);
+        return named().call(node, START, EMPTY);
     }
 
     /** Returns the UUID of a node's glusterd if it knows a volume, after starting it. */
     public Optional<String> find(String node, String volume) throws IOException {
-        return Optional.of(call(node, Request.FIND, volume)).filter(id -> !id.isEmpty());
+        return named().call(node, FIND, volume).serverId();
     }
 
     /** Returns a node's {@code gluster} command. */
     public Gluster gluster(String node) {
         return new Gluster(
-                arguments -> call(node, Request.GLUSTER, arguments.toArray(String[]::new)));
+                arguments -> named().call(node, GLUSTER, arguments.toArray(String[]::new)));
     }
 
     /**
@@ -132,11 +157,7 @@ public record ServerClient(Transport transport) {
     public Volume observe(Volume volume, Predicate<String> asked) {
         List<Callable<BrickReport[]>> calls = new ArrayList<>();
         for (String node : volume.nodes().stream().filter(asked).toList()) {
-            calls.add(
-                    () ->
-                            PlatformJson.read(
-                                    call(node, Request.OBSERVE, volume.name()),
-                                    BrickReport[].class));
+            calls.add(() -> named().call(node, OBSERVE, volume.name()));
         }
         return volume.reportedBy(_ -> false)
                 .withReports(
@@ -148,55 +169,41 @@ public record ServerClient(Transport transport) {
 
     /** Describes a node's mounts of a volume, and its lines in /etc/fstab, that name one server. */
     public List<String> singleServerMounts(String node, String volume) throws IOException {
-        return call(node, Request.SINGLE_SERVER_MOUNTS, volume).lines().toList();
+        return List.of(named().call(node, SINGLE_SERVER_MOUNTS, volume));
     }
 
     /** Returns the first files in split brain, or only the one at a path if that is not empty. */
     public List<Conflict> conflicts(String node, String volume, String path) throws IOException {
-        return List.of(
-                PlatformJson.read(call(node, Request.CONFLICTS, volume, path), Conflict[].class));
+        return List.of(named().call(node, CONFLICTS, new VolumePath(volume, path)));
     }
 
     /** Examines a brick's copy of a file. */
     public FileCopy describeCopy(Volume volume, Brick brick, Conflict file) throws IOException {
-        return PlatformJson.read(
-                call(
+        return named().call(
                         volume.node(brick),
-                        Request.DESCRIBE_COPY,
-                        volume.name(),
-                        brick.name(),
-                        file.pathInBrick()),
-                FileCopy.class);
+                        DESCRIBE_COPY,
+                        new BrickFile(new BrickName(volume, brick), file.pathInBrick()));
     }
 
     /** Saves a brick's copy of a file outside the brick, and returns its new path on that node. */
     public String keepCopy(Volume volume, Brick brick, Conflict file) throws IOException {
-        return call(
-                volume.node(brick),
-                Request.KEEP_COPY,
-                volume.name(),
-                brick.name(),
-                file.pathInBrick());
+        return named().call(
+                        volume.node(brick),
+                        KEEP_COPY,
+                        new BrickFile(new BrickName(volume, brick), file.pathInBrick()));
     }
 
     /** Makes a bare mount point writable again. */
     public void releaseMountPoint(String node, String directory) throws IOException {
-        String _ = call(node, Request.RELEASE_MOUNT_POINT, directory);
+        named().run(node, RELEASE_MOUNT_POINT, Path.of(directory));
     }
 
     /** Deletes a brick with all its files. */
     public void erase(Volume volume, Brick brick) throws IOException {
-        String _ = call(volume.node(brick), Request.ERASE, volume.name(), brick.name());
+        named().run(volume.node(brick), ERASE, new BrickName(volume, brick));
     }
 
-    private String call(String node, Request request, String... arguments) throws IOException {
-        try {
-            return transport.call(
-                    node,
-                    Stream.concat(Stream.of(Volumes.SERVICE, request.name()), Stream.of(arguments))
-                            .toList());
-        } catch (IOException failed) {
-            throw new IOException(node + ": " + failed.getMessage(), failed);
-        }
+    private Transport named() {
+        return transport.namingMachine();
     }
 }

@@ -1,7 +1,8 @@
 package io.aplomb.storage.volume.node;
 
 import io.aplomb.cluster.node.ClusterNode;
-import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.rpc.CallFailedException;
+import io.aplomb.host.rpc.Operations;
 import io.aplomb.storage.gluster.FileCopy;
 import io.aplomb.storage.gluster.Ganesha;
 import io.aplomb.storage.gluster.Gluster;
@@ -19,7 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,56 +35,67 @@ record ServerRequests(
     /** Each is read on every brick for its checksum. */
     private static final int MAX_CONFLICTS = 100;
 
-    String handle(List<String> request) throws IOException, InterruptedException {
-        List<String> it = request.subList(1, request.size());
-        ServerClient.Request kind =
-                Arrays.stream(ServerClient.Request.values())
-                        .filter(each -> each.name().equals(request.getFirst()))
-                        .findFirst()
-                        .orElseThrow(
-                                () -> new IOException("unknown request: " + request.getFirst()));
-        return switch (kind) {
-            case CHECK_BRICK ->
-                    refuse(brickObstacle(Path.of(it.get(0)), Boolean.parseBoolean(it.get(1))));
-            case CHECK_MOUNT ->
-                    refuse(Program.MOUNT_GLUSTERFS.absence())
-                            + refuse(new MountPoint(Path.of(it.get(1))).obstacle(it.get(0)));
-            case CHECK_UNUSED -> refuse(new MountPoint(Path.of(it.get(0))).usage());
-            case CHECK_EXPORT -> refuse(Ganesha.absence());
-            case CREATE_PARENT -> {
-                LocalBrick.prepareParent(Path.of(it.get(0)));
-                yield "";
-            }
-            case PREPARE_RESET ->
-                    prepareReset(it.get(0), brick(it), Boolean.parseBoolean(it.get(2)));
-            case TLS_STATUS -> PlatformJson.write(GlusterTls.status());
-            case ENABLE_TLS -> {
-                tls.enable();
-                yield "";
-            }
-            case START -> start();
-            case FIND -> Glusterd.version(it.get(0)) > 0 ? start() : "";
-            case GLUSTER -> Gluster.LOCAL.shell().run(it);
-            case OBSERVE -> PlatformJson.write(observe(it.get(0)));
-            case SINGLE_SERVER_MOUNTS -> String.join("\n", MountPoint.withOneServer(it.get(0)));
-            case CONFLICTS -> PlatformJson.write(conflicts(it.get(0), it.get(1)));
-            case DESCRIBE_COPY ->
-                    PlatformJson.write(
-                            FileCopy.of(node().self(), Path.of(brick(it).path()), it.get(2)));
-            case KEEP_COPY -> FileCopy.keep(Path.of(brick(it).path()), it.get(2)).toString();
-            case RELEASE_MOUNT_POINT -> {
-                new MountPoint(Path.of(it.get(0))).protect(false);
-                yield "";
-            }
-            case ERASE -> erase(it.get(0), brick(it));
-        };
+    void addHandlers(Operations operations) {
+        var _ =
+                operations
+                        .onVoid(
+                                ServerClient.CHECK_BRICK,
+                                brick -> refuse(brickObstacle(brick.path(), brick.ownDisk())))
+                        .onVoid(ServerClient.CHECK_MOUNT, ServerRequests::checkMount)
+                        .onVoid(
+                                ServerClient.CHECK_UNUSED,
+                                path -> refuse(new MountPoint(path).usage()))
+                        .onVoid(ServerClient.CHECK_EXPORT, _ -> refuse(Ganesha.absence()))
+                        .onVoid(ServerClient.CREATE_PARENT, LocalBrick::prepareParent)
+                        .onVoid(
+                                ServerClient.PREPARE_RESET,
+                                reset ->
+                                        prepareReset(
+                                                reset.brick().volume(),
+                                                brick(reset.brick()),
+                                                reset.ownDisk()))
+                        .on(ServerClient.TLS_STATUS, _ -> GlusterTls.status())
+                        .onVoid(ServerClient.ENABLE_TLS, _ -> tls.enable())
+                        .on(ServerClient.START, _ -> start())
+                        .on(ServerClient.FIND, ServerRequests::find)
+                        .on(
+                                ServerClient.GLUSTER,
+                                arguments -> Gluster.LOCAL.shell().run(List.of(arguments)))
+                        .on(ServerClient.OBSERVE, name -> observe(name).toArray(BrickReport[]::new))
+                        .on(
+                                ServerClient.SINGLE_SERVER_MOUNTS,
+                                name -> MountPoint.withOneServer(name).toArray(String[]::new))
+                        .on(
+                                ServerClient.CONFLICTS,
+                                file ->
+                                        conflicts(file.volume(), file.path())
+                                                .toArray(Conflict[]::new))
+                        .on(
+                                ServerClient.DESCRIBE_COPY,
+                                file -> FileCopy.of(node().self(), directory(file), file.path()))
+                        .on(
+                                ServerClient.KEEP_COPY,
+                                file -> FileCopy.keep(directory(file), file.path()).toString())
+                        .onVoid(
+                                ServerClient.RELEASE_MOUNT_POINT,
+                                path -> new MountPoint(path).protect(false))
+                        .onVoid(ServerClient.ERASE, name -> erase(name.volume(), brick(name)));
     }
 
-    private static String refuse(Optional<String> reason) throws IOException {
+    private static void refuse(Optional<String> reason) throws IOException {
         if (reason.isPresent()) {
-            throw new IOException(reason.get());
+            throw CallFailedException.refused(reason.get());
         }
-        return "";
+    }
+
+    private static void checkMount(ServerClient.VolumePath mount) throws IOException {
+        refuse(Program.MOUNT_GLUSTERFS.absence());
+        refuse(new MountPoint(Path.of(mount.path())).obstacle(mount.volume()));
+    }
+
+    private static ServerClient.Found find(String name) throws IOException, InterruptedException {
+        return new ServerClient.Found(
+                Glusterd.version(name) > 0 ? Optional.of(start()) : Optional.empty());
     }
 
     private static Optional<String> brickObstacle(Path brick, boolean ownDisk) throws IOException {
@@ -112,17 +123,15 @@ record ServerRequests(
         }
     }
 
-    private static String prepareReset(String name, Brick brick, boolean ownDisk)
-            throws IOException {
+    private static void prepareReset(String name, Brick brick, boolean ownDisk) throws IOException {
         Path path = Path.of(brick.path());
         boolean exists = Files.exists(path, LinkOption.NOFOLLOW_LINKS);
         if (exists && !isEmpty(path, brick.path() + "/lost+found")) {
             throw new IOException(path + " has files, but is no brick; move them away");
         }
-        String _ = refuse(diskObstacle(exists ? path : FixedPath.existingAncestor(path), ownDisk));
+        refuse(diskObstacle(exists ? path : FixedPath.existingAncestor(path), ownDisk));
         LocalBrick.prepareParent(path);
         new LocalBrick(name, brick).kill();
-        return "";
     }
 
     private static Optional<String> diskObstacle(Path disk, boolean ownDisk) throws IOException {
@@ -165,18 +174,20 @@ record ServerRequests(
                 .toList();
     }
 
-    private String erase(String name, Brick brick) throws IOException, InterruptedException {
+    private void erase(String name, Brick brick) throws IOException, InterruptedException {
         if (Glusterd.version(name) > 0) {
             throw new IOException("the volume %s still exists".formatted(name));
         }
         new LocalBrick(name, brick)
                 .erase(new VolumeStore(node()).find(name).orElseThrow().definition().id());
-        return "";
     }
 
     private ClusterNode node() throws IOException {
         return nodes.get()
-                .orElseThrow(() -> new IOException("the cluster is not running on this node"));
+                .orElseThrow(
+                        () ->
+                                CallFailedException.unavailable(
+                                        "the cluster is not running on this node"));
     }
 
     private List<Brick> bricks(String name) throws IOException {
@@ -187,11 +198,16 @@ record ServerRequests(
                 .orElse(List.of());
     }
 
-    /** Returns the brick that the arguments VOLUME BRICK name. Only committed bricks are served. */
-    private Brick brick(List<String> arguments) throws IOException {
-        return bricks(arguments.get(0)).stream()
-                .filter(each -> each.name().equals(arguments.get(1)))
+    private Path directory(ServerClient.BrickFile file) throws IOException {
+        return Path.of(brick(file.brick()).path());
+    }
+
+    /** Returns the brick with a name. Only committed bricks are served. */
+    private Brick brick(ServerClient.BrickName brick) throws IOException {
+        return bricks(brick.volume()).stream()
+                .filter(each -> each.name().equals(brick.name()))
                 .findFirst()
-                .orElseThrow(() -> new IOException("there is no brick " + arguments.get(1)));
+                .orElseThrow(
+                        () -> CallFailedException.notFound("there is no brick " + brick.name()));
     }
 }

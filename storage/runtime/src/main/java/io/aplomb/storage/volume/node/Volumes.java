@@ -2,6 +2,7 @@ package io.aplomb.storage.volume.node;
 
 import io.aplomb.cluster.agent.ResourceAgent;
 import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.host.rpc.Operations;
 import io.aplomb.storage.gluster.GlusterTls;
 import io.aplomb.storage.volume.Volume;
 import java.io.IOException;
@@ -23,8 +24,6 @@ import org.slf4j.LoggerFactory;
  * witness, which runs no resources, has the arbiter.
  */
 public final class Volumes implements AutoCloseable {
-    /** The name under which other machines call {@link #handle}. */
-    public static final String SERVICE = "volumes";
 
     private static final Logger LOG = LoggerFactory.getLogger(Volumes.class);
     private static final long INTERVAL_MS = 1_000;
@@ -128,18 +127,9 @@ public final class Volumes implements AutoCloseable {
         return store.reachable(volume).hosts();
     }
 
-    /**
-     * Serves a request that {@link ServerClient} has sent.
-     *
-     * @throws IOException with a message for the administrator
-     */
-    public String handle(List<String> request) throws IOException {
-        try {
-            return new ServerRequests(nodes, supervisors, tls).handle(request);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new IOException("the daemon is shutting down", interrupted);
-        }
+    /** Adds the handlers of the requests that {@link ServerClient} sends. */
+    public void addHandlers(Operations operations) {
+        new ServerRequests(() -> nodes.get(), supervisors, tls).addHandlers(operations);
     }
 
     /** Ends the supervision. The bricks and the mounts keep running. */

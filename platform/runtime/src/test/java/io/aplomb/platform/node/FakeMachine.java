@@ -1,0 +1,60 @@
+package io.aplomb.platform.node;
+
+import io.aplomb.host.rpc.Operations;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+
+/** A machine behind a real {@link MachineClient}, with the requests that {@code apply} sends. */
+public interface FakeMachine {
+    MachineClient.State state() throws IOException;
+
+    boolean isApplying();
+
+    boolean has(String sign);
+
+    boolean isHealthy(URI page);
+
+    void record(String key, String value) throws IOException;
+
+    void unpack(String digest) throws IOException;
+
+    void prune(List<String> kept);
+
+    void createAccount(String name, int id) throws IOException;
+
+    /** Makes a change that leaves no trace in the fake. */
+    void change(String description) throws IOException;
+
+    /** Returns a client of this machine. */
+    default MachineClient client() {
+        Operations operations =
+                new Operations()
+                        .on(MachineClient.STATE, _ -> state())
+                        .on(MachineClient.APPLYING, _ -> isApplying())
+                        .on(
+                                MachineClient.SIGNS,
+                                signs ->
+                                        List.of(signs).stream()
+                                                .filter(this::has)
+                                                .toArray(String[]::new))
+                        .on(
+                                MachineClient.CHECK,
+                                page ->
+                                        new MachineClient.Problem(
+                                                Optional.of(page.address() + " is refused")
+                                                        .filter(_ -> !isHealthy(page.address()))))
+                        .onVoid(MachineClient.RECORD, entry -> record(entry.key(), entry.value()))
+                        .onVoid(MachineClient.APPEND, _ -> {})
+                        .onVoid(MachineClient.UNPACK, this::unpack)
+                        .onVoid(MachineClient.PRUNE, kept -> prune(List.of(kept)))
+                        .onVoid(
+                                MachineClient.ACCOUNT,
+                                account -> createAccount(account.name(), account.id()))
+                        .onVoid(MachineClient.CREATE_FILE, path -> change("create " + path))
+                        .onVoid(MachineClient.OWN, request -> change("own " + request))
+                        .on(MachineClient.CONNECTIONS, _ -> 0);
+        return new MachineClient(operations.local(), "");
+    }
+}
