@@ -228,6 +228,7 @@ public sealed interface Command {
      * Replaces the state that the agent of a resource keeps. Refused unless its version is the
      * successor of the current one, or 1 if there is none.
      *
+     * @param resource the {@linkplain ResourceState#key key}
      * @param notices the events of this change that are alerted
      */
     record SetResourceState(String resource, ResourceState state, List<ResourceNotice> notices)

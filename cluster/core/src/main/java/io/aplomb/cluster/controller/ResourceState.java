@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.aplomb.api.route.Route;
 import io.aplomb.cluster.model.Element;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * The state that a built-in agent keeps for a promotable clone whose roles it decides itself. The
@@ -28,6 +29,14 @@ public record ResourceState(
         replicas = List.copyOf(replicas);
     }
 
+    /**
+     * Returns the key {@code kind/name}. A resource of type {@code aplomb:KIND} takes its roles
+     * from the state whose name is its identifier.
+     */
+    public static String key(String kind, String name) {
+        return kind.toLowerCase(Locale.ROOT) + '/' + name;
+    }
+
     /** Returns the role of a running instance. */
     Route.Role role(String node) {
         if (node.equals(primary)) {
@@ -50,7 +59,7 @@ public record ResourceState(
         if (set.state().primary.isEmpty() && (known == null || known.primary.isEmpty())) {
             return StateMachine.accepted(changed);
         }
-        String attribute = "master-" + set.resource();
+        String attribute = "master-" + set.resource().substring(set.resource().indexOf('/') + 1);
         for (Member member : state.membership().members()) {
             String node = member.name();
             String score = node.equals(set.state().primary) ? "100" : "-INFINITY";

@@ -80,9 +80,10 @@ final class ServingInstances {
         if (role == Role.STARTED || role == Role.UNPROMOTED) {
             role = promotable ? Role.UNPROMOTED : Role.STARTED;
         }
-        ResourceState own = state.resourceStates().get(resource.id());
-        if (own != null && role != Role.STOPPED && "aplomb".equals(resource.attribute("class"))) {
-            role = own.role(member.name());
+        if (role != Role.STOPPED && "aplomb".equals(resource.attribute("class"))) {
+            String key = ResourceState.key(resource.attribute("type", ""), resource.id());
+            ResourceState own = state.resourceStates().get(key);
+            role = own == null || own.primary().isEmpty() ? role : own.role(member.name());
         }
         List<Instance> instances = result.computeIfAbsent(resource.id(), _ -> new ArrayList<>());
         if (role != Role.STOPPED) {

@@ -23,7 +23,7 @@ class ResourceStateTest {
 
     private static Command set(long version, String primary, boolean serves, String... replicas) {
         return new Command.SetResourceState(
-                "db",
+                "any/db",
                 new ResourceState(version, ByteString.EMPTY, primary, serves, List.of(replicas)));
     }
 
@@ -45,6 +45,17 @@ class ResourceStateTest {
         cluster.commit(set(3, "n2", true));
         assertThat(roles()).containsExactly("n2 PROMOTED");
         assertThat(cluster.state.routes().lastEpoch()).isEqualTo(epoch + 2);
+    }
+
+    @Test
+    void stateOfAnotherKind_orWithoutRoles_leavesTheRoutes() {
+        List<String> before = roles();
+        ResourceState other = new ResourceState(1, ByteString.EMPTY, "(none)", false, List.of());
+
+        cluster.commit(new Command.SetResourceState("database/db", other));
+        cluster.commit(set(1, "", false));
+
+        assertThat(roles()).isNotEmpty().isEqualTo(before);
     }
 
     @Test

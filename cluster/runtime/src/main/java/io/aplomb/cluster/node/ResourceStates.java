@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -24,7 +25,7 @@ public final class ResourceStates {
     /** Returns the names of the cloned resources of type {@code aplomb:TYPE} that have a state. */
     public static List<String> names(ClusterState state, String type) {
         return configured(state, type).stream()
-                .filter(state.resourceStates()::containsKey)
+                .filter(name -> state.resourceStates().containsKey(ResourceState.key(type, name)))
                 .toList();
     }
 
@@ -45,8 +46,18 @@ public final class ResourceStates {
      */
     public static Reply submit(ClusterNode node, Command command)
             throws IOException, InterruptedException {
+        return await(node.submit(command));
+    }
+
+    /** Returns a state that includes every earlier commit, which requires a quorum. */
+    public static ClusterState latest(ClusterNode node) throws IOException, InterruptedException {
+        return await(node.currentState());
+    }
+
+    private static <T> T await(CompletableFuture<T> result)
+            throws IOException, InterruptedException {
         try {
-            return node.submit(command).get(COMMIT_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+            return result.get(COMMIT_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException failed) {
             throw new IOException(
                     Objects.requireNonNullElse(failed.getCause(), failed).getMessage(), failed);

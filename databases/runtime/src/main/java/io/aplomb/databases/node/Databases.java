@@ -137,7 +137,7 @@ public final class Databases implements AutoCloseable {
 
     /** Returns whether a set has a member on this node. */
     boolean hasMember(String name) throws IOException {
-        return node().state().resourceStates().containsKey(name)
+        return new SetStore(node(), name).exists()
                 && new SetStore(node(), name).set().find(node().self()).isPresent();
     }
 

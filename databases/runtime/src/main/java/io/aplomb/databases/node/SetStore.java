@@ -3,14 +3,12 @@ package io.aplomb.databases.node;
 import io.aplomb.api.platform.WritePermission;
 import io.aplomb.api.route.Route;
 import io.aplomb.base.RefusedException;
-import io.aplomb.cluster.alert.AlertEvent.ResourceNotice;
 import io.aplomb.cluster.controller.ClusterState;
-import io.aplomb.cluster.controller.Command;
-import io.aplomb.cluster.controller.Reply;
-import io.aplomb.cluster.controller.ResourceState;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.cluster.node.ReplicatedValue;
 import io.aplomb.cluster.node.ResourceStates;
+import io.aplomb.cluster.node.ValueType;
 import io.aplomb.cluster.schedule.ManagedResources;
 import io.aplomb.databases.failover.Change;
 import io.aplomb.databases.failover.Facts;
@@ -18,35 +16,33 @@ import io.aplomb.databases.failover.Transitions;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.ReplicaSetCodec;
+import io.aplomb.host.time.SystemClock;
 import java.io.IOException;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The committed state of one replica set, in the cluster's store. Thread-safe. */
 public final class SetStore {
-    /** Each refusal means that another node has committed, so few attempts are needed. */
-    private static final int MAX_ATTEMPTS = 50;
-
-    /** A name that no node can have. */
-    private static final String NO_NODE = "(none)";
+    private static final ValueType<ReplicaSet> TYPE =
+            ValueType.of(DatabaseAgent.TYPE, ReplicaSetCodec::encode, ReplicaSetCodec::decode)
+                    .withEvents(Announcements::between)
+                    .withRoles(SetStore::roles);
 
     private final ClusterNode node;
     private final String name;
+    private final ReplicatedValue<ReplicaSet> value;
     private final Function<String, WritePermission> permissions;
 
     // The following fields are guarded by this.
-    private @Nullable Decoded decoded;
+    private @Nullable Term term;
     private @Nullable Maintenance maintenance;
-    private long phaseSinceNs;
-
-    private record Decoded(ResourceState stored, ReplicaSet set) {}
+    private long termSinceMs;
 
     private record Maintenance(Element configuration, ManagedResources resources) {}
 
@@ -60,6 +56,7 @@ public final class SetStore {
         this.permissions = permissions;
         this.node = node;
         this.name = name;
+        this.value = new ReplicatedValue<>(node, TYPE, name);
     }
 
     /** Returns the names of the sets that have a resource in the configuration. */
@@ -67,23 +64,19 @@ public final class SetStore {
         return ResourceStates.names(state, DatabaseAgent.TYPE);
     }
 
-    /** Returns the set as this node has last applied it. */
-    public synchronized ReplicaSet set() {
-        return current(node.state()).set();
+    /** Returns whether the set has a state. */
+    boolean exists() {
+        return value.read().isPresent();
     }
 
-    private synchronized Decoded current(ClusterState state) {
-        ResourceState stored = Objects.requireNonNull(state.resourceStates().get(name), name);
-        Decoded known = decoded;
-        if (known != null && known.stored().equals(stored)) {
-            return known;
+    /** Returns the set as this node has last applied it. */
+    public synchronized ReplicaSet set() {
+        ReplicaSet set = value.read().orElseThrow();
+        if (!Term.of(set).equals(term)) {
+            term = Term.of(set);
+            termSinceMs = SystemClock.nowMs();
         }
-        Decoded fresh = new Decoded(stored, ReplicaSetCodec.decode(stored.value()));
-        if (known == null || !Term.of(known.set()).equals(Term.of(fresh.set()))) {
-            phaseSinceNs = System.nanoTime();
-        }
-        decoded = fresh;
-        return fresh;
+        return set;
     }
 
     /** Returns whether nothing may happen automatically in the whole set. */
@@ -115,11 +108,7 @@ public final class SetStore {
 
     /** Commits a new set. It replaces the state of a set whose resource was deleted. */
     public void create(ReplicaSet set) throws IOException, InterruptedException {
-        ResourceState known = node.state().resourceStates().get(name);
-        if (submit(known == null ? 0 : known.version(), set.primary(), set, List.of())
-                instanceof Reply.Refused refused) {
-            throw new IOException(refused.reason());
-        }
+        value.create(set);
     }
 
     /**
@@ -130,42 +119,22 @@ public final class SetStore {
      */
     public boolean commit(Change change)
             throws RefusedException, IOException, InterruptedException {
-        return commit(change, false);
+        return value.update(known -> apply(known.orElseThrow(), change)).changed();
     }
 
     /** Commits even without a change, so that no delayed command of this node can succeed later. */
     void commitAlways(Change change) throws RefusedException, IOException, InterruptedException {
-        boolean _ = commit(change, true);
+        value.update(
+                known -> apply(known.orElseThrow(), change), ReplicatedValue.Option.ALWAYS_COMMIT);
     }
 
-    private boolean commit(Change change, boolean always)
-            throws RefusedException, IOException, InterruptedException {
-        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-            Decoded known;
-            ReplicaSet next;
-            synchronized (this) {
-                ClusterState state = node.state();
-                known = current(state);
-                Facts facts = facts(state, known.set());
-                // A primary that is killed because of the ticket must not cause an election.
-                ReplicaSet base =
-                        mustSuspend(known.set())
-                                ? Transitions.apply(known.set(), new Change.Suspend(false), facts)
-                                : known.set();
-                next = Transitions.apply(base, change, facts);
-            }
-            if (!always && next.equals(known.set())) {
-                return false;
-            }
-            Announcements announcements = Announcements.between(known.set(), next);
-            ResourceState stored = known.stored();
-            if (submit(stored.version(), stored.primary(), next, announcements.notices())
-                    instanceof Reply.Accepted) {
-                announcements.emit(node.eventSink());
-                return true;
-            }
-        }
-        throw new IOException("the state of " + name + " keeps changing");
+    private synchronized Optional<ReplicaSet> apply(ReplicaSet set, Change change)
+            throws RefusedException {
+        Facts facts = facts(node.state(), set);
+        // A primary that is killed because of the ticket must not cause an election.
+        ReplicaSet base =
+                mustSuspend(set) ? Transitions.apply(set, new Change.Suspend(false), facts) : set;
+        return Optional.of(Transitions.apply(base, change, facts));
     }
 
     private synchronized Facts facts(ClusterState state, ReplicaSet set) {
@@ -175,35 +144,25 @@ public final class SetStore {
                 sessions.put(member.node(), state.sessionId(member.node()));
             }
         }
-        long ageMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - phaseSinceNs);
+        long ageMs = Term.of(set()).equals(Term.of(set)) ? SystemClock.nowMs() - termSinceMs : 0;
         boolean paused =
                 isPausedOn(set.primary()) || permissions.apply(name) == WritePermission.UNKNOWN;
         return new Facts(sessions, paused, System.currentTimeMillis(), ageMs);
     }
 
     /**
-     * The scheduler's promoted role moves only when the new primary serves. Its actions take about
-     * ten commits, which would delay those of the promotion.
+     * Returns the roles. The scheduler's promoted role moves only when the new primary serves. Its
+     * actions take about ten commits, which would delay those of the promotion.
      *
-     * @param promoted the node that has had the role so far
+     * @param promoted the node that has had the role so far; empty for a new set
      */
-    private Reply submit(
-            long version, String promoted, ReplicaSet set, List<ResourceNotice> notices)
-            throws IOException, InterruptedException {
+    private static ValueType.Roles roles(ReplicaSet set, String promoted) {
         Map<String, Route.Role> roles = set.roles();
         boolean serves = roles.containsKey(set.primary());
-        // With an empty name, the state would have no roles.
-
-        String retained = set.isPassive() ? NO_NODE : promoted;
-        ResourceState state =
-                new ResourceState(
-                        version + 1,
-                        ReplicaSetCodec.encode(set),
-                        serves ? set.primary() : retained,
-                        serves,
-                        roles.keySet().stream()
-                                .filter(each -> !each.equals(set.primary()))
-                                .toList());
-        return ResourceStates.submit(node, new Command.SetResourceState(name, state, notices));
+        String retained = promoted.isEmpty() ? set.primary() : promoted;
+        return new ValueType.Roles(
+                serves ? set.primary() : set.isPassive() ? "" : retained,
+                serves,
+                roles.keySet().stream().filter(each -> !each.equals(set.primary())).toList());
     }
 }

@@ -1,34 +1,31 @@
 package io.aplomb.sites.node;
 
-import com.google.protobuf.ByteString;
 import io.aplomb.api.event.EventKind;
 import io.aplomb.base.RefusedException;
-import io.aplomb.cluster.alert.AlertEvent.ResourceNotice;
 import io.aplomb.cluster.controller.ClusterState;
-import io.aplomb.cluster.controller.Command;
-import io.aplomb.cluster.controller.Reply;
-import io.aplomb.cluster.controller.ResourceState;
 import io.aplomb.cluster.node.ClusterNode;
-import io.aplomb.cluster.node.ResourceStates;
+import io.aplomb.cluster.node.ReplicatedValue;
+import io.aplomb.cluster.node.ValueEvents;
+import io.aplomb.cluster.node.ValueType;
 import io.aplomb.sites.model.Pairing;
 import io.aplomb.sites.model.PairingCodec;
 import io.aplomb.sites.model.SiteEvent;
 import io.aplomb.sites.model.Ticket;
 import io.aplomb.sites.ticket.Decisions;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /** The committed state of this site, in the cluster's store. Thread-safe. */
 public record SiteStore(ClusterNode node) {
 
-    static final String KEY = "site/pairing";
-
-    /** Each refusal means that another node has committed, so few attempts are needed. */
-    private static final int MAX_ATTEMPTS = 50;
+    private static final ValueType<Pairing> TYPE =
+            ValueType.of("site", PairingCodec::encode, PairingCodec::decode)
+                    .withEvents(SiteStore::events);
+    private static final String NAME = "pairing";
 
     private static final long READ_LIMIT_S = 3;
 
@@ -67,25 +64,24 @@ public record SiteStore(ClusterNode node) {
     }
 
     static Optional<Pairing> decode(ClusterState state) {
-        return Optional.ofNullable(state.resourceStates().get(KEY))
-                .map(ResourceState::value)
-                .filter(bytes -> !bytes.isEmpty())
-                .map(PairingCodec::decode);
+        return TYPE.read(state, NAME);
+    }
+
+    private ReplicatedValue<Pairing> value() {
+        return new ReplicatedValue<>(node, TYPE, NAME);
     }
 
     /** Commits the state of a site that is not linked yet. */
     public void create(Pairing pairing) throws IOException, InterruptedException {
         ClusterState state = node.state();
-        if (decode(state).isPresent() || !submit(state, PairingCodec.encode(pairing), List.of())) {
+        if (decode(state).isPresent() || !value().compareAndSet(state, pairing)) {
             throw new IOException(pairing.name() + " is already linked to a site");
         }
     }
 
     /** Removes the state. */
     public void delete() throws IOException, InterruptedException {
-        if (!submit(node.state(), ByteString.EMPTY, List.of())) {
-            throw new IOException("the state of the site has changed meanwhile");
-        }
+        value().remove();
     }
 
     /**
@@ -94,26 +90,17 @@ public record SiteStore(ClusterNode node) {
      * @throws IOException if the change is refused or the outcome is unknown
      */
     public Pairing commit(Change change) throws IOException, InterruptedException {
-        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-            ClusterState state = node.state();
-            Pairing known = decode(state).orElseThrow(SiteStore::notLinked);
-            Pairing next;
-            try {
-                next = change.apply(known);
-            } catch (RefusedException refused) {
-                throw new IOException(refused.getMessage(), refused);
-            }
-            List<SiteEvent> events =
-                    next.history().stream()
-                            .filter(each -> each.number() >= known.nextAttempt())
-                            .toList();
-            if (next.equals(known)
-                    || submit(state, PairingCodec.encode(next), notices(next, events))) {
-                events.forEach(each -> emit(next, each));
-                return next;
-            }
+        return value().update(known -> apply(known.orElseThrow(SiteStore::notLinked), change))
+                .value()
+                .orElseThrow();
+    }
+
+    private static Optional<Pairing> apply(Pairing known, Change change) throws IOException {
+        try {
+            return Optional.of(change.apply(known));
+        } catch (RefusedException refused) {
+            throw new IOException(refused.getMessage(), refused);
         }
-        throw new IOException("the state of the site keeps changing");
     }
 
     /**
@@ -126,51 +113,35 @@ public record SiteStore(ClusterNode node) {
                 known -> Decisions.learned(known, ticket, running, System.currentTimeMillis()));
     }
 
-    private List<ResourceNotice> notices(Pairing site, List<SiteEvent> events) {
-        return events.stream()
-                .filter(each -> each.kind().isAlert())
-                .map(
-                        each ->
-                                new ResourceNotice(
-                                        site.name(),
-                                        node.self(),
-                                        "site-" + each.kind().label(),
-                                        each.text()))
-                .toList();
-    }
-
-    private void emit(Pairing site, SiteEvent event) {
-        EventKind kind =
-                switch (event.kind()) {
-                    case SWITCHOVER_STARTED -> EventKind.SITE_SWITCHOVER;
-                    case SUSPENDED, SUPERSEDED -> EventKind.SITE_STOPPED;
-                    case GRANTED -> EventKind.SITE_GRANTED;
-                    case ACTIVE -> EventKind.SITE_ACTIVE;
-                    case CONFIGURED,
-                            SWITCHOVER_CANCELLED,
-                            HANDED_OVER,
-                            BOTH_WROTE,
-                            SET_ASIDE,
-                            ACKNOWLEDGED,
-                            UNREACHABLE,
-                            REACHABLE,
-                            LAGGING,
-                            CAUGHT_UP,
-                            DRILL ->
-                            null;
-                };
-        if (kind != null) {
-            node.eventSink().emit(kind, site.name(), event.text());
+    private static void events(Pairing before, Pairing after, ValueEvents events) {
+        for (SiteEvent each : after.history()) {
+            if (each.number() >= before.nextAttempt()) {
+                if (each.kind().isAlert()) {
+                    events.alert(after.name(), "site-" + each.kind().label(), each.text());
+                }
+                events.timeline(kind(each), after.name(), each.text());
+            }
         }
     }
 
-    private boolean submit(ClusterState base, ByteString value, List<ResourceNotice> notices)
-            throws IOException, InterruptedException {
-        ResourceState known = base.resourceStates().get(KEY);
-        ResourceState next =
-                new ResourceState(
-                        known == null ? 1 : known.version() + 1, value, "", false, List.of());
-        return ResourceStates.submit(node, new Command.SetResourceState(KEY, next, notices))
-                instanceof Reply.Accepted;
+    private static @Nullable EventKind kind(SiteEvent event) {
+        return switch (event.kind()) {
+            case SWITCHOVER_STARTED -> EventKind.SITE_SWITCHOVER;
+            case SUSPENDED, SUPERSEDED -> EventKind.SITE_STOPPED;
+            case GRANTED -> EventKind.SITE_GRANTED;
+            case ACTIVE -> EventKind.SITE_ACTIVE;
+            case CONFIGURED,
+                    SWITCHOVER_CANCELLED,
+                    HANDED_OVER,
+                    BOTH_WROTE,
+                    SET_ASIDE,
+                    ACKNOWLEDGED,
+                    UNREACHABLE,
+                    REACHABLE,
+                    LAGGING,
+                    CAUGHT_UP,
+                    DRILL ->
+                    null;
+        };
     }
 }

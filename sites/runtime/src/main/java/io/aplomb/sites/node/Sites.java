@@ -4,7 +4,6 @@ import io.aplomb.api.platform.SiteStatus;
 import io.aplomb.cluster.agent.ResourceAgent;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Membership;
-import io.aplomb.cluster.controller.ResourceState;
 import io.aplomb.cluster.join.EnrolChannel;
 import io.aplomb.cluster.join.EnrolReply;
 import io.aplomb.cluster.join.EnrolRequest;
@@ -31,7 +30,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -80,14 +78,6 @@ public final class Sites implements ForeignMachines, AutoCloseable {
     private volatile @Nullable Attachment attachment;
     private volatile @Nullable SiteMember member;
 
-    /**
-     * The last stored state and its value, because most commits do not concern the site. Guarded by
-     * this.
-     */
-    private @Nullable ResourceState stored;
-
-    private Optional<Pairing> decoded = Optional.empty();
-
     private record Attachment(ClusterNode node, Services services) {}
 
     /**
@@ -121,12 +111,7 @@ public final class Sites implements ForeignMachines, AutoCloseable {
                         .find(source.node().self())
                         .filter(each -> each.runsResources())
                         .isPresent();
-        ResourceState latest = now.resourceStates().get(SiteStore.KEY);
-        if (!Objects.equals(latest, stored)) {
-            decoded = SiteStore.decode(now);
-            stored = latest;
-        }
-        Optional<Pairing> site = decoded.filter(_ -> takesPart);
+        Optional<Pairing> site = SiteStore.decode(now).filter(_ -> takesPart);
         try {
             SiteMember running = member;
             if (site.isEmpty()) {

@@ -200,8 +200,7 @@ public final class Mirrors implements AutoCloseable {
 
     boolean hasMember(String name) throws IOException {
         ClusterNode node = attachment().node();
-        return node.state().resourceStates().containsKey(name)
-                && store(name).mirror().endOf(node.self()).isPresent();
+        return store(name).exists() && store(name).mirror().endOf(node.self()).isPresent();
     }
 
     /** Returns whether the resource is started, and runs its member if so. */

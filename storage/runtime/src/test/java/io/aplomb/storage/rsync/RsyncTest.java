@@ -83,7 +83,7 @@ class RsyncTest {
                                                 listener.getInetAddress(), listener.getLocalPort()),
                                 paths)
                         .pull(
-                                new MirrorStore.View(1, MIRROR, Map.of("a", 1L)),
+                                new MirrorStore.View(MIRROR, Map.of("a", 1L)),
                                 new Run(new Mirror.Receiver("b", 1), 1, 0, false),
                                 List.of(options),
                                 destination.path(),

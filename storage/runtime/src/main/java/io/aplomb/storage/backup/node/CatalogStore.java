@@ -2,44 +2,40 @@ package io.aplomb.storage.backup.node;
 
 import io.aplomb.api.event.EventKind;
 import io.aplomb.api.platform.BackupStatus;
-import io.aplomb.cluster.alert.AlertEvent.ResourceNotice;
-import io.aplomb.cluster.cli.CommandFailure;
-import io.aplomb.cluster.cli.LiveCluster;
-import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.controller.Reply;
-import io.aplomb.cluster.controller.ResourceState;
 import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.cluster.node.ReplicatedValue;
 import io.aplomb.cluster.node.ResourceStates;
+import io.aplomb.cluster.node.ValueEvents;
+import io.aplomb.cluster.node.ValueType;
 import io.aplomb.storage.backup.BackupEvent;
 import io.aplomb.storage.backup.Catalog;
 import io.aplomb.storage.backup.CatalogCodec;
 import io.aplomb.storage.backup.JobReport;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /** The committed {@link Catalog}, in the cluster's store. Thread-safe. */
 public record CatalogStore(ClusterNode node) {
-    /** No resource has a slash in its name. */
-    private static final String KEY = "backup/catalog";
+    private static final ValueType<Catalog> TYPE =
+            ValueType.of("backup", CatalogCodec::encode, CatalogCodec::decode)
+                    .withEvents(CatalogStore::events);
 
-    /** Each refusal means that another node has committed, so few attempts are needed. */
-    private static final int MAX_ATTEMPTS = 50;
+    private ReplicatedValue<Catalog> value() {
+        return new ReplicatedValue<>(node, TYPE, "catalog");
+    }
 
     /** Returns the catalog as this node has last applied it. */
     public Catalog catalog() {
-        return decode(node.state().resourceStates().get(KEY));
+        return value().read().orElse(Catalog.EMPTY);
     }
 
     /** Returns whether this cluster has ever had backups. */
     boolean exists() {
-        return node.state().resourceStates().containsKey(KEY);
-    }
-
-    private static Catalog decode(@Nullable ResourceState stored) {
-        return stored == null ? Catalog.EMPTY : CatalogCodec.decode(stored.value());
+        return value().read().isPresent();
     }
 
     /** Returns the status of all jobs. */
@@ -50,25 +46,14 @@ public record CatalogStore(ClusterNode node) {
 
     /** Waits until this node has applied everything that was committed before the call. */
     void catchUp() throws IOException, InterruptedException {
-        try {
-            ClusterState _ = LiveCluster.await(node.currentState());
-        } catch (CommandFailure unavailable) {
-            throw converted(unavailable);
-        }
+        ResourceStates.latest(node);
     }
 
     /** Submits a command other than a change of the catalog. */
     void submit(Command command) throws IOException, InterruptedException {
-        try {
-            LiveCluster.submit(node, command);
-        } catch (CommandFailure refused) {
-            throw converted(refused);
+        if (ResourceStates.submit(node, command) instanceof Reply.Refused refused) {
+            throw new IOException(refused.reason());
         }
-    }
-
-    private static IOException converted(CommandFailure failure) {
-        return new IOException(
-                String.valueOf(failure.getMessage()).replaceFirst("^Error: ", ""), failure);
     }
 
     /**
@@ -78,47 +63,27 @@ public record CatalogStore(ClusterNode node) {
      * @throws IOException if the outcome is unknown
      */
     public Catalog commit(UnaryOperator<Catalog> change) throws IOException, InterruptedException {
-        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-            ResourceState stored = node.state().resourceStates().get(KEY);
-            Catalog before = decode(stored);
-            Catalog after = change.apply(before);
-            if (after.equals(before)) {
-                return after;
-            }
-            List<BackupEvent> events = BackupEvent.between(before, after);
-            List<ResourceNotice> notices =
-                    events.stream()
-                            .map(
-                                    each ->
-                                            new ResourceNotice(
-                                                    each.subject(),
-                                                    node.self(),
-                                                    each.kind().label(),
-                                                    each.text()))
-                            .toList();
-            ResourceState next =
-                    new ResourceState(
-                            stored == null ? 1 : stored.version() + 1,
-                            CatalogCodec.encode(after),
-                            "",
-                            false,
-                            List.of());
-            if (ResourceStates.submit(node, new Command.SetResourceState(KEY, next, notices))
-                    instanceof Reply.Accepted) {
-                events.forEach(this::emit);
-                return after;
-            }
-        }
-        throw new IOException("the catalog of backups keeps changing");
+        return value().update(
+                        known ->
+                                Optional.of(change.apply(known.orElse(Catalog.EMPTY)))
+                                        .filter(
+                                                next ->
+                                                        known.isPresent()
+                                                                || !next.equals(Catalog.EMPTY)))
+                .value()
+                .orElse(Catalog.EMPTY);
     }
 
-    private void emit(BackupEvent event) {
-        EventKind kind =
-                switch (event.kind()) {
-                    case FAILED, OVERDUE, ARCHIVE_LATE, ARCHIVE_GAP, DAMAGED, NOT_CLEANED ->
-                            EventKind.BACKUP_FAILING;
-                    case CURRENT, ARCHIVE_RESUMED -> EventKind.BACKUP_RESUMED;
-                };
-        node.eventSink().emit(kind, event.subject(), event.text());
+    private static void events(Catalog before, Catalog after, ValueEvents events) {
+        for (BackupEvent event : BackupEvent.between(before, after)) {
+            EventKind kind =
+                    switch (event.kind()) {
+                        case FAILED, OVERDUE, ARCHIVE_LATE, ARCHIVE_GAP, DAMAGED, NOT_CLEANED ->
+                                EventKind.BACKUP_FAILING;
+                        case CURRENT, ARCHIVE_RESUMED -> EventKind.BACKUP_RESUMED;
+                    };
+            events.alert(event.subject(), event.kind().label(), event.text());
+            events.timeline(kind, event.subject(), event.text());
+        }
     }
 }

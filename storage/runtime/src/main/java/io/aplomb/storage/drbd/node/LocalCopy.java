@@ -1,5 +1,6 @@
 package io.aplomb.storage.drbd.node;
 
+import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.storage.drbd.CopyReport;
 import io.aplomb.storage.drbd.DeviceState;
 import io.aplomb.storage.drbd.DrbdDiagnosis;
@@ -172,19 +173,20 @@ final class LocalCopy implements AutoCloseable {
         if (files.isStarted()) {
             events.follow();
         }
-        // The version is read first, so that no decision is newer than what is observed.
-        DrbdStore.Version known = DrbdStore.Version.of(store.node().state(), device.name());
+        // The state is read first, so that no decision is newer than what is observed.
+        ClusterState base = store.node().state();
+        Optional<DrbdVolume> known = DrbdStore.TYPE.read(base, device.name());
         last = files.isStarted() ? device.state() : DeviceState.DOWN;
         if (last.isConnected()) {
             files.clearSplit();
         }
         CopyReport report = describe(last, resync.observe(last, nowMs()));
-        if (known.volume().isPresent()) {
-            DrbdVolume before = known.volume().get();
+        if (known.isPresent()) {
+            DrbdVolume before = known.get();
             DrbdVolume after =
                     DrbdTransitions.observe(before, self, report, System.currentTimeMillis());
             if (isWorthCommitting(before, after, report)) {
-                if (store.replace(known, Optional.of(after))) {
+                if (store.value(device.name()).compareAndSet(base, after)) {
                     committedMs = nowMs();
                 } else {
                     deviceChanged.set(true); // the commit that came first wakes the thread
