@@ -7,6 +7,7 @@ import io.aplomb.host.process.ProgramVersion;
 import io.aplomb.host.process.StateDirectory;
 import io.aplomb.host.process.SystemdNotifier;
 import io.aplomb.host.text.CliOptions;
+import io.aplomb.host.time.InternalErrors;
 import io.aplomb.linux.Processes;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -74,6 +75,7 @@ public final class DaemonRun {
      * @return 0, or 1 if the daemon could not start
      */
     public int run(ParseResult command) {
+        InternalErrors.recordUncaught();
         ProcessSignals requests = signals.get();
         Path configuration =
                 Path.of(

@@ -9,6 +9,7 @@ import io.aplomb.daemon.console.AplombPlatform;
 import io.aplomb.daemon.console.ConsoleRpcServices;
 import io.aplomb.daemon.service.ComponentStatus;
 import io.aplomb.daemon.service.Components;
+import io.aplomb.daemon.service.DaemonStatus;
 import io.aplomb.daemon.watchdog.VrrpSupervisor;
 import io.aplomb.databases.node.Databases;
 import io.aplomb.host.control.ControlSocket;
@@ -17,6 +18,7 @@ import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.control.RuntimeDirectory;
 import io.aplomb.host.process.ChildEnvironment;
 import io.aplomb.host.rpc.Operations;
+import io.aplomb.host.time.InternalErrors;
 import io.aplomb.monitoring.node.NodeAttributes;
 import io.aplomb.sites.node.Services;
 import io.aplomb.sites.node.SiteGate;
@@ -144,7 +146,8 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
                         ComponentStatus.SERVICE,
                         _ ->
                                 PlatformJson.write(
-                                        components.statuses().toArray(ComponentStatus[]::new)));
+                                        new DaemonStatus(
+                                                components.statuses(), InternalErrors.all())));
     }
 
     private void followSites(Path state, String machine) {

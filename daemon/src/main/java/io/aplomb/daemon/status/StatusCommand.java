@@ -4,6 +4,7 @@ import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.daemon.console.AplombPlatform;
 import io.aplomb.daemon.service.ComponentStatus;
+import io.aplomb.daemon.service.DaemonStatus;
 import io.aplomb.host.control.ParallelCalls;
 import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.process.StateDirectory;
@@ -104,7 +105,7 @@ public final class StatusCommand {
     private static SystemStatus.Daemon daemon(AplombPlatform platform, String machine)
             throws IOException {
         String response = platform.askDaemon(machine, List.of(ComponentStatus.SERVICE));
-        return new SystemStatus.Daemon(
-                machine, List.of(PlatformJson.read(response, ComponentStatus[].class)));
+        DaemonStatus status = PlatformJson.read(response, DaemonStatus.class);
+        return new SystemStatus.Daemon(machine, status.components(), status.internalErrors());
     }
 }

@@ -10,7 +10,10 @@ import io.aplomb.api.platform.ProxyStatus;
 import io.aplomb.api.platform.SiteStatus;
 import io.aplomb.api.platform.VolumeStatus;
 import io.aplomb.daemon.service.ComponentStatus;
+import io.aplomb.host.time.InternalErrors;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -300,6 +303,7 @@ final class StatusText {
             daemon.components().stream()
                     .filter(each -> !each.detail().isEmpty())
                     .forEach(each -> problems.add(problem(daemon.machine(), each)));
+            daemon.internalErrors().forEach(each -> problems.add(problem(daemon.machine(), each)));
         }
         resources()
                 .filter(each -> !each.trouble().isEmpty())
@@ -342,6 +346,16 @@ final class StatusText {
                         : "is not running";
         return "%s: %s %s:\n%s"
                 .formatted(machine, component.name(), effect, component.detail().indent(2));
+    }
+
+    private static String problem(String machine, InternalErrors.Entry error) {
+        return "%s: internal error in %s, %s at %s; see its log: %s"
+                .formatted(
+                        machine,
+                        error.thread(),
+                        error.count() == 1 ? "once" : error.count() + " times, last",
+                        Instant.ofEpochMilli(error.timeMs()).truncatedTo(ChronoUnit.SECONDS),
+                        printable(List.of(error.text())).getFirst());
     }
 
     private void table(String header, Stream<List<String>> body) {

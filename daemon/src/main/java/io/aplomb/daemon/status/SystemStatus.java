@@ -2,6 +2,7 @@ package io.aplomb.daemon.status;
 
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.daemon.service.ComponentStatus;
+import io.aplomb.host.time.InternalErrors;
 import java.util.List;
 
 /**
@@ -15,10 +16,14 @@ record SystemStatus(PlatformSnapshot platform, List<Daemon> daemons) {
         daemons = List.copyOf(daemons);
     }
 
-    /** The configured components of one machine's daemon. */
-    record Daemon(String machine, List<ComponentStatus> components) {
+    /** The configured components of one machine's daemon, and its unexpected exceptions. */
+    record Daemon(
+            String machine,
+            List<ComponentStatus> components,
+            List<InternalErrors.Entry> internalErrors) {
         Daemon {
             components = List.copyOf(components);
+            internalErrors = List.copyOf(internalErrors);
         }
     }
 

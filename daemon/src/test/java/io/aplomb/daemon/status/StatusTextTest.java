@@ -14,6 +14,7 @@ import io.aplomb.api.platform.MachineStatus.VirtualIpStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.api.platform.ProxyStatus;
 import io.aplomb.daemon.service.ComponentStatus;
+import io.aplomb.host.time.InternalErrors;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -120,7 +121,7 @@ class StatusTextTest {
                                 "a",
                                 cluster,
                                 List.of(machine("a"), machine("b").asUnreachable())),
-                        List.of(new SystemStatus.Daemon("a", components)));
+                        List.of(new SystemStatus.Daemon("a", components, List.of())));
 
         assertThat(StatusText.of(status))
                 .isEqualTo(
@@ -152,5 +153,18 @@ class StatusTextTest {
                             mon.cf:1:2: error: x
                           db: start failed
                         """);
+    }
+
+    @Test
+    void of_daemonWithAnInternalError_listsItAsAProblem() {
+        var error = new InternalErrors.Entry("volumes", "Defect:\nx", 1_500, 3);
+        var status =
+                new SystemStatus(
+                        new PlatformSnapshot(0, "prod", "a", null, List.of(machine("a"))),
+                        List.of(new SystemStatus.Daemon("a", List.of(), List.of(error))));
+
+        assertThat(StatusText.of(status))
+                .endsWith(
+                        "  a: internal error in volumes, 3 times, last at 1970-01-01T00:00:01Z; see its log: Defect: x\n");
     }
 }

@@ -10,6 +10,8 @@ import io.aplomb.databases.server.Account;
 import io.aplomb.databases.server.GaleraGroup;
 import io.aplomb.databases.server.Inspection;
 import io.aplomb.databases.server.ServerProcesses;
+import io.aplomb.host.time.Loop;
+import io.aplomb.host.time.SystemClock;
 import io.aplomb.linux.ChildProcess;
 import io.aplomb.linux.ProcessTable;
 import io.aplomb.linux.RunningProcess;
@@ -22,8 +24,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,19 +44,17 @@ final class Arbitrators implements AutoCloseable {
 
     private final ClusterNode node;
     private final AgentPaths paths;
-    private final Thread thread;
-    private final Semaphore wakeUps = new Semaphore(0);
-    private volatile boolean closed;
+    private final Loop loop;
 
-    /** The arbitrators by the name of their set. Only the thread uses it. */
+    /** The arbitrators by the name of their set. Guarded by this. */
     private final Map<String, Arbitrator> running = new HashMap<>();
 
     /** Starts the thread. */
     Arbitrators(ClusterNode node, AgentPaths paths) {
         this.node = node;
         this.paths = paths;
-        this.thread = Thread.ofVirtual().name("db-arbitrators").unstarted(this::run);
-        thread.start();
+        this.loop = new Loop("db-arbitrators", this::reconcile, this::pauseMs);
+        loop.start();
     }
 
     /** Examines the installation on an arbitrator's node. */
@@ -72,37 +70,22 @@ final class Arbitrators implements AutoCloseable {
 
     /** Notes that the cluster's state has changed. It does not block. */
     void wake() {
-        wakeUps.release();
+        loop.wake();
     }
 
-    private void run() {
-        try {
-            while (!closed) {
-                reconcile();
-                if (running.isEmpty()) {
-                    wakeUps.acquire();
-                } else {
-                    boolean _ = wakeUps.tryAcquire(RESTART_DELAY.toMillis(), TimeUnit.MILLISECONDS);
-                }
-                int _ = wakeUps.drainPermits();
-            }
-            stopAllBut(List.of());
-        } catch (InterruptedException _) {
-            // The next daemon finds the processes.
-        }
+    private synchronized long pauseMs() {
+        return running.isEmpty() ? Loop.UNTIL_WOKEN : RESTART_DELAY.toMillis();
     }
 
-    private void reconcile() throws InterruptedException {
-        try {
-            ClusterState state = node.state();
-            List<String> names =
-                    SetStore.names(state).stream().filter(this::isArbitratorOf).toList();
-            stopAllBut(names);
-            for (String name : names) {
-                running.computeIfAbsent(name, Arbitrator::new).reconcile(state.isUp(node.self()));
-            }
-        } catch (RuntimeException defect) {
-            LOG.error("cannot supervise the arbitrators", defect);
+    private synchronized void reconcile() throws InterruptedException {
+        ClusterState state = node.state();
+        List<String> names =
+                SetStore.names(state).stream()
+                        .filter(each -> !loop.isStopped() && isArbitratorOf(each))
+                        .toList();
+        stopAllBut(names);
+        for (String name : names) {
+            running.computeIfAbsent(name, Arbitrator::new).reconcile(state.isUp(node.self()));
         }
     }
 
@@ -125,11 +108,10 @@ final class Arbitrators implements AutoCloseable {
 
     /** Ends the thread and the arbitrators. */
     @Override
-    public void close() {
-        closed = true;
-        wake();
+    public synchronized void close() {
+        loop.stop();
         try {
-            boolean _ = thread.join(LEAVE_LIMIT.multipliedBy(2));
+            stopAllBut(List.of());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
@@ -142,7 +124,7 @@ final class Arbitrators implements AutoCloseable {
         private final String name;
         private List<String> arguments = List.of();
         private boolean searched;
-        private long dueNs = System.nanoTime();
+        private long dueMs = SystemClock.nowMs();
 
         Arbitrator(String name) {
             this.name = name;
@@ -150,7 +132,7 @@ final class Arbitrators implements AutoCloseable {
             this.group =
                     new GaleraGroup(
                             new NodeEnvironment(node, paths, store::set, () -> {}, _ -> {}));
-            this.processes = new ServerProcesses(name + "-arbitrator", paths, wakeUps::release);
+            this.processes = new ServerProcesses(name + "-arbitrator", paths, loop::wake);
         }
 
         void reconcile(boolean online) throws InterruptedException {
@@ -178,8 +160,8 @@ final class Arbitrators implements AutoCloseable {
             if (!unused
                     && set.phase() instanceof Phase.Serving
                     && !processes.isRunning()
-                    && System.nanoTime() - dueNs >= 0) {
-                dueNs = System.nanoTime() + RESTART_DELAY.toNanos();
+                    && SystemClock.nowMs() >= dueMs) {
+                dueMs = SystemClock.nowMs() + RESTART_DELAY.toMillis();
                 account.createDirectory(directory);
                 account.write(directory.resolve("group.pem"), group.credentials());
                 processes.start(account, wanted);

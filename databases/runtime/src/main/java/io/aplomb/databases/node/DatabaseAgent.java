@@ -9,6 +9,7 @@ import io.aplomb.cluster.agent.Failure;
 import io.aplomb.cluster.agent.MonitorResult;
 import io.aplomb.cluster.agent.ResourceAgent;
 import io.aplomb.cluster.watchdog.StopStep;
+import io.aplomb.host.time.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,8 +26,6 @@ import java.util.Set;
 public final class DatabaseAgent implements ResourceAgent {
     /** The name of the agent. */
     public static final String TYPE = "Database";
-
-    private static final long ATTACH_POLL_MS = 20;
 
     private final Databases databases;
 
@@ -104,9 +103,7 @@ public final class DatabaseAgent implements ResourceAgent {
      * An action can arrive while the daemon is still starting its node. Its timeout ends the wait.
      */
     private String name(AgentContext context) throws InterruptedException {
-        while (!databases.isAttached()) {
-            Thread.sleep(ATTACH_POLL_MS);
-        }
+        new Poll(Poll.UNTIL_INTERRUPTED).until(databases::isAttached);
         return context.call().resource();
     }
 

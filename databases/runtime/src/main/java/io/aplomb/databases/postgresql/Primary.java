@@ -201,13 +201,13 @@ final class Primary {
 
     private void drain(Phase.SwitchingOver switchover) throws IOException, InterruptedException {
         Session session = instance.session();
-        long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(switchover.drainMs());
+        Poll poll = new Poll(Duration.ofMillis(switchover.drainMs()), DRAIN_POLL_MS);
         String query =
                 "SELECT count(*) FILTER (WHERE CASE WHEN state = 'idle' THEN NOT"
                         + " pg_terminate_backend(pid) ELSE true END) "
                         + CLIENTS;
         for (String open = session.text(query); !open.equals("0"); open = session.text(query)) {
-            if (System.nanoTime() - deadlineNs >= 0) {
+            if (!poll.pause()) {
                 if (switchover.cut()) {
                     return;
                 }
@@ -215,7 +215,6 @@ final class Primary {
                         "%s transaction(s) did not end within %d ms"
                                 .formatted(open, switchover.drainMs()));
             }
-            Thread.sleep(DRAIN_POLL_MS);
         }
     }
 }

@@ -1,6 +1,8 @@
 package io.aplomb.databases.server;
 
 import io.aplomb.host.account.SystemAccount;
+import io.aplomb.host.time.Loop;
+import io.aplomb.host.time.SystemClock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -16,37 +18,31 @@ public final class CopyProgress implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final double MIB = 1 << 20;
 
-    private final Thread thread;
+    private final Loop loop;
 
-    private CopyProgress(Thread thread) {
-        this.thread = thread;
+    private CopyProgress(Loop loop) {
+        this.loop = loop;
     }
 
     /** Starts to report, once a second. */
     public static CopyProgress watch(Path directory, Consumer<String> progress) {
         progress.accept("cloning");
-        return new CopyProgress(Thread.ofVirtual().start(() -> report(directory, progress)));
+        long startMs = SystemClock.nowMs();
+        Loop.Task report =
+                () ->
+                        size(directory)
+                                .ifPresent(
+                                        bytes -> progress.accept(describe(bytes / MIB, startMs)));
+        Loop loop =
+                new Loop("db-clone-progress", report, INTERVAL::toMillis).startingAfter(INTERVAL);
+        loop.start();
+        return new CopyProgress(loop);
     }
 
-    private static void report(Path directory, Consumer<String> progress) {
-        long startNs = System.nanoTime();
-        try {
-            while (true) {
-                Thread.sleep(INTERVAL);
-                double seconds = (System.nanoTime() - startNs) / 1e9;
-                size(directory)
-                        .ifPresent(
-                                bytes ->
-                                        progress.accept(
-                                                String.format(
-                                                        Locale.ROOT,
-                                                        "cloning: %.0f MiB at %.1f MiB/s",
-                                                        bytes / MIB,
-                                                        bytes / MIB / seconds)));
-            }
-        } catch (InterruptedException _) {
-            // The copy has ended.
-        }
+    private static String describe(double sizeMib, long startMs) {
+        double seconds = (SystemClock.nowMs() - startMs) / 1e3;
+        return String.format(
+                Locale.ROOT, "cloning: %.0f MiB at %.1f MiB/s", sizeMib, sizeMib / seconds);
     }
 
     private static OptionalLong size(Path directory) {
@@ -66,6 +62,6 @@ public final class CopyProgress implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.interrupt();
+        loop.stop();
     }
 }

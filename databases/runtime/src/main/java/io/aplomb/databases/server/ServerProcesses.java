@@ -5,6 +5,7 @@ import io.aplomb.cluster.agent.ProcessMark;
 import io.aplomb.cluster.watchdog.StopStep;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.process.ProcessKiller;
+import io.aplomb.host.time.Poll;
 import io.aplomb.linux.ChildProcess;
 import io.aplomb.linux.ChildProcess.Command;
 import io.aplomb.linux.ProcessDescriptor;
@@ -160,11 +161,7 @@ public final class ServerProcesses {
 
     /** Waits for the main process to exit, and returns false on timeout. */
     public boolean awaitExit(Duration limit) throws InterruptedException {
-        long deadlineNs = System.nanoTime() + limit.toNanos();
-        while (isRunning() && System.nanoTime() - deadlineNs < 0) {
-            Thread.sleep(POLL_MS);
-        }
-        return !isRunning();
+        return new Poll(limit, POLL_MS).until(() -> !isRunning());
     }
 
     /**

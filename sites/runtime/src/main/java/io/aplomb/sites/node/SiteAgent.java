@@ -6,9 +6,11 @@ import io.aplomb.cluster.agent.AgentContext;
 import io.aplomb.cluster.agent.EmergencyStopPlan;
 import io.aplomb.cluster.agent.MonitorResult;
 import io.aplomb.cluster.agent.ResourceAgent;
+import io.aplomb.host.time.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -48,10 +50,7 @@ public final class SiteAgent implements ResourceAgent {
 
     @Override
     public ActionResult start(AgentContext context) throws IOException, InterruptedException {
-        long startMs = SiteMember.nowMs();
-        while (!isSettled() && SiteMember.nowMs() - startMs < LIMIT_MS) {
-            Thread.sleep(POLL_MS);
-        }
+        new Poll(Duration.ofMillis(LIMIT_MS), POLL_MS).until(this::isSettled);
         Files.createDirectories(context.paths().run());
         Path _ = Files.writeString(marker(context), "");
         return ActionResult.DONE;

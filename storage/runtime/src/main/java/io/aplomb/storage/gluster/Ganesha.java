@@ -1,5 +1,6 @@
 package io.aplomb.storage.gluster;
 
+import io.aplomb.host.time.Poll;
 import io.aplomb.linux.ChildProcess;
 import io.aplomb.linux.Processes;
 import io.aplomb.linux.RunningProcess;
@@ -101,7 +102,8 @@ public record Ganesha(Path run, String volume) {
 
     /** The server also starts without an export that it cannot open, and only its log says so. */
     private void awaitExport(long logStart) throws IOException, InterruptedException {
-        while (true) {
+        Poll poll = new Poll(Poll.UNTIL_INTERRUPTED, POLL_MS);
+        do {
             String log;
             try (InputStream in = Files.newInputStream(LOG_FILE)) {
                 in.skipNBytes(logStart);
@@ -116,8 +118,7 @@ public record Ganesha(Path run, String volume) {
             if (log.contains("NFS SERVER INITIALIZED")) {
                 return;
             }
-            Thread.sleep(POLL_MS);
-        }
+        } while (poll.pause());
     }
 
     private static boolean listens(int port) {
@@ -130,14 +131,15 @@ public record Ganesha(Path run, String volume) {
 
     /** Stops the server, if it is running. Only an interrupt ends the wait. */
     public void stop() throws IOException, InterruptedException {
-        long waitedMs = 0;
+        Poll poll = new Poll(Poll.UNTIL_INTERRUPTED, POLL_MS);
         for (Optional<RunningProcess> it = process(); it.isPresent(); it = process()) {
             boolean _ =
                     Processes.signal(
                             it.get().pid(),
-                            waitedMs < STOP_GRACE_MS ? ChildProcess.SIGTERM : ChildProcess.SIGKILL);
-            Thread.sleep(POLL_MS);
-            waitedMs += POLL_MS;
+                            poll.elapsed().toMillis() < STOP_GRACE_MS
+                                    ? ChildProcess.SIGTERM
+                                    : ChildProcess.SIGKILL);
+            poll.pause();
         }
         boolean _ = Files.deleteIfExists(file(".pid"));
     }

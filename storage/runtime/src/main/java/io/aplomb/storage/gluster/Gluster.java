@@ -53,6 +53,7 @@ public record Gluster(Shell shell) {
                         || !BUSY.matcher(String.valueOf(failed.getMessage())).find()) {
                     throw failed;
                 }
+                // Not a Poll: the attempts are counted, because each can take minutes.
                 Thread.sleep(RETRY_MS);
             }
         }

@@ -1,6 +1,7 @@
 package io.aplomb.storage.gluster;
 
 import io.aplomb.host.file.AtomicFile;
+import io.aplomb.host.time.Poll;
 import io.aplomb.linux.ChildProcess;
 import io.aplomb.linux.Processes;
 import io.aplomb.linux.RunningProcess;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -82,11 +84,8 @@ public final class Glusterd {
         for (RunningProcess each : Program.processes("glusterd")) {
             boolean _ = Processes.signal(each.pid(), ChildProcess.SIGTERM);
         }
-        for (long waitedMs = 0; isRunning(); waitedMs += POLL_MS) {
-            if (waitedMs > STOP_LIMIT_MS) {
-                throw new IOException("glusterd does not stop");
-            }
-            Thread.sleep(POLL_MS);
+        if (!new Poll(Duration.ofMillis(STOP_LIMIT_MS), POLL_MS).until(() -> !isRunning())) {
+            throw new IOException("glusterd does not stop");
         }
     }
 

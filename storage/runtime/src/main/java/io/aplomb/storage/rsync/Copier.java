@@ -3,6 +3,8 @@ package io.aplomb.storage.rsync;
 import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.host.control.MachineStreams;
 import io.aplomb.host.process.ProcessRunner;
+import io.aplomb.host.time.Loop;
+import io.aplomb.host.time.Poll;
 import io.aplomb.storage.mirror.Mark;
 import io.aplomb.storage.mirror.Mirror;
 import io.aplomb.storage.mirror.MirrorChange;
@@ -34,6 +36,7 @@ final class Copier {
     private static final int POLL_MS = 200;
     private static final int SYNC_LIMIT_S = 3600;
     private static final Duration VERIFY_RETRY = Duration.ofMinutes(1);
+    private static final Duration DEFECT_RETRY = Duration.ofSeconds(1);
 
     private final MirrorStore store;
     private final Run run;
@@ -44,7 +47,8 @@ final class Copier {
     private final CatchUp catchUp;
     private final RsyncClient copying;
     private final RsyncClient comparing;
-    private final List<Thread> threads;
+    private final Loop copyLoop;
+    private final Loop compareLoop;
 
     /** Whether the target may have changes that are not on disk, also from an aborted run. */
     private boolean dirty = true;
@@ -73,21 +77,30 @@ final class Copier {
         this.catchUp = catchUp;
         this.copying = new RsyncClient(streams, paths);
         this.comparing = new RsyncClient(streams, paths);
-        Thread.Builder builder = Thread.ofPlatform().daemon().name("mirror-" + store.name());
-        this.threads =
-                List.of(
-                        builder.unstarted(this::copyRepeatedly),
-                        builder.unstarted(this::compareRepeatedly));
+        String name = "mirror-" + store.name();
+        this.copyLoop =
+                new Loop(name + "-copy", this::copyAndWait, () -> 0)
+                        .onPlatformThread()
+                        .retryingAfter(DEFECT_RETRY);
+        this.compareLoop =
+                new Loop(name + "-compare", this::compare, () -> POLL_MS)
+                        .onPlatformThread()
+                        .startingAfter(Duration.ofMillis(POLL_MS))
+                        .retryingAfter(VERIFY_RETRY)
+                        .expectingOutages();
     }
 
     void start() {
-        threads.forEach(Thread::start);
+        copyLoop.start();
+        if (!run.setsAside() && run.attempt() == 0) {
+            compareLoop.start();
+        }
     }
 
     /** Returns whether the threads, and so rsync, have ended within a limit for each. */
     boolean stop(Duration limit) throws InterruptedException {
-        threads.forEach(Thread::interrupt);
-        return threads.getFirst().join(limit) && threads.getLast().join(limit);
+        compareLoop.stop();
+        return copyLoop.stop(limit) && compareLoop.stop(limit);
     }
 
     /**
@@ -95,7 +108,7 @@ final class Copier {
      */
     boolean fits(Optional<Run> due, Map<String, Long> sessions) {
         return due.equals(Optional.of(run))
-                && threads.getFirst().isAlive()
+                && !copyLoop.isStopped()
                 && Stream.of(copying, comparing)
                         .flatMap(each -> each.sender().stream())
                         .allMatch(sessions::containsKey);
@@ -116,23 +129,17 @@ final class Copier {
         verifyAfterMs = timeMs;
     }
 
-    private void copyRepeatedly() {
+    private void copyAndWait() throws InterruptedException {
         try {
-            while (!Thread.currentThread().isInterrupted()) {
-                try {
-                    copy();
-                    problem = "";
-                } catch (IOException failed) {
-                    report(failed);
-                    if (!Thread.currentThread().isInterrupted()) {
-                        catchUp.end();
-                    }
-                }
-                awaitNextRun();
+            copy();
+            problem = "";
+        } catch (IOException failed) {
+            report(failed);
+            if (!Thread.currentThread().isInterrupted()) {
+                catchUp.end();
             }
-        } catch (InterruptedException _) {
-            LOG.debug("{}: copying has stopped", store.name());
         }
+        awaitNextRun();
     }
 
     private void report(IOException failed) {
@@ -144,16 +151,16 @@ final class Copier {
     }
 
     private void awaitNextRun() throws InterruptedException {
-        long startNs = System.nanoTime();
+        Poll poll = new Poll(Poll.UNTIL_INTERRUPTED, POLL_MS);
         long verified = verifiedMs;
         long damage = damageFoundMs;
         do {
-            Thread.sleep(POLL_MS);
+            poll.pause();
         } while (run.attempt() == 0
                 && !catchUp.isRequested()
                 && verified == verifiedMs
                 && damage == damageFoundMs
-                && TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs)
+                && poll.elapsed().toSeconds()
                         < store.mirror().settings().number(MirrorOption.INTERVAL));
     }
 
@@ -283,19 +290,12 @@ final class Copier {
         return directory.mark().orElseThrow(() -> new IOException("the mark has disappeared"));
     }
 
-    private void compareRepeatedly() {
+    private void compare() throws IOException, InterruptedException {
         try {
-            while (!run.setsAside() && run.attempt() == 0) {
-                Thread.sleep(POLL_MS);
-                try {
-                    compareIfDue();
-                } catch (IOException failed) {
-                    report(failed);
-                    Thread.sleep(VERIFY_RETRY);
-                }
-            }
-        } catch (InterruptedException _) {
-            LOG.debug("{}: comparing has stopped", store.name());
+            compareIfDue();
+        } catch (IOException failed) {
+            report(failed);
+            throw failed;
         }
     }
 

@@ -8,6 +8,7 @@ import io.aplomb.cluster.agent.EmergencyStopPlan;
 import io.aplomb.cluster.agent.Failure;
 import io.aplomb.cluster.agent.MonitorResult;
 import io.aplomb.cluster.agent.ResourceAgent;
+import io.aplomb.host.time.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,9 +76,8 @@ public final class MirrorAgent implements ResourceAgent {
     @Override
     public ActionResult promote(AgentContext context) throws IOException, InterruptedException {
         String name = name(context);
-        while (mirrors.member(name).isBecomingWritable()) {
-            Thread.sleep(POLL_MS);
-        }
+        new Poll(Poll.UNTIL_INTERRUPTED, POLL_MS)
+                .until(() -> !mirrors.member(name).isBecomingWritable());
         Path _ = Files.writeString(mirrors.files(name).promoted(), "");
         return ActionResult.DONE;
     }
@@ -98,9 +98,7 @@ public final class MirrorAgent implements ResourceAgent {
      * An action can arrive while the daemon is still starting its node. Its timeout ends the wait.
      */
     private String name(AgentContext context) throws InterruptedException {
-        while (!mirrors.isAttached()) {
-            Thread.sleep(POLL_MS);
-        }
+        new Poll(Poll.UNTIL_INTERRUPTED).until(mirrors::isAttached);
         return context.call().resource();
     }
 }

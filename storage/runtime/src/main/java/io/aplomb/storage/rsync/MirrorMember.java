@@ -1,6 +1,7 @@
 package io.aplomb.storage.rsync;
 
 import io.aplomb.host.control.MachineStreams;
+import io.aplomb.host.time.Loop;
 import io.aplomb.storage.mirror.Mark;
 import io.aplomb.storage.mirror.Mirror;
 import io.aplomb.storage.mirror.MirrorChange;
@@ -20,8 +21,6 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -57,8 +56,7 @@ final class MirrorMember {
      */
     private final Map<String, TreeListing> listings = new ConcurrentHashMap<>();
 
-    private final Semaphore wakeUp = new Semaphore(0);
-    private final Thread thread;
+    private final Loop loop;
 
     private volatile @Nullable Copier copier;
     private volatile @Nullable Mark mark;
@@ -83,49 +81,40 @@ final class MirrorMember {
         this.protection = files.protection(store.mirror());
         this.directory = new MirrorDirectory(protection.directory());
         this.timers = new MirrorTimers(store, this::status);
-        this.thread =
-                Thread.ofPlatform().daemon().name("mirror-" + store.name()).unstarted(this::run);
+        this.loop =
+                new Loop("mirror-" + store.name(), this::round, this::pauseMs).onPlatformThread();
     }
 
     void start() {
-        thread.start();
+        loop.start();
         timers.start();
     }
 
     void wake() {
-        wakeUp.release();
+        loop.wake();
     }
 
     /** Ends the threads and rsync, and leaves the directory as it is. */
     void close() throws InterruptedException {
-        timers.stop();
-        thread.interrupt();
-        boolean ended = thread.join(CLOSE_LIMIT);
+        timers.stop(CLOSE_LIMIT);
+        boolean ended = loop.stop(CLOSE_LIMIT);
         Copier running = copier;
         if ((running != null && !running.stop(CLOSE_LIMIT)) || !ended) {
             LOG.warn("{}: {} does not respond", store.name(), directory.path());
         }
     }
 
-    private void run() {
+    private void round() throws InterruptedException {
         try {
-            while (!Thread.currentThread().isInterrupted()) {
-                MirrorStore.View view = store.view();
-                try {
-                    reconcile(view);
-                    problem = "";
-                } catch (IOException failed) {
-                    fail(failed);
-                }
-                boolean _ =
-                        wakeUp.tryAcquire(
-                                view.mirror().isReversing() ? REVERSING_POLL_MS : POLL_MS,
-                                TimeUnit.MILLISECONDS);
-                int _ = wakeUp.drainPermits();
-            }
-        } catch (InterruptedException _) {
-            LOG.debug("{}: the member has stopped", store.name());
+            reconcile(store.view());
+            problem = "";
+        } catch (IOException failed) {
+            fail(failed);
         }
+    }
+
+    private long pauseMs() {
+        return store.mirror().isReversing() ? REVERSING_POLL_MS : POLL_MS;
     }
 
     /** Leaves the receiving to another node, which may see the directory. */

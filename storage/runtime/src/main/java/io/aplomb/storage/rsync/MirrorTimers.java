@@ -1,15 +1,15 @@
 package io.aplomb.storage.rsync;
 
-import io.aplomb.storage.mirror.Mirror;
+import io.aplomb.host.time.Loop;
+import io.aplomb.host.time.SystemClock;
 import io.aplomb.storage.mirror.MirrorChange;
 import io.aplomb.storage.mirror.MirrorOption;
 import io.aplomb.storage.mirror.MirrorPhase;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The thread that enforces the time limits of a mirror: the lag, and the duration of a switchover.
@@ -17,15 +17,14 @@ import org.slf4j.LoggerFactory;
  */
 final class MirrorTimers {
 
-    private static final Logger LOG = LoggerFactory.getLogger(MirrorTimers.class);
-    private static final int POLL_MS = 500;
+    private static final Duration INTERVAL = Duration.ofMillis(500);
 
     /** A source knows best why it is not frozen, so the other nodes leave it time to say so. */
     private static final int CANCEL_DELAY_S = 3;
 
     private final MirrorStore store;
     private final Supplier<MemberStatus> status;
-    private final Thread thread;
+    private final Loop loop;
 
     // The following fields belong to the thread.
     private final Age switchover = new Age();
@@ -35,50 +34,37 @@ final class MirrorTimers {
     /** The time for which a value has been the same. */
     private static final class Age {
         private Object value = "";
-        private long sinceNs;
+        private long sinceMs;
 
         long seconds(Object now) {
             if (!now.equals(value)) {
                 value = now;
-                sinceNs = System.nanoTime();
+                sinceMs = SystemClock.nowMs();
             }
-            return TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - sinceNs);
+            return TimeUnit.MILLISECONDS.toSeconds(SystemClock.nowMs() - sinceMs);
         }
     }
 
     MirrorTimers(MirrorStore store, Supplier<MemberStatus> status) {
         this.store = store;
         this.status = status;
-        this.thread = Thread.ofVirtual().name("mirror-timers").unstarted(this::run);
+        this.loop =
+                new Loop("mirror-" + store.name() + "-timers", this::check, INTERVAL::toMillis)
+                        .startingAfter(INTERVAL)
+                        .expectingOutages();
     }
 
     void start() {
-        thread.start();
+        loop.start();
     }
 
-    void stop() throws InterruptedException {
-        thread.interrupt();
-        thread.join();
+    void stop(Duration limit) throws InterruptedException {
+        loop.stop(limit);
     }
 
-    private void run() {
-        try {
-            while (!Thread.currentThread().isInterrupted()) {
-                Thread.sleep(POLL_MS);
-                MirrorStore.View view = store.view();
-                try {
-                    Mirror _ =
-                            store.commit(
-                                    cancellation(view)
-                                            .or(() -> lag(view))
-                                            .orElseGet(MirrorChange.Check::new));
-                } catch (IOException unavailable) {
-                    LOG.debug("{}: {}", store.name(), unavailable.getMessage());
-                }
-            }
-        } catch (InterruptedException _) {
-            LOG.debug("{}: the timers have stopped", store.name());
-        }
+    private void check() throws IOException, InterruptedException {
+        MirrorStore.View view = store.view();
+        store.commit(cancellation(view).or(() -> lag(view)).orElseGet(MirrorChange.Check::new));
     }
 
     private Optional<MirrorChange> cancellation(MirrorStore.View view) {

@@ -9,6 +9,7 @@ import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.host.control.MachineStreams;
 import io.aplomb.host.rpc.CallFailedException;
 import io.aplomb.host.rpc.Operations;
+import io.aplomb.host.time.Loop;
 import io.aplomb.storage.mirror.Mirror;
 import io.aplomb.storage.mirror.MirrorChange;
 import io.aplomb.storage.mirror.MirrorPhase;
@@ -43,7 +44,7 @@ public final class Mirrors implements AutoCloseable {
 
     private final Path state;
     private final IdleProtection idle; // guarded by this
-    private volatile @Nullable Thread idleThread;
+    private volatile @Nullable Loop idleLoop;
     private final Map<String, MirrorMember> members = new ConcurrentHashMap<>();
     private volatile @Nullable Attachment attachment;
     private volatile boolean caughtUp;
@@ -77,31 +78,13 @@ public final class Mirrors implements AutoCloseable {
      * @param nodeRuns whether the node that was last attached is still running
      */
     public void protectSiteDirectories(BooleanSupplier nodeRuns) {
-        idleThread =
-                Thread.ofPlatform()
-                        .daemon()
-                        .name("mirrors-idle")
-                        .start(() -> protectRepeatedly(nodeRuns));
-    }
-
-    private void protectRepeatedly(BooleanSupplier nodeRuns) {
-        String problem = "";
-        try {
-            while (!Thread.currentThread().isInterrupted()) {
-                try {
-                    protectIdle(caughtUp && nodeRuns.getAsBoolean());
-                    problem = "";
-                } catch (IOException failed) {
-                    if (!problem.equals(failed.toString())) {
-                        problem = failed.toString();
-                        LOG.warn("cannot protect the site's directories: {}", failed.getMessage());
-                    }
-                }
-                Thread.sleep(IDLE_POLL_MS);
-            }
-        } catch (InterruptedException _) {
-            LOG.debug("the protection of the site's directories has stopped");
-        }
+        Loop loop =
+                new Loop(
+                        "mirrors-site-protection",
+                        () -> protectIdle(caughtUp && nodeRuns.getAsBoolean()),
+                        () -> IDLE_POLL_MS);
+        idleLoop = loop;
+        loop.onPlatformThread().start();
     }
 
     private synchronized void protectIdle(boolean running)
@@ -332,7 +315,7 @@ public final class Mirrors implements AutoCloseable {
     /** Ends the members' threads, and leaves the directories as they are. */
     @Override
     public void close() {
-        Optional.ofNullable(idleThread).ifPresent(Thread::interrupt);
+        Optional.ofNullable(idleLoop).ifPresent(Loop::stop);
         closeMembers();
     }
 

@@ -5,6 +5,7 @@ import io.aplomb.cluster.cli.Arguments;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.ResourceSetup;
 import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.host.time.Poll;
 import io.aplomb.storage.mirror.Direction;
 import io.aplomb.storage.mirror.End;
 import io.aplomb.storage.mirror.Mirror;
@@ -144,9 +145,8 @@ public final class SiteMirror {
         List<String> copies = new ArrayList<>();
         for (String node : onlineNodes()) {
             // The node limits the duration of the copy.
-            while (peers.copy(node, store.name(), id).isEmpty()) {
-                Thread.sleep(COPY_POLL_MS);
-            }
+            new Poll(Poll.UNTIL_INTERRUPTED, COPY_POLL_MS)
+                    .until(() -> !peers.copy(node, store.name(), id).isEmpty());
             copies.add(node + ":" + peers.copy(node, store.name(), id));
         }
         return copies;

@@ -5,6 +5,7 @@ import io.aplomb.host.backup.BackupEngine;
 import io.aplomb.host.backup.DatabaseCatalog;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.rpc.CallFailedException;
+import io.aplomb.host.time.Loop;
 import io.aplomb.storage.backup.Destination;
 import io.aplomb.storage.backup.Job;
 import io.aplomb.storage.backup.RepositoryLock;
@@ -19,7 +20,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,26 +33,15 @@ public final class Backups implements AutoCloseable {
     private final Runs runs = new Runs();
     private final Tasks tasks = new Tasks();
     private volatile @Nullable Site site;
-    private volatile @Nullable Thread scheduler;
+    private volatile @Nullable Loop scheduler;
 
     /** Follows a node that has just started, in place of any earlier one. */
     public synchronized void attach(Site started) {
         close();
         site = started;
-        Thread thread =
-                Thread.ofVirtual()
-                        .name("backups")
-                        .unstarted(new Scheduler(started, runs, tasks)::run);
-        scheduler = thread;
-        AtomicBoolean caughtUp = new AtomicBoolean();
-        var _ =
-                started.node()
-                        .subscribeState(
-                                _ -> {
-                                    if (!caughtUp.getAndSet(true)) {
-                                        thread.start();
-                                    }
-                                });
+        Loop loop = new Scheduler(started, runs, tasks).loop();
+        scheduler = loop;
+        started.node().subscribeState(_ -> loop.start()); // once the node has caught up
     }
 
     /** Returns the node that was last attached. */
@@ -186,7 +175,7 @@ public final class Backups implements AutoCloseable {
     /** Ends the schedule and interrupts the tasks. */
     @Override
     public synchronized void close() {
-        Optional.ofNullable(scheduler).ifPresent(Thread::interrupt);
+        Optional.ofNullable(scheduler).ifPresent(Loop::stop);
         tasks.cancelAll();
     }
 }

@@ -1,5 +1,6 @@
 package io.aplomb.storage.backup.node;
 
+import io.aplomb.host.time.Poll;
 import io.aplomb.storage.backup.Catalog;
 import io.aplomb.storage.backup.Destination;
 import io.aplomb.storage.backup.Run;
@@ -72,7 +73,8 @@ final class Runs {
 
     private static void begin(CatalogStore store, Task task, Run run)
             throws IOException, InterruptedException {
-        while (true) {
+        Poll poll = new Poll(Poll.UNTIL_INTERRUPTED, POLL_MS);
+        do {
             Catalog catalog = store.commit(known -> known.begin(run));
             if (catalog.runs().contains(run)) {
                 return;
@@ -84,8 +86,7 @@ final class Runs {
                                             "waiting for the run '%s' on %s"
                                                     .formatted(
                                                             other.kind().label(), other.node())));
-            Thread.sleep(POLL_MS);
-        }
+        } while (poll.pause());
     }
 
     /** If the commit fails, the run is later ended as an abandoned one. */

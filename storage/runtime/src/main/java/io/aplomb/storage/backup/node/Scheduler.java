@@ -2,6 +2,7 @@ package io.aplomb.storage.backup.node;
 
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.host.backup.DatabaseCatalog;
+import io.aplomb.host.time.Loop;
 import io.aplomb.storage.backup.Catalog;
 import io.aplomb.storage.backup.Destination;
 import io.aplomb.storage.backup.Job;
@@ -9,6 +10,7 @@ import io.aplomb.storage.backup.Run;
 import io.aplomb.storage.backup.Schedule;
 import io.aplomb.storage.backup.Source;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Scheduler {
     private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
-    private static final long INTERVAL_MS = 1_000;
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
 
     /** Longer than an election of the store's leader. Another node may have taken over by then. */
     private static final int MAX_TICKS_WITHOUT_QUORUM = 10;
@@ -48,20 +50,9 @@ final class Scheduler {
         this.tasks = tasks;
     }
 
-    /** Runs until the thread is interrupted. */
-    void run() {
-        try {
-            while (true) {
-                Thread.sleep(INTERVAL_MS);
-                try {
-                    tick();
-                } catch (IOException | RuntimeException failed) {
-                    LOG.warn("cannot follow the schedule: {}", Task.describe(failed));
-                }
-            }
-        } catch (InterruptedException _) {
-            LOG.debug("the schedule is no longer followed");
-        }
+    /** Returns the loop that follows the schedule, which is not started yet. */
+    Loop loop() {
+        return new Loop("backup-schedule", this::tick, INTERVAL::toMillis).startingAfter(INTERVAL);
     }
 
     private void tick() throws IOException, InterruptedException {

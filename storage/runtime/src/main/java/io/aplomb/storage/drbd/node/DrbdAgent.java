@@ -11,6 +11,7 @@ import io.aplomb.cluster.agent.InvalidParameterException;
 import io.aplomb.cluster.agent.MonitorResult;
 import io.aplomb.cluster.agent.ResourceAgent;
 import io.aplomb.cluster.watchdog.StopStep;
+import io.aplomb.host.time.Poll;
 import io.aplomb.storage.drbd.DeviceState;
 import io.aplomb.storage.drbd.DrbdTransitions;
 import io.aplomb.storage.drbd.DrbdVolume;
@@ -162,10 +163,7 @@ public final class DrbdAgent implements ResourceAgent {
     /** A promotion before the nodes have met is safe, but would outdate the peer for no reason. */
     private static void awaitConnection(DrbdDevice device)
             throws IOException, InterruptedException {
-        long endNs = System.nanoTime() + CONNECT_WAIT.toNanos();
-        while (!device.state().isConnected() && System.nanoTime() - endNs < 0) {
-            Thread.sleep(POLL_MS);
-        }
+        new Poll(CONNECT_WAIT, POLL_MS).until(() -> device.state().isConnected());
     }
 
     @Override
@@ -185,7 +183,7 @@ public final class DrbdAgent implements ResourceAgent {
     private void becomePrimary(DrbdDevice device) throws IOException, InterruptedException {
         DrbdStore store = volumes.awaitStore();
         String self = store.node().self();
-        long endNs = System.nanoTime() + PROMOTE_WAIT.toNanos();
+        Poll poll = new Poll(PROMOTE_WAIT, POLL_MS);
         while (true) {
             DrbdVolume volume =
                     store.decide(device.name(), known -> DrbdTransitions.claim(known, self))
@@ -201,10 +199,9 @@ public final class DrbdAgent implements ResourceAgent {
                 }
                 return;
             } catch (IOException refused) {
-                if (System.nanoTime() - endNs > 0) {
+                if (!poll.pause()) {
                     throw refused;
                 }
-                Thread.sleep(POLL_MS);
             }
         }
     }

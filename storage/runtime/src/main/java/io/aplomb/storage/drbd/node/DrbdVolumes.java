@@ -3,6 +3,7 @@ package io.aplomb.storage.drbd.node;
 import io.aplomb.cluster.agent.ResourceAgent;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.host.rpc.Operations;
+import io.aplomb.host.time.Poll;
 import io.aplomb.storage.drbd.DrbdVolume;
 import java.util.HashSet;
 import java.util.Map;
@@ -14,8 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The DRBD volumes that have a copy on this machine. Thread-safe. */
 public final class DrbdVolumes implements AutoCloseable {
-
-    private static final long POLL_MS = 20;
 
     private final Map<String, LocalCopy> copies = new ConcurrentHashMap<>();
     private volatile @Nullable ClusterNode node;
@@ -56,13 +55,12 @@ public final class DrbdVolumes implements AutoCloseable {
      * An action can arrive while the daemon is still starting its node. Its timeout ends the wait.
      */
     DrbdStore awaitStore() throws InterruptedException {
-        while (true) {
-            DrbdStore known = store;
-            if (known != null) {
-                return known;
-            }
-            Thread.sleep(POLL_MS);
+        Poll poll = new Poll(Poll.UNTIL_INTERRUPTED);
+        DrbdStore known = store;
+        while (known == null && poll.pause()) {
+            known = store;
         }
+        return Objects.requireNonNull(known);
     }
 
     Optional<LocalCopy> copy(String name) {

@@ -1,6 +1,8 @@
 package io.aplomb.storage.drbd.node;
 
 import io.aplomb.cluster.controller.ClusterState;
+import io.aplomb.host.time.Loop;
+import io.aplomb.host.time.SystemClock;
 import io.aplomb.storage.drbd.CopyReport;
 import io.aplomb.storage.drbd.DeviceState;
 import io.aplomb.storage.drbd.DrbdDiagnosis;
@@ -13,11 +15,9 @@ import io.aplomb.storage.drbd.host.DrbdFiles;
 import io.aplomb.storage.volume.node.VolumeResources;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,21 +41,18 @@ final class LocalCopy implements AutoCloseable {
     private final DrbdDevice device;
     private final DrbdFiles files;
     private final String self;
-    private final Semaphore changes = new Semaphore(0);
+
     private final AtomicBoolean deviceChanged = new AtomicBoolean(true);
     private final DeviceEvents events;
-    private final List<Thread> threads;
+    private final Loop fencing;
+    private final Loop reporting;
 
     // Guarded by this.
     private final ResyncWatch resync = new ResyncWatch();
     private DeviceState last = DeviceState.DOWN;
-    private long examinedMs = nowMs();
-    private long committedMs = nowMs();
-    private long connectingMs = nowMs();
-
-    private interface Work {
-        void run() throws IOException, InterruptedException;
-    }
+    private long examinedMs = SystemClock.nowMs();
+    private long committedMs = SystemClock.nowMs();
+    private long connectingMs = SystemClock.nowMs();
 
     LocalCopy(DrbdStore store, DrbdVolume volume) {
         this.store = store;
@@ -69,44 +66,20 @@ final class LocalCopy implements AutoCloseable {
                             deviceChanged.set(true);
                             wake();
                         });
-        this.threads =
-                List.of(
-                        repeating("fence", this::answerRequests),
-                        repeating("report", this::follow));
+        this.fencing =
+                new Loop(
+                        "drbd-fence-" + volume.name(), this::answerRequests, () -> REQUEST_POLL_MS);
+        this.reporting =
+                new Loop("drbd-report-" + volume.name(), this::follow, () -> REPORT_INTERVAL_MS)
+                        .startingAfter(Duration.ofMillis(REPORT_INTERVAL_MS));
     }
 
     void start() {
-        threads.forEach(Thread::start);
-    }
-
-    private Thread repeating(String role, Work work) {
-        return Thread.ofVirtual()
-                .name("drbd-%s-%s".formatted(role, device.name()))
-                .unstarted(() -> repeat(work));
-    }
-
-    private void repeat(Work work) {
-        String logged = "";
-        try {
-            while (true) {
-                try {
-                    work.run();
-                    logged = "";
-                } catch (IOException | RuntimeException failed) {
-                    if (!failed.toString().equals(logged)) {
-                        logged = failed.toString();
-                        LOG.warn("{}: {}", device.name(), failed.getMessage());
-                    }
-                    Thread.sleep(REQUEST_POLL_MS);
-                }
-            }
-        } catch (InterruptedException _) {
-            LOG.debug("{} is no longer supervised", device.name());
-        }
+        fencing.start();
+        reporting.start();
     }
 
     private void answerRequests() throws IOException, InterruptedException {
-        Thread.sleep(REQUEST_POLL_MS);
         for (Path request : files.requests()) {
             boolean granted =
                     store.decide(
@@ -127,22 +100,18 @@ final class LocalCopy implements AutoCloseable {
 
     /** Notifies the copy that the cluster's state has changed. Does not block. */
     void wake() {
-        changes.release();
+        reporting.wake();
     }
 
-    private void follow() throws IOException, InterruptedException {
-        boolean _ = changes.tryAcquire(REPORT_INTERVAL_MS, TimeUnit.MILLISECONDS);
-        int _ = changes.drainPermits();
-        synchronized (this) {
-            if (deviceChanged.get()
-                    || nowMs() - examinedMs
-                            >= (isAtRest() ? REST_INTERVAL_MS : REPORT_INTERVAL_MS)) {
-                report();
-            } else {
-                publishScore(last);
-            }
-            reconnect();
+    private synchronized void follow() throws IOException, InterruptedException {
+        if (deviceChanged.get()
+                || SystemClock.nowMs() - examinedMs
+                        >= (isAtRest() ? REST_INTERVAL_MS : REPORT_INTERVAL_MS)) {
+            report();
+        } else {
+            publishScore(last);
         }
+        reconnect();
     }
 
     /** Returns whether the committed report will stay true until DRBD signals a change. */
@@ -168,7 +137,7 @@ final class LocalCopy implements AutoCloseable {
 
     /** Examines the device now, and commits the report and the promotion score. */
     synchronized void report() throws IOException, InterruptedException {
-        examinedMs = nowMs();
+        examinedMs = SystemClock.nowMs();
         deviceChanged.set(false);
         if (files.isStarted()) {
             events.follow();
@@ -180,14 +149,14 @@ final class LocalCopy implements AutoCloseable {
         if (last.isConnected()) {
             files.clearSplit();
         }
-        CopyReport report = describe(last, resync.observe(last, nowMs()));
+        CopyReport report = describe(last, resync.observe(last, SystemClock.nowMs()));
         if (known.isPresent()) {
             DrbdVolume before = known.get();
             DrbdVolume after =
                     DrbdTransitions.observe(before, self, report, System.currentTimeMillis());
             if (isWorthCommitting(before, after, report)) {
                 if (store.value(device.name()).compareAndSet(base, after)) {
-                    committedMs = nowMs();
+                    committedMs = SystemClock.nowMs();
                 } else {
                     deviceChanged.set(true); // the commit that came first wakes the thread
                 }
@@ -203,7 +172,7 @@ final class LocalCopy implements AutoCloseable {
                 || !before.outdated().equals(after.outdated())
                 || (report.device().isSyncing()
                         && !old.equals(report)
-                        && nowMs() - committedMs >= STATISTICS_INTERVAL_MS);
+                        && SystemClock.nowMs() - committedMs >= STATISTICS_INTERVAL_MS);
     }
 
     /** Sets the promotion score, and the reason that {@code aplomb explain} shows for a ban. */
@@ -228,22 +197,19 @@ final class LocalCopy implements AutoCloseable {
     /** DRBD stops connecting after a split brain, or after it has met a former primary. */
     private void reconnect() throws IOException, InterruptedException {
         if (last.role() == DeviceState.Role.DOWN || last.link() != DeviceState.Link.STANDALONE) {
-            connectingMs = nowMs();
-        } else if (nowMs() - connectingMs >= RECONNECT_AFTER_MS
+            connectingMs = SystemClock.nowMs();
+        } else if (SystemClock.nowMs() - connectingMs >= RECONNECT_AFTER_MS
                 && !new VolumeResources(store.node().state()).restingNodes().contains(self)) {
-            connectingMs = nowMs();
+            connectingMs = SystemClock.nowMs();
             device.connectIfStandalone();
         }
-    }
-
-    private static long nowMs() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
     /** Ends the threads, and leaves the device as it is. */
     @Override
     public void close() {
-        threads.forEach(Thread::interrupt);
+        fencing.stop();
+        reporting.stop();
         events.close();
     }
 }

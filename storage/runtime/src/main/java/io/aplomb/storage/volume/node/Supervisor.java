@@ -1,6 +1,8 @@
 package io.aplomb.storage.volume.node;
 
 import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.host.time.Loop;
+import io.aplomb.host.time.SystemClock;
 import io.aplomb.storage.gluster.Gluster;
 import io.aplomb.storage.gluster.Glusterd;
 import io.aplomb.storage.gluster.LocalBrick;
@@ -21,7 +23,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,7 +39,7 @@ final class Supervisor {
     private final String name;
     private final Supplier<Optional<ClusterNode>> nodes;
     private final ServerClient peers;
-    private final Thread thread;
+    private final Loop loop;
 
     /** The latest reports, committed or not, by the name of the brick. */
     private final Map<String, BrickReport> latest = new ConcurrentHashMap<>();
@@ -51,22 +52,22 @@ final class Supervisor {
         this.name = name;
         this.nodes = nodes;
         this.peers = peers;
-        this.thread = Thread.ofVirtual().name("volume-" + name).unstarted(this::run);
+        this.loop = new Loop("volume-" + name, this::round, () -> INTERVAL_MS);
     }
 
     static Supervisor start(
             String name, Supplier<Optional<ClusterNode>> nodes, ServerClient peers) {
         Supervisor supervisor = new Supervisor(name, nodes, peers);
-        supervisor.thread.start();
+        supervisor.loop.start();
         return supervisor;
     }
 
     boolean hasEnded() {
-        return !thread.isAlive();
+        return loop.isStopped();
     }
 
     void stop() {
-        thread.interrupt();
+        loop.stop();
     }
 
     /** Adds to a fresh report what only watching over time shows. */
@@ -77,19 +78,13 @@ final class Supervisor {
                 .withFiles(known.splitFiles(), known.stalledFiles());
     }
 
-    private void run() {
-        try {
-            while (true) {
-                Optional<VolumeStore> store = nodes.get().map(VolumeStore::new);
-                Optional<Volume> volume = store.flatMap(each -> each.find(name));
-                if (volume.isEmpty()) {
-                    return;
-                }
-                check(store.orElseThrow(), volume.get());
-                Thread.sleep(INTERVAL_MS);
-            }
-        } catch (InterruptedException _) {
-            LOG.debug("{}: supervision has ended", name);
+    private void round() throws InterruptedException {
+        Optional<VolumeStore> store = nodes.get().map(VolumeStore::new);
+        Optional<Volume> volume = store.flatMap(each -> each.find(name));
+        if (volume.isEmpty()) {
+            loop.stop();
+        } else {
+            check(store.orElseThrow(), volume.get());
         }
     }
 
@@ -111,10 +106,11 @@ final class Supervisor {
         }
         for (Brick brick : volume.bricksOn(self)) {
             LocalBrick local = new LocalBrick(name, brick);
-            BrickWatch watch = watches.computeIfAbsent(brick.name(), _ -> new BrickWatch(nowMs()));
+            BrickWatch watch =
+                    watches.computeIfAbsent(brick.name(), _ -> new BrickWatch(SystemClock.nowMs()));
             BrickReport report = observe(volume, local, watch);
             attempt("report " + brick.path(), () -> report(store, volume.report(brick), watch));
-            if (!resting && watch.takeRestart(report.state(), nowMs())) {
+            if (!resting && watch.takeRestart(report.state(), SystemClock.nowMs())) {
                 attempt(
                         "restart " + brick.path(),
                         () -> restart(volume, local, report, restingNodes));
@@ -123,7 +119,7 @@ final class Supervisor {
             boolean whole =
                     volume.definition().setOf(brick).stream()
                             .allMatch(each -> reachable.report(each).isOnline());
-            if (watch.takeExamination(report.pending(), whole, nowMs())) {
+            if (watch.takeExamination(report.pending(), whole, SystemClock.nowMs())) {
                 attempt("examine the heals of " + brick.path(), () -> examine(report, watch));
             }
         }
@@ -147,7 +143,7 @@ final class Supervisor {
             boolean connected = !volume.definition().healsItself() || local.isConnected();
             BrickReport known = latest.getOrDefault(found.brick(), volume.report(local.brick()));
             report =
-                    found.withState(watch.observe(found.state(), connected, nowMs()))
+                    found.withState(watch.observe(found.state(), connected, SystemClock.nowMs()))
                             .withFiles(
                                     known.splitFiles(),
                                     found.pending() < known.pending()
@@ -166,7 +162,8 @@ final class Supervisor {
     private void report(VolumeStore store, BrickReport committed, BrickWatch watch)
             throws IOException, InterruptedException {
         BrickReport report = Objects.requireNonNull(latest.get(committed.brick()));
-        if (store.node().view().hasQuorum() && watch.takeReport(committed, report, nowMs())) {
+        if (store.node().view().hasQuorum()
+                && watch.takeReport(committed, report, SystemClock.nowMs())) {
             store.update(name, known -> known.withReports(List.of(report)));
         }
     }
@@ -196,7 +193,7 @@ final class Supervisor {
         try {
             healing = Gluster.LOCAL.run("volume", "heal", name, "info", "summary").isHealing();
         } finally {
-            stalled = watch.examined(healing, nowMs());
+            stalled = watch.examined(healing, SystemClock.nowMs());
         }
         List<String> split =
                 Gluster.LOCAL.conflicts(name).stream()
@@ -216,11 +213,7 @@ final class Supervisor {
         Gluster.LOCAL.startHeal(name);
     }
 
-    private interface Work {
-        void run() throws IOException, InterruptedException;
-    }
-
-    private void attempt(String what, Work work) throws InterruptedException {
+    private void attempt(String what, Loop.Task work) throws InterruptedException {
         try {
             work.run();
             failures.remove(what);
@@ -235,9 +228,5 @@ final class Supervisor {
         if (!reason.equals(failures.put(what, reason))) {
             LOG.warn("{}: cannot {}: {}", name, what, reason);
         }
-    }
-
-    private static long nowMs() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 }

@@ -3,6 +3,8 @@ package io.aplomb.storage.volume.node;
 import io.aplomb.cluster.agent.ResourceAgent;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.host.rpc.Operations;
+import io.aplomb.host.time.Loop;
+import io.aplomb.host.time.Poll;
 import io.aplomb.storage.gluster.GlusterTls;
 import io.aplomb.storage.volume.Volume;
 import java.io.IOException;
@@ -27,7 +29,6 @@ public final class Volumes implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Volumes.class);
     private static final long INTERVAL_MS = 1_000;
-    private static final long NODE_POLL_MS = 20;
 
     /** A node renews its certificate a year before it expires, so the copy need not hurry. */
     private static final long REFRESH_ROUNDS = 60;
@@ -35,7 +36,10 @@ public final class Volumes implements AutoCloseable {
     private final GlusterTls tls;
     private final Map<String, Supervisor> supervisors = new ConcurrentHashMap<>();
     private volatile Supplier<Optional<ClusterNode>> nodes = Optional::empty;
-    private volatile @Nullable Thread thread;
+
+    // Guarded by this.
+    private @Nullable Loop loop;
+    private long rounds;
 
     /** Creates the volumes of the node that has a state directory. */
     public Volumes(Path state) {
@@ -64,25 +68,21 @@ public final class Volumes implements AutoCloseable {
      *
      * @param running supplies this machine's node, while it is running
      */
-    public void start(Supplier<Optional<ClusterNode>> running, ServerClient peers) {
+    public synchronized void start(Supplier<Optional<ClusterNode>> running, ServerClient peers) {
         nodes = running;
-        thread = Thread.ofVirtual().name("volumes").start(() -> follow(peers));
+        loop = new Loop("volumes", () -> follow(peers), () -> INTERVAL_MS);
+        loop.start();
     }
 
-    private void follow(ServerClient peers) {
-        try {
-            for (long round = 0; ; round++) {
-                if (round % REFRESH_ROUNDS == 0 && nodes.get().isPresent()) {
-                    refreshCertificates();
-                }
-                supervisors.values().removeIf(Supervisor::hasEnded);
-                nodes.get().map(VolumeStore::new).ifPresent(store -> supervise(store, peers));
-                Thread.sleep(INTERVAL_MS);
-            }
-        } catch (InterruptedException _) {
-            supervisors.values().forEach(Supervisor::stop);
-            LOG.debug("the bricks are no longer supervised");
+    private synchronized void follow(ServerClient peers) {
+        if (loop == null) {
+            return;
         }
+        if (rounds++ % REFRESH_ROUNDS == 0 && nodes.get().isPresent()) {
+            refreshCertificates();
+        }
+        supervisors.values().removeIf(Supervisor::hasEnded);
+        nodes.get().map(VolumeStore::new).ifPresent(store -> supervise(store, peers));
     }
 
     private void supervise(VolumeStore store, ServerClient peers) {
@@ -99,13 +99,12 @@ public final class Volumes implements AutoCloseable {
      * An action can arrive while the daemon is still starting its node. Its timeout ends the wait.
      */
     VolumeStore awaitStore() throws InterruptedException {
-        while (true) {
-            Optional<ClusterNode> node = nodes.get();
-            if (node.isPresent()) {
-                return new VolumeStore(node.get());
-            }
-            Thread.sleep(NODE_POLL_MS);
+        Poll poll = new Poll(Poll.UNTIL_INTERRUPTED);
+        Optional<ClusterNode> node = nodes.get();
+        while (node.isEmpty() && poll.pause()) {
+            node = nodes.get();
         }
+        return new VolumeStore(node.orElseThrow());
     }
 
     /**
@@ -134,10 +133,9 @@ public final class Volumes implements AutoCloseable {
 
     /** Ends the supervision. The bricks and the mounts keep running. */
     @Override
-    public void close() {
-        Thread running = thread;
-        if (running != null) {
-            running.interrupt();
-        }
+    public synchronized void close() {
+        Optional.ofNullable(loop).ifPresent(Loop::stop);
+        loop = null;
+        supervisors.values().forEach(Supervisor::stop);
     }
 }
