@@ -2,16 +2,13 @@ package io.aplomb.cluster.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.testkit.GoldenFiles;
 import io.aplomb.testkit.ProjectDirectory;
+import io.aplomb.testkit.RecordedBytes;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -79,31 +76,12 @@ class FormatVersion1Test {
                 .contains(sealed.getPermittedSubclasses());
     }
 
-    interface Decoder {
-        @Nullable Object decode(byte[] bytes);
-    }
-
     static <T> void assertPinned(
-            String name, List<T> samples, Function<T, byte[]> encoder, Decoder decoder)
+            String name,
+            List<T> samples,
+            Function<T, byte[]> encoder,
+            RecordedBytes.Decoder decoder)
             throws IOException {
-        HexFormat hex = HexFormat.of();
-        Path file = GOLDEN.resolve(name);
-        List<String> encoded =
-                samples.stream()
-                        .map(
-                                it ->
-                                        it.getClass().getSimpleName()
-                                                + " "
-                                                + hex.formatHex(encoder.apply(it)))
-                        .toList();
-        if (GoldenFiles.isRecording()) {
-            Files.write(file, encoded);
-        }
-        List<String> golden = Files.readAllLines(file);
-        assertThat(encoded).as(name).isEqualTo(golden);
-        for (int i = 0; i < golden.size(); i++) {
-            assertThat(decoder.decode(hex.parseHex(golden.get(i).split(" ")[1])))
-                    .isEqualTo(samples.get(i));
-        }
+        RecordedBytes.assertPinned(GOLDEN.resolve(name), samples, encoder, decoder);
     }
 }

@@ -36,6 +36,8 @@ public record HistoryEntry(
         /** The set has been suspended, follows the other site, or takes over from it. */
         SITE,
         /** A node has reported a new problem. */
-        PROBLEM
+        PROBLEM,
+        /** A kind that a later release has added. */
+        UNKNOWN
     }
 }

@@ -2,6 +2,7 @@ package io.aplomb.databases.model;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.aplomb.base.EnumMapping;
 import io.aplomb.databases.model.proto.ReplicaSetProto;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +11,17 @@ import java.util.TreeMap;
 
 /** The protobuf form of a {@link ReplicaSet}, in which the cluster's store keeps it. */
 public final class ReplicaSetCodec {
+    private static final EnumMapping<Engine, ReplicaSetProto.Engine> ENGINES =
+            new EnumMapping<>(Engine.class, ReplicaSetProto.Engine.class);
+    private static final EnumMapping<Phase.Cause, ReplicaSetProto.ElectionCause> CAUSES =
+            new EnumMapping<>(Phase.Cause.class, ReplicaSetProto.ElectionCause.class);
+    private static final EnumMapping<Member.State, ReplicaSetProto.MemberState> STATES =
+            new EnumMapping<>(Member.State.class, ReplicaSetProto.MemberState.class);
+    private static final EnumMapping<Member.Request, ReplicaSetProto.MemberRequest> REQUESTS =
+            new EnumMapping<>(Member.Request.class, ReplicaSetProto.MemberRequest.class);
+    private static final EnumMapping<HistoryEntry.Kind, ReplicaSetProto.HistoryKind> KINDS =
+            new EnumMapping<>(HistoryEntry.Kind.class, ReplicaSetProto.HistoryKind.class);
+
     private ReplicaSetCodec() {}
 
     /** Encodes a set. */
@@ -17,7 +29,7 @@ public final class ReplicaSetCodec {
         ReplicaSetProto.ReplicaSet.Builder out =
                 ReplicaSetProto.ReplicaSet.newBuilder()
                         .setName(set.name())
-                        .setEngine(set.settings().engine().name())
+                        .setEngine(ENGINES.write(set.settings().engine()))
                         .putAllOptions(set.settings().options())
                         .putAllRemoteServers(set.settings().remoteServers())
                         .setIdentity(set.identity())
@@ -49,7 +61,7 @@ public final class ReplicaSetCodec {
         return new ReplicaSet(
                 new Settings(
                         it.getName(),
-                        Engine.valueOf(it.getEngine()),
+                        ENGINES.read(it.getEngine()),
                         it.getOptionsMap(),
                         it.getRemoteServersMap()),
                 it.getIdentity(),
@@ -108,7 +120,7 @@ public final class ReplicaSetCodec {
     private static ReplicaSetProto.Electing.Builder write(Phase.Electing it) {
         ReplicaSetProto.Electing.Builder out =
                 ReplicaSetProto.Electing.newBuilder()
-                        .setCause(it.cause().name())
+                        .setCause(CAUSES.write(it.cause()))
                         .setReason(it.reason())
                         .setPreferred(it.preferred())
                         .setRestartable(it.restartable());
@@ -120,7 +132,7 @@ public final class ReplicaSetCodec {
         Map<String, Position> frozen = new TreeMap<>();
         it.getFrozenMap().forEach((node, position) -> frozen.put(node, read(position)));
         return new Phase.Electing(
-                Phase.Cause.valueOf(it.getCause()),
+                CAUSES.read(it.getCause()),
                 it.getReason(),
                 it.getPreferred(),
                 frozen,
@@ -169,11 +181,11 @@ public final class ReplicaSetCodec {
                 .setAcknowledges(it.tags().acknowledges())
                 .setReadable(it.tags().readable())
                 .setPriority(it.tags().priority())
-                .setState(it.state().name())
+                .setState(STATES.write(it.state()))
                 .setSession(it.status().session())
                 .setEpoch(it.status().epoch())
                 .setProblem(it.status().problem())
-                .setRequest(it.request().name());
+                .setRequest(REQUESTS.write(it.request()));
     }
 
     private static Member read(ReplicaSetProto.Member it) {
@@ -185,11 +197,11 @@ public final class ReplicaSetCodec {
                         it.getReadable(),
                         it.getPriority()),
                 new Member.Status(
-                        Member.State.valueOf(it.getState()),
+                        STATES.read(it.getState()),
                         it.getSession(),
                         it.getEpoch(),
                         it.getProblem()),
-                Member.Request.valueOf(it.getRequest()));
+                REQUESTS.read(it.getRequest()));
     }
 
     private static ReplicaSetProto.HistoryEntry.Builder write(HistoryEntry it) {
@@ -197,7 +209,7 @@ public final class ReplicaSetCodec {
                 .setNumber(it.number())
                 .setAtMs(it.atMs())
                 .setEpoch(it.epoch())
-                .setKind(it.kind().name())
+                .setKind(KINDS.write(it.kind()))
                 .setNode(it.node())
                 .setText(it.text());
     }
@@ -207,7 +219,7 @@ public final class ReplicaSetCodec {
                 it.getNumber(),
                 it.getAtMs(),
                 it.getEpoch(),
-                HistoryEntry.Kind.valueOf(it.getKind()),
+                KINDS.read(it.getKind()),
                 it.getNode(),
                 it.getText());
     }

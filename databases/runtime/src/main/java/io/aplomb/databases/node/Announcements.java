@@ -36,7 +36,7 @@ final class Announcements {
                     case FAILOVER, FORCED_FAILOVER, SWITCHOVER, RESTART, BOOTSTRAP ->
                             EventKind.PRIMARY_ELECTED;
                     case SERVING, SWITCHOVER_CANCELLED -> EventKind.PRIMARY_SERVING;
-                    case CREATED, SITE, ALONE, PROTECTED, DIVERGED, PROBLEM -> null;
+                    case CREATED, SITE, ALONE, PROTECTED, DIVERGED, PROBLEM, UNKNOWN -> null;
                 };
         events.timeline(
                 kind,

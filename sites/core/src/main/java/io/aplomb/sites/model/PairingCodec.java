@@ -2,6 +2,7 @@ package io.aplomb.sites.model;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.aplomb.base.EnumMapping;
 import io.aplomb.sites.model.proto.PairingProto;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -9,6 +10,15 @@ import java.util.stream.Collectors;
 
 /** The protobuf form of a {@link Pairing} ({@code pairing.proto}). */
 public final class PairingCodec {
+
+    private static final EnumMapping<Step, PairingProto.Step> STEPS =
+            new EnumMapping<>(Step.class, PairingProto.Step.class);
+    private static final EnumMapping<Item.Kind, PairingProto.ItemKind> ITEM_KINDS =
+            new EnumMapping<>(Item.Kind.class, PairingProto.ItemKind.class);
+    private static final EnumMapping<SiteEvent.Kind, PairingProto.EventKind> EVENT_KINDS =
+            new EnumMapping<>(SiteEvent.Kind.class, PairingProto.EventKind.class);
+    private static final EnumMapping<Divergence.State, PairingProto.DivergenceState> STATES =
+            new EnumMapping<>(Divergence.State.class, PairingProto.DivergenceState.class);
 
     private PairingCodec() {}
 
@@ -24,12 +34,13 @@ public final class PairingCodec {
                         .setProgress(write(it.progress()))
                         .setWrites(write(it.writes()))
                         .putAllOptions(new TreeMap<>(it.configuration().options()))
-                        .addAllAlerts(it.alerts().stream().map(Enum::name).sorted().toList());
+                        .addAllAlerts(
+                                it.alerts().stream().map(EVENT_KINDS::write).sorted().toList());
         it.configuration().arbitration().ifPresent(each -> out.setArbitration(write(each)));
         for (Item each : it.configuration().items()) {
             out.addItems(
                     PairingProto.Item.newBuilder()
-                            .setKind(each.kind().name())
+                            .setKind(ITEM_KINDS.write(each.kind()))
                             .setName(each.name()));
         }
         for (SiteEvent each : it.history()) {
@@ -37,7 +48,7 @@ public final class PairingCodec {
                     PairingProto.SiteEvent.newBuilder()
                             .setNumber(each.number())
                             .setTimeMs(each.timeMs())
-                            .setKind(each.kind().name())
+                            .setKind(EVENT_KINDS.write(each.kind()))
                             .setText(each.text()));
         }
         return out.build().toByteString();
@@ -67,13 +78,11 @@ public final class PairingCodec {
                                 .map(
                                         each ->
                                                 new Item(
-                                                        Item.Kind.valueOf(each.getKind()),
+                                                        ITEM_KINDS.read(each.getKind()),
                                                         each.getName()))
                                 .toList(),
                         it.getOptionsMap()),
-                it.getAlertsList().stream()
-                        .map(SiteEvent.Kind::valueOf)
-                        .collect(Collectors.toSet()),
+                it.getAlertsList().stream().map(EVENT_KINDS::read).collect(Collectors.toSet()),
                 read(it.getWrites()),
                 it.getHistoryList().stream().map(PairingCodec::read).toList());
     }
@@ -101,7 +110,7 @@ public final class PairingCodec {
                 .setFoundAtMs(it.foundAtMs())
                 .setFromMs(it.fromMs())
                 .setUntilMs(it.untilMs())
-                .setState(it.state().name())
+                .setState(STATES.write(it.state()))
                 .putAllPlaces(it.places())
                 .build();
     }
@@ -113,13 +122,13 @@ public final class PairingCodec {
                 it.getFoundAtMs(),
                 it.getFromMs(),
                 it.getUntilMs(),
-                Divergence.State.valueOf(it.getState()),
+                STATES.read(it.getState()),
                 it.getPlacesMap());
     }
 
     private static SiteEvent read(PairingProto.SiteEvent it) {
         return new SiteEvent(
-                it.getNumber(), it.getTimeMs(), SiteEvent.Kind.valueOf(it.getKind()), it.getText());
+                it.getNumber(), it.getTimeMs(), EVENT_KINDS.read(it.getKind()), it.getText());
     }
 
     private static PairingProto.Site.Builder write(Site it) {
@@ -177,7 +186,7 @@ public final class PairingCodec {
 
     private static PairingProto.Progress.Builder write(Progress it) {
         return PairingProto.Progress.newBuilder()
-                .setStep(it.step().name())
+                .setStep(STEPS.write(it.step()))
                 .setAttempt(it.attempt())
                 .setLossless(it.lossless())
                 .putAllFloors(new TreeMap<>(it.floors()));
@@ -185,7 +194,7 @@ public final class PairingCodec {
 
     private static Progress read(PairingProto.Progress it) {
         return new Progress(
-                Step.valueOf(it.getStep()), it.getAttempt(), it.getLossless(), it.getFloorsMap());
+                STEPS.read(it.getStep()), it.getAttempt(), it.getLossless(), it.getFloorsMap());
     }
 
     private static PairingProto.Arbitration.Builder write(Arbitration it) {

@@ -36,7 +36,9 @@ public record SiteEvent(long number, long timeMs, Kind kind, String text) {
         LAGGING,
         CAUGHT_UP,
         /** A drill has ended. */
-        DRILL;
+        DRILL,
+        /** A kind that a later release has added. */
+        UNKNOWN;
 
         /** Returns the name that alerts and the history show. */
         public String label() {

@@ -140,7 +140,8 @@ public record SiteStore(ClusterNode node) {
                     REACHABLE,
                     LAGGING,
                     CAUGHT_UP,
-                    DRILL ->
+                    DRILL,
+                    UNKNOWN ->
                     null;
         };
     }

@@ -2,12 +2,16 @@ package io.aplomb.storage.backup;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.aplomb.base.EnumMapping;
 import io.aplomb.storage.backup.proto.BackupProto;
 import java.util.Base64;
 import java.util.Optional;
 
 /** The stored form of a {@link Catalog}, and of one {@link Job}: {@code backup.proto}. */
 public final class CatalogCodec {
+    private static final EnumMapping<Run.Kind, BackupProto.RunKind> KINDS =
+            new EnumMapping<>(Run.Kind.class, BackupProto.RunKind.class);
+
     private CatalogCodec() {}
 
     /** Encodes a catalog. */
@@ -179,7 +183,7 @@ public final class CatalogCodec {
     private static BackupProto.Run write(Run it) {
         return BackupProto.Run.newBuilder()
                 .setId(it.id())
-                .setKind(it.kind().name())
+                .setKind(KINDS.write(it.kind()))
                 .setDestination(it.destination())
                 .setJob(it.job())
                 .setNode(it.node())
@@ -190,7 +194,7 @@ public final class CatalogCodec {
     private static Run read(BackupProto.Run it) {
         return new Run(
                 it.getId(),
-                Run.Kind.valueOf(it.getKind()),
+                KINDS.read(it.getKind()),
                 it.getDestination(),
                 it.getJob(),
                 it.getNode(),

@@ -3,12 +3,20 @@ package io.aplomb.storage.drbd;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.aplomb.api.platform.VolumeStatus.VolumeProblem;
+import io.aplomb.base.EnumMapping;
 import io.aplomb.storage.drbd.proto.DrbdProto;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Converts a {@link DrbdVolume} to and from the format of the cluster's store. */
 public final class DrbdCodec {
+    private static final EnumMapping<DeviceState.Role, DrbdProto.Role> ROLES =
+            new EnumMapping<>(DeviceState.Role.class, DrbdProto.Role.class);
+    private static final EnumMapping<DeviceState.Disk, DrbdProto.Disk> DISKS =
+            new EnumMapping<>(DeviceState.Disk.class, DrbdProto.Disk.class);
+    private static final EnumMapping<DeviceState.Link, DrbdProto.Link> LINKS =
+            new EnumMapping<>(DeviceState.Link.class, DrbdProto.Link.class);
+
     private DrbdCodec() {}
 
     /** Returns the stored form. */
@@ -38,10 +46,10 @@ public final class DrbdCodec {
         DrbdProto.CopyReport.Builder out =
                 DrbdProto.CopyReport.newBuilder()
                         .setSession(report.session())
-                        .setRole(device.role().name())
-                        .setDisk(device.disk().name())
-                        .setLink(device.link().name())
-                        .setPeerDisk(device.peerDisk().name())
+                        .setRole(ROLES.write(device.role()))
+                        .setDisk(DISKS.write(device.disk()))
+                        .setLink(LINKS.write(device.link()))
+                        .setPeerDisk(DISKS.write(device.peerDisk()))
                         .setSuspended(device.suspended())
                         .setSizeBytes(device.sizeBytes())
                         .setOutOfSyncBytes(device.outOfSyncBytes())
@@ -92,10 +100,10 @@ public final class DrbdCodec {
         return new CopyReport(
                 in.getSession(),
                 new DeviceState(
-                        DeviceState.Role.valueOf(in.getRole()),
-                        DeviceState.Disk.valueOf(in.getDisk()),
-                        DeviceState.Link.valueOf(in.getLink()),
-                        DeviceState.Disk.valueOf(in.getPeerDisk()),
+                        ROLES.read(in.getRole()),
+                        DISKS.read(in.getDisk()),
+                        LINKS.read(in.getLink()),
+                        DISKS.read(in.getPeerDisk()),
                         in.getSuspended(),
                         in.getSizeBytes(),
                         in.getOutOfSyncBytes()),

@@ -2,12 +2,16 @@ package io.aplomb.storage.mirror;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.aplomb.base.EnumMapping;
 import io.aplomb.storage.mirror.proto.MirrorProto;
 import java.util.Optional;
 import java.util.TreeMap;
 
 /** The protobuf form of a {@link Mirror} ({@code mirror.proto}). */
 public final class MirrorCodec {
+
+    private static final EnumMapping<MirrorEvent.Kind, MirrorProto.EventKind> KINDS =
+            new EnumMapping<>(MirrorEvent.Kind.class, MirrorProto.EventKind.class);
 
     private MirrorCodec() {}
 
@@ -122,16 +126,13 @@ public final class MirrorCodec {
         return MirrorProto.MirrorEvent.newBuilder()
                 .setNumber(it.number())
                 .setTimeMs(it.timeMs())
-                .setKind(it.kind().name())
+                .setKind(KINDS.write(it.kind()))
                 .setText(it.text())
                 .build();
     }
 
     private static MirrorEvent read(MirrorProto.MirrorEvent it) {
         return new MirrorEvent(
-                it.getNumber(),
-                it.getTimeMs(),
-                MirrorEvent.Kind.valueOf(it.getKind()),
-                it.getText());
+                it.getNumber(), it.getTimeMs(), KINDS.read(it.getKind()), it.getText());
     }
 }

@@ -23,7 +23,9 @@ public record MirrorEvent(long number, long timeMs, Kind kind, String text) {
         SWITCHOVER_STARTED,
         SWITCHOVER_CANCELLED,
         SWITCHOVER,
-        FAILOVER;
+        FAILOVER,
+        /** A kind that a later release has added. */
+        UNKNOWN;
 
         /** Returns the name that alerts and the history show. */
         public String label() {

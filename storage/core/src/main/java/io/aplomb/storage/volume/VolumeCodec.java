@@ -2,25 +2,35 @@ package io.aplomb.storage.volume;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.aplomb.base.EnumMapping;
 import io.aplomb.storage.volume.proto.VolumeProto;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Converts a {@link Volume} to and from the bytes in the cluster's store. */
 public final class VolumeCodec {
+    private static final EnumMapping<VolumeEngine, VolumeProto.Engine> ENGINES =
+            new EnumMapping<>(VolumeEngine.class, VolumeProto.Engine.class);
+    private static final EnumMapping<BrickState, VolumeProto.BrickState> STATES =
+            new EnumMapping<>(BrickState.class, VolumeProto.BrickState.class);
+    private static final EnumMapping<Protection, VolumeProto.Protection> PROTECTIONS =
+            new EnumMapping<>(Protection.class, VolumeProto.Protection.class);
+
     private VolumeCodec() {}
 
     /** Encodes a volume. */
     public static ByteString encode(Volume volume) {
         return VolumeProto.Volume.newBuilder()
                 .setName(volume.name())
-                .setEngine(volume.engine().name())
+                .setEngine(ENGINES.write(volume.engine()))
                 .setVersion(volume.version())
                 .setDefinition(write(volume.definition()))
-                .putAllServers(volume.servers())
-                .addAllReports(volume.reports().values().stream().map(VolumeCodec::write).toList())
+                .putAllServers(new TreeMap<>(volume.servers()))
+                .addAllReports(
+                        new TreeMap<>(volume.reports())
+                                .values().stream().map(VolumeCodec::write).toList())
                 .build()
                 .toByteString();
     }
@@ -35,7 +45,7 @@ public final class VolumeCodec {
             VolumeProto.Volume it = VolumeProto.Volume.parseFrom(bytes);
             return new Volume(
                             it.getName(),
-                            VolumeEngine.valueOf(it.getEngine()),
+                            ENGINES.read(it.getEngine()),
                             it.getVersion(),
                             read(it.getDefinition()),
                             it.getServersMap(),
@@ -52,7 +62,7 @@ public final class VolumeCodec {
                         .setId(it.id())
                         .setStarted(it.started())
                         .setReplicas(it.replicas())
-                        .putAllOptions(it.options());
+                        .putAllOptions(new TreeMap<>(it.options()));
         for (Brick each : it.bricks()) {
             out.addBricks(
                     VolumeProto.Brick.newBuilder()
@@ -67,14 +77,14 @@ public final class VolumeCodec {
     private static VolumeProto.BrickReport write(BrickReport it) {
         return VolumeProto.BrickReport.newBuilder()
                 .setBrick(it.brick())
-                .setState(it.state().name())
+                .setState(STATES.write(it.state()))
                 .setPending(it.pending())
                 .setSizeBytes(it.sizeBytes())
                 .setFreeBytes(it.freeBytes())
                 .addAllSplitFiles(it.splitFiles())
                 .addAllStalledFiles(it.stalledFiles())
                 .addAllProtections(
-                        it.protections().stream().map(Protection::name).sorted().toList())
+                        it.protections().stream().map(PROTECTIONS::write).sorted().toList())
                 .build();
     }
 
@@ -96,14 +106,15 @@ public final class VolumeCodec {
     private static BrickReport read(VolumeProto.BrickReport it) {
         return new BrickReport(
                 it.getBrick(),
-                BrickState.valueOf(it.getState()),
+                STATES.read(it.getState()),
                 it.getPending(),
                 it.getSizeBytes(),
                 it.getFreeBytes(),
                 it.getSplitFilesList(),
                 it.getStalledFilesList(),
-                Stream.of(Protection.values())
-                        .filter(each -> it.getProtectionsList().contains(each.name()))
+                it.getProtectionsList().stream()
+                        .filter(PROTECTIONS::knows)
+                        .map(PROTECTIONS::read)
                         .collect(Collectors.toSet()));
     }
 }

@@ -111,7 +111,13 @@ record MirrorStore(ClusterNode node, String name) {
             case SWITCHOVER, FAILOVER -> EventKind.MIRROR_REVERSED;
             case HELD, LAGGING -> EventKind.MIRROR_BEHIND;
             case RESUMED, CAUGHT_UP -> EventKind.MIRROR_RESUMED;
-            case CREATED, REJOINED, DIVERGED, REPAIRED, SWITCHOVER_STARTED, SWITCHOVER_CANCELLED ->
+            case CREATED,
+                    REJOINED,
+                    DIVERGED,
+                    REPAIRED,
+                    SWITCHOVER_STARTED,
+                    SWITCHOVER_CANCELLED,
+                    UNKNOWN ->
                     null;
         };
     }

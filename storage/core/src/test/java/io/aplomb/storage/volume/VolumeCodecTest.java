@@ -1,0 +1,74 @@
+package io.aplomb.storage.volume;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.aplomb.storage.volume.proto.VolumeProto;
+import io.aplomb.testkit.RecordedBytes;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Pins the stored format. The samples have every constant, so a new one needs a new format. */
+final class VolumeCodecTest {
+
+    @Test
+    void samples_keepTheirBytes() throws IOException {
+        RecordedBytes.assertMessagesPinned(
+                "storage/core/src/test/resources/io/aplomb/storage/volume/volume-2.hex",
+                samples(),
+                each -> VolumeCodec.encode(each).toByteArray(),
+                bytes -> VolumeCodec.decode(ByteString.copyFrom(bytes)));
+    }
+
+    @Test
+    void decode_unknownStateAndProtection_keepsTheReport() throws IOException {
+        Volume sample = samples().getFirst();
+        var stored = VolumeProto.Volume.parseFrom(VolumeCodec.encode(sample)).toBuilder();
+        stored.setReports(
+                0, stored.getReports(0).toBuilder().setStateValue(999).addProtectionsValue(999));
+        BrickReport report =
+                Objects.requireNonNull(sample.reports().get(stored.getReports(0).getBrick()));
+
+        assertThat(VolumeCodec.decode(stored.build().toByteString()))
+                .isEqualTo(sample.withReports(List.of(report.withState(BrickState.UNKNOWN))));
+    }
+
+    private static List<Volume> samples() {
+        List<Brick> bricks = new ArrayList<>();
+        List<BrickReport> reports = new ArrayList<>();
+        for (BrickState state : BrickState.values()) {
+            Brick brick = new Brick("uuid", "host", "/" + bricks.size(), bricks.size() % 3 == 2);
+            bricks.add(brick);
+            reports.add(
+                    new BrickReport(
+                            brick.name(),
+                            state,
+                            21,
+                            22,
+                            23,
+                            List.of("/split"),
+                            List.of("/stalled"),
+                            Set.of(Protection.values())));
+        }
+        Definition definition =
+                new Definition("id", true, 3, bricks, Map.of("one", "on", "two", "off"));
+        return Stream.of(VolumeEngine.values())
+                .map(
+                        engine ->
+                                new Volume(
+                                                "files",
+                                                engine,
+                                                11,
+                                                definition,
+                                                Map.of("uuid", "a", "other", "b"),
+                                                Map.of())
+                                        .withReports(reports))
+                .toList();
+    }
+}
