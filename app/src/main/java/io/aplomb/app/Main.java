@@ -4,22 +4,23 @@ import io.aplomb.balancer.service.HaproxyProgram;
 import io.aplomb.balancer.service.cli.ProxyRun;
 import io.aplomb.cache.service.CacheCommand;
 import io.aplomb.cache.varnishd.VarnishdRun;
+import io.aplomb.cluster.cli.Subcommands;
 import io.aplomb.cluster.cli.client.ClusterRun;
 import io.aplomb.cluster.cli.command.ClusterUsage;
 import io.aplomb.cluster.cli.simulate.SimulateRun;
 import io.aplomb.daemon.DaemonRun;
 import io.aplomb.daemon.lvs.ProxyTables;
 import io.aplomb.daemon.status.StatusCommand;
-import io.aplomb.databases.cli.DatabaseUsage;
+import io.aplomb.databases.cli.DatabaseTool;
 import io.aplomb.host.process.ProcessName;
 import io.aplomb.host.process.ProcessSignals;
 import io.aplomb.host.process.ProgramVersion;
 import io.aplomb.host.process.TemporaryDirectory;
 import io.aplomb.monitoring.cli.MonRun;
 import io.aplomb.monitoring.cli.MoncmdRun;
-import io.aplomb.sites.cli.SiteUsage;
-import io.aplomb.storage.backup.cli.BackupUsage;
-import io.aplomb.storage.rsync.MirrorUsage;
+import io.aplomb.sites.cli.SiteTool;
+import io.aplomb.storage.backup.cli.BackupTool;
+import io.aplomb.storage.rsync.MirrorTool;
 import io.aplomb.storage.volume.cli.VolumeTool;
 import io.aplomb.vip.cli.VrrpRun;
 import java.io.PrintStream;
@@ -29,7 +30,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
 /** Entry point of the {@code aplomb} program. */
@@ -132,11 +133,11 @@ public final class Main {
                         return clusterRun(environment, out, err).run("pcs", all);
                     });
         }
-        addLocalUsage(commands, "db", arguments -> DatabaseUsage.print(arguments, out));
-        addLocalUsage(commands, "volume", arguments -> VolumeTool.printUsage(arguments, out));
-        addLocalUsage(commands, "site", arguments -> SiteUsage.print(arguments, out));
-        addLocalUsage(commands, "mirror", arguments -> MirrorUsage.print(arguments, out));
-        addLocalUsage(commands, "backup", arguments -> BackupUsage.print(arguments, out));
+        addLocalUsage(commands, "db", DatabaseTool::usage, out);
+        addLocalUsage(commands, "volume", VolumeTool::usage, out);
+        addLocalUsage(commands, "site", SiteTool::usage, out);
+        addLocalUsage(commands, "mirror", MirrorTool::usage, out);
+        addLocalUsage(commands, "backup", BackupTool::usage, out);
         ToIntFunction<List<String>> pcsStatus =
                 Objects.requireNonNull(commands.get(CommandLineProgram.STATUS));
         commands.put(
@@ -149,10 +150,18 @@ public final class Main {
     private static void addLocalUsage(
             Map<String, ToIntFunction<List<String>>> commands,
             String name,
-            Predicate<List<String>> printsUsage) {
+            Supplier<String> usage,
+            PrintStream out) {
         ToIntFunction<List<String>> command = Objects.requireNonNull(commands.get(name));
         commands.put(
-                name, arguments -> printsUsage.test(arguments) ? 0 : command.applyAsInt(arguments));
+                name,
+                arguments -> {
+                    if (!Subcommands.asksForUsage(arguments)) {
+                        return command.applyAsInt(arguments);
+                    }
+                    out.print(usage.get());
+                    return 0;
+                });
     }
 
     private static ClusterRun clusterRun(

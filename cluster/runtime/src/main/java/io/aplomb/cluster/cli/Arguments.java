@@ -17,6 +17,9 @@ import java.util.Set;
  *     a value
  */
 public record Arguments(List<String> operands, Map<String, String> options) {
+    /** The empty command line. */
+    public static final Arguments NONE = new Arguments(List.of(), Map.of());
+
     /** Makes unmodifiable copies. */
     public Arguments {
         operands = List.copyOf(operands);

@@ -1,5 +1,7 @@
 package io.aplomb.cluster.cli;
 
+import io.aplomb.base.Suggestions;
+import java.util.Collection;
 import java.util.List;
 
 /** Thrown when a command fails. It carries the exit code and the error output. */
@@ -31,6 +33,19 @@ public final class CommandFailure extends Exception {
                 java.util.stream.Stream.of(reasons)
                         .map(reason -> reason.startsWith("  ") ? reason : "Error: " + reason)
                         .toList());
+    }
+
+    /**
+     * Returns the failure for a name that does not exist, with the most similar one that does.
+     *
+     * @param kind what was looked for, such as {@code mirror}
+     * @param ifNone the advice if no name is known
+     */
+    public static CommandFailure noSuch(
+            String kind, String name, Collection<String> known, String ifNone) {
+        return because(
+                "there is no %s '%s'".formatted(kind, name),
+                "  " + (known.isEmpty() ? ifNone : Suggestions.advice(name, known)));
     }
 
     /** Returns the lines for standard error. */

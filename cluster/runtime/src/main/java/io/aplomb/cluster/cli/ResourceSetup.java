@@ -22,15 +22,25 @@ public record ResourceSetup(ToolCall call, Tool pcs) {
     private static final int MAX_ATTEMPTS = 10; // as for one pcs command
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_-]{0,23}");
 
-    /** Requires a name to be valid, and to be unused for a resource and its clone. */
-    public void requireFreeName(String name) throws CommandFailure, InterruptedException {
+    /** Requires a name to be valid for a replica set, a mirror, a job or a destination. */
+    public static void requireValidName(String name) throws CommandFailure {
         if (!NAME.matcher(name).matches()) {
             throw CommandFailure.because(
                     "a name has up to 24 lower-case letters, digits, '_' and '-', and begins with a letter");
         }
-        if (hasId(call.cluster().committedState().configuration(), Set.of(name, name + "-clone"))) {
+    }
+
+    /** Requires a name to be valid, and to be unused for a resource and its clone. */
+    public void requireFreeName(String name) throws CommandFailure, InterruptedException {
+        requireValidName(name);
+        if (isInUse(call.cluster().committedState(), name)) {
             throw CommandFailure.because("the name '%s' is in use".formatted(name));
         }
+    }
+
+    /** Returns whether the configuration has an element with a name, or with that of its clone. */
+    public static boolean isInUse(ClusterState cluster, String name) {
+        return hasId(cluster.configuration(), Set.of(name, name + "-clone"));
     }
 
     private static boolean hasId(Element element, Set<String> ids) {

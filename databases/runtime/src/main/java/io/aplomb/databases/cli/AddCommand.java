@@ -4,7 +4,6 @@ import io.aplomb.base.RefusedException;
 import io.aplomb.cluster.cli.Arguments;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.model.Element;
-import io.aplomb.databases.cli.Invocation.Operands;
 import io.aplomb.databases.failover.Change;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.ReplicaSet;
@@ -13,43 +12,38 @@ import io.aplomb.databases.server.Inspection;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /** The subcommand that adds a replica to a set. If it is repeated, it continues its work. */
 final class AddCommand {
     private AddCommand() {}
 
-    static int run(Invocation it)
+    static int run(DatabaseCall call)
             throws CommandFailure, RefusedException, IOException, InterruptedException {
-        Arguments arguments =
-                it.parse(
-                        new Operands("NAME NODE", 2, 2),
-                        Set.of(),
-                        Set.of(MemberCommands.OVERWRITE));
-        SetStore store = it.store(arguments.operands().getFirst());
+        Arguments arguments = call.arguments();
+        SetStore store = call.store(arguments.operands().getFirst());
         String node = arguments.operands().get(1);
-        it.resources().requireOnline(List.of(node));
+        call.resources().requireOnline(List.of(node));
         if (store.set().find(node).isEmpty()) {
-            inspect(it, arguments, store.set(), node);
+            inspect(call, arguments, store.set(), node);
             boolean _ = store.commit(new Change.AddMember(node));
         }
-        extendResource(it, store.set(), node);
-        it.progress("attaching " + node);
-        it.await(
+        extendResource(call, store.set(), node);
+        call.progress("attaching " + node);
+        call.await(
                 store,
                 MemberCommands.CLONE_LIMIT,
                 set -> MemberCommands.isSettled(set, set.member(node)));
-        return it.finish(store);
+        return call.finish(store);
     }
 
-    private static void inspect(Invocation it, Arguments arguments, ReplicaSet set, String node)
+    private static void inspect(DatabaseCall call, Arguments arguments, ReplicaSet set, String node)
             throws CommandFailure, IOException {
-        Inspection found = it.peers().inspect(node, set.withNewMember(node));
+        Inspection found = call.peers().inspect(node, set.withNewMember(node));
         List<String> errors =
-                new ArrayList<>(SetupCommand.sharedServers(it, set.settings(), List.of(node)));
+                new ArrayList<>(SetupCommand.sharedServers(call, set.settings(), List.of(node)));
         found.errors().forEach(text -> errors.add(node + ": " + text));
         if (errors.isEmpty() && !set.isPassive()) {
-            String version = it.peers().inspect(set.primary(), set).version();
+            String version = call.peers().inspect(set.primary(), set).version();
             if (!version.equals(found.version())) {
                 errors.add(
                         "%s has version %s, and the primary has %s"
@@ -60,17 +54,17 @@ final class AddCommand {
             throw CommandFailure.because(errors.toArray(String[]::new));
         }
         if (found.userData()) {
-            MemberCommands.confirmOverwrite(it, arguments, node, found);
+            MemberCommands.confirmOverwrite(call, arguments, node, found);
         }
     }
 
     /** The new constraint comes before the old one goes, so that no other node is ever allowed. */
-    private static void extendResource(Invocation it, ReplicaSet set, String node)
+    private static void extendResource(DatabaseCall call, ReplicaSet set, String node)
             throws CommandFailure, InterruptedException {
         String clone = set.name() + "-clone";
         List<Element> limits =
-                it
-                        .call()
+                call
+                        .tool()
                         .cluster()
                         .committedState()
                         .configuration()
@@ -87,14 +81,15 @@ final class AddCommand {
                         .filter(each -> allows(each, set.primary()))
                         .toList();
         if (limits.stream().noneMatch(each -> allows(each, node))) {
-            it.resources().restrict(set.name(), set.members().stream().map(Member::node).toList());
+            call.resources()
+                    .restrict(set.name(), set.members().stream().map(Member::node).toList());
         }
         for (Element each : limits) {
             if (!allows(each, node)) {
-                it.pcs("constraint", "delete", each.id());
+                call.resources().run("constraint", "delete", each.id());
             }
         }
-        it.pcs("resource", "meta", clone, "clone-max=" + set.members().size());
+        call.resources().run("resource", "meta", clone, "clone-max=" + set.members().size());
     }
 
     private static boolean allows(Element constraint, String node) {

@@ -1,19 +1,77 @@
 package io.aplomb.databases.cli;
 
-import io.aplomb.base.RefusedException;
-import io.aplomb.base.Suggestions;
 import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.cli.ResourceSetup;
+import io.aplomb.cluster.cli.Subcommands;
 import io.aplomb.cluster.cli.Tool;
 import io.aplomb.cluster.cli.ToolCall;
+import io.aplomb.databases.model.Option;
 import io.aplomb.databases.node.MemberClient;
-import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 /** The command {@code aplomb db}. Thread-safe. */
 public final class DatabaseTool implements Tool {
+    private static final Subcommands<DatabaseCall> COMMANDS =
+            new Subcommands<DatabaseCall>("db")
+                    .add(
+                            "setup NAME --engine ENGINE --nodes A,B... [--primary A] [--overwrite B:DIRECTORY,...] [--replace] [OPTION...]",
+                            "turn installed servers into a replicated set",
+                            call -> new SetupCommand(call).setup())
+                    .add(
+                            "adopt NAME --engine ENGINE --nodes A,B... [--primary A] [--replace] [OPTION...]",
+                            "take over servers that already replicate",
+                            call -> new SetupCommand(call).adopt())
+                    .add("status [NAME]", "show roles, positions and lag", StatusCommands::status)
+                    .add(
+                            "explain NAME",
+                            "say what would happen in a failure, or what is awaited",
+                            StatusCommands::explain)
+                    .add(
+                            "history NAME",
+                            "list the failovers and other events",
+                            StatusCommands::history)
+                    .add(
+                            "switchover NAME [NODE] [--drain SECONDS] [--cut]",
+                            "move the primary there, after its transactions have ended",
+                            RoleCommands::switchover)
+                    .add(
+                            "failover NAME [NODE] [--force] [--confirm NODE]",
+                            "end an election that is waiting, even with a loss",
+                            RoleCommands::failover)
+                    .add(
+                            "create NAME DATABASE --password-secret SECRET",
+                            "add a database, and a user of that name that owns it",
+                            CreateCommand::run)
+                    .add(
+                            "add NAME NODE [--overwrite NODE:DIRECTORY]",
+                            "add a replica",
+                            AddCommand::run)
+                    .add("rejoin NAME NODE", "attach a replica now", MemberCommands::rejoin)
+                    .add(
+                            "clone NAME NODE [--overwrite NODE:DIRECTORY]",
+                            "replace a replica's data by a new copy",
+                            MemberCommands::cloneData)
+                    .add(
+                            "restart NAME [NODE]",
+                            "restart the replicas, switch over, restart the former primary",
+                            MemberCommands::restart)
+                    .add(
+                            "pause NAME",
+                            "suspend all automatic actions",
+                            call -> SettingCommands.pause(call, true))
+                    .add("resume NAME", "resume them", call -> SettingCommands.pause(call, false))
+                    .add(
+                            "set NAME OPTION=VALUE...",
+                            "change an option that is marked with *",
+                            SettingCommands::set)
+                    .or(
+                            "set NAME NODE [promote=never|yes] [acknowledge=never|yes] [reads=no|yes] [priority=N]",
+                            "change the part that a member may play")
+                    .settings(
+                            "Options of setup and adopt:",
+                            Option.values(),
+                            each -> "--" + each.label() + (each.isChangeable() ? " *" : ""));
+
     private final MemberClient peers;
     private final Tool pcs;
     private final Path state;
@@ -30,48 +88,16 @@ public final class DatabaseTool implements Tool {
         this.state = state;
     }
 
-    /** One subcommand. */
-    private interface Subcommand {
-        int run(Invocation invocation)
-                throws CommandFailure, RefusedException, IOException, InterruptedException;
-    }
-
-    private Map<String, Subcommand> subcommands() {
-        Map<String, Subcommand> all = new TreeMap<>();
-        all.put("setup", it -> new SetupCommand(it, state).setup());
-        all.put("adopt", it -> new SetupCommand(it, state).adopt());
-        all.put("status", StatusCommands::status);
-        all.put("history", StatusCommands::history);
-        all.put("explain", StatusCommands::explain);
-        all.put("switchover", RoleCommands::switchover);
-        all.put("failover", RoleCommands::failover);
-        all.put("create", CreateCommand::run);
-        all.put("add", AddCommand::run);
-        all.put("rejoin", MemberCommands::rejoin);
-        all.put("clone", MemberCommands::cloneData);
-        all.put("restart", MemberCommands::restart);
-        all.put("pause", it -> SettingCommands.pause(it, true));
-        all.put("resume", it -> SettingCommands.pause(it, false));
-        all.put("set", SettingCommands::set);
-        return all;
+    /** Returns the usage message. */
+    public static String usage() {
+        return COMMANDS.usage();
     }
 
     @Override
     public int run(ToolCall call) throws CommandFailure, InterruptedException {
-        List<String> arguments = call.arguments();
-        if (DatabaseUsage.print(arguments, call.caller().out())) {
-            return 0;
-        }
-        Subcommand subcommand = subcommands().get(arguments.getFirst());
-        if (subcommand == null) {
-            throw CommandFailure.because(
-                    "there is no command 'db %s'".formatted(arguments.getFirst()),
-                    "  " + Suggestions.advice(arguments.getFirst(), subcommands().keySet()));
-        }
-        try {
-            return subcommand.run(new Invocation(call, peers, pcs));
-        } catch (RefusedException | IOException failed) {
-            throw CommandFailure.because(String.valueOf(failed.getMessage()));
-        }
+        return COMMANDS.run(
+                call,
+                arguments ->
+                        new DatabaseCall(new ResourceSetup(call, pcs), arguments, peers, state));
     }
 }

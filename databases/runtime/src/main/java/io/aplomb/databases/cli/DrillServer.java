@@ -1,6 +1,7 @@
 package io.aplomb.databases.cli;
 
 import io.aplomb.base.RefusedException;
+import io.aplomb.cluster.cli.Arguments;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.LiveCluster;
 import io.aplomb.cluster.cli.ResourceSetup;
@@ -17,6 +18,7 @@ import io.aplomb.databases.node.MemberClient;
 import io.aplomb.databases.node.SetStore;
 import io.aplomb.databases.server.DataCopy;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -35,15 +37,19 @@ public final class DrillServer {
 
     private static final Duration START_LIMIT = Duration.ofHours(1);
 
-    private final Invocation it;
+    private final DatabaseCall call;
     private final SecretStore secrets;
     private final SetStore original;
     private final String name;
 
     /** Creates the object for a set, and starts nothing. */
     public DrillServer(
-            ResourceSetup resources, MemberClient peers, SecretStore secrets, String set) {
-        this.it = new Invocation(resources.call(), peers, resources.pcs());
+            ResourceSetup resources,
+            MemberClient peers,
+            Path state,
+            SecretStore secrets,
+            String set) {
+        this.call = new DatabaseCall(resources, Arguments.NONE, peers, state);
         this.secrets = secrets;
         this.original = new SetStore(secrets.node(), set);
         this.name = set + "-drill";
@@ -64,13 +70,14 @@ public final class DrillServer {
     public String copy(String node) throws CommandFailure, IOException, InterruptedException {
         String id = UUID.randomUUID().toString();
         String set = original.set().name();
-        it.await(original, MemberCommands.CLONE_LIMIT, _ -> !requestCopy(node, set, id).isEmpty());
+        call.await(
+                original, MemberCommands.CLONE_LIMIT, _ -> !requestCopy(node, set, id).isEmpty());
         return requestCopy(node, set, id);
     }
 
     private String requestCopy(String node, String set, String id) throws CommandFailure {
         try {
-            return it.peers().copyData(node, set, id);
+            return call.peers().copyData(node, set, id);
         } catch (IOException failed) {
             throw CommandFailure.because(node + ": " + failed.getMessage());
         }
@@ -100,33 +107,33 @@ public final class DrillServer {
                         .withIdentity(source.identity())
                         .with(new Phase.Suspended(Optional.empty()));
         secrets.set(settings.replicationSecret(), UUID.randomUUID().toString(), "drill");
-        SetStore store = new SetStore(it.node(), name);
+        SetStore store = new SetStore(call.node(), name);
         store.create(set);
-        SetupCommand.createResource(it.resources(), set);
-        it.await(store, START_LIMIT, now -> now.member(node).state() != Member.State.OFFLINE);
+        SetupCommand.createResource(call.resources(), set);
+        call.await(store, START_LIMIT, now -> now.member(node).state() != Member.State.OFFLINE);
         try {
             boolean _ = store.commit(new Change.Activate(node, Position.START));
         } catch (RefusedException refused) {
             throw new IOException(refused.getMessage(), refused);
         }
-        it.await(store, START_LIMIT, SetupCommand::isServing);
+        call.await(store, START_LIMIT, SetupCommand::isServing);
     }
 
     /** Stops the server and removes the copies, if there are any. */
     public void remove() throws CommandFailure, IOException, InterruptedException {
-        if (it.names().contains(name)) {
-            ReplicaSet set = new SetStore(it.node(), name).set();
+        if (call.names().contains(name)) {
+            ReplicaSet set = new SetStore(call.node(), name).set();
             if (!set.settings().text(Option.DATA_DIRECTORY).endsWith(DataCopy.SUFFIX)) {
                 throw CommandFailure.because(
                         "the set '%s' does not belong to a drill".formatted(name));
             }
-            it.resources().runQuietly("resource", "delete", resource());
+            call.resources().runQuietly("resource", "delete", resource());
             LiveCluster.submit(
-                    it.node(), new Command.RemoveSecret(set.settings().replicationSecret()));
+                    call.node(), new Command.RemoveSecret(set.settings().replicationSecret()));
         }
         for (Member member : original.set().members()) {
             if (member.state() != Member.State.OFFLINE) {
-                it.peers().removeCopy(member.node(), original.set().name());
+                call.peers().removeCopy(member.node(), original.set().name());
             }
         }
     }

@@ -71,17 +71,17 @@ final class GaleraSetup {
     }
 
     /** Examines the arbitrator's node, and returns the reasons why it is unsuitable. */
-    static List<String> inspectArbitrator(Invocation it, ReplicaSet planned) {
+    static List<String> inspectArbitrator(DatabaseCall call, ReplicaSet planned) {
         Optional<String> node = planned.settings().arbitrator();
         if (node.isEmpty()) {
             if (planned.members().size() == 2) {
-                it.progress(
+                call.progress(
                         "Warning: without an arbitrator, two Galera servers stop when either fails");
             }
             return List.of();
         }
         try {
-            return it.peers().inspect(node.get(), planned).errors().stream()
+            return call.peers().inspect(node.get(), planned).errors().stream()
                     .map(text -> node.get() + ": " + text)
                     .toList();
         } catch (IOException failed) {

@@ -3,7 +3,6 @@ package io.aplomb.databases.cli;
 import io.aplomb.base.RefusedException;
 import io.aplomb.cluster.cli.Arguments;
 import io.aplomb.cluster.cli.CommandFailure;
-import io.aplomb.databases.cli.Invocation.Operands;
 import io.aplomb.databases.failover.Change;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.ReplicaSet;
@@ -14,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** The subcommands that act on replicas: rejoin, clone and restart. */
 final class MemberCommands {
@@ -24,36 +22,36 @@ final class MemberCommands {
     static final Duration CLONE_LIMIT = Duration.ofHours(24);
 
     private static final Duration SETTLE_LIMIT = Duration.ofMinutes(10);
-    private static final Operands NAME_AND_NODE = new Operands("NAME NODE", 2, 2);
 
     private MemberCommands() {}
 
-    static int rejoin(Invocation it)
+    static int rejoin(DatabaseCall call)
             throws CommandFailure, RefusedException, IOException, InterruptedException {
-        List<String> operands = it.parse(NAME_AND_NODE, Set.of(), Set.of()).operands();
-        SetStore store = it.store(operands.getFirst());
-        request(it, store, operands.get(1), Member.Request.REJOIN);
-        return it.finish(store);
+        List<String> operands = call.arguments().operands();
+        SetStore store = call.store(operands.getFirst());
+        request(call, store, operands.get(1), Member.Request.REJOIN);
+        return call.finish(store);
     }
 
-    static int cloneData(Invocation it)
+    static int cloneData(DatabaseCall call)
             throws CommandFailure, RefusedException, IOException, InterruptedException {
-        Arguments arguments = it.parse(NAME_AND_NODE, Set.of(), Set.of(OVERWRITE));
-        SetStore store = it.store(arguments.operands().getFirst());
+        Arguments arguments = call.arguments();
+        SetStore store = call.store(arguments.operands().getFirst());
         String node = arguments.operands().get(1);
         ReplicaSet set = store.set();
         if (!set.primary().equals(node) && set.find(node).isPresent()) {
-            Inspection found = it.peers().inspect(node, set);
+            Inspection found = call.peers().inspect(node, set);
             if (found.userData() || !found.identity().isEmpty()) {
-                confirmOverwrite(it, arguments, node, found);
+                confirmOverwrite(call, arguments, node, found);
             }
         }
-        request(it, store, node, Member.Request.CLONE);
-        return it.finish(store);
+        request(call, store, node, Member.Request.CLONE);
+        return call.finish(store);
     }
 
     /** Fails unless the administrator has named the node's data directory. */
-    static void confirmOverwrite(Invocation it, Arguments arguments, String node, Inspection found)
+    static void confirmOverwrite(
+            DatabaseCall call, Arguments arguments, String node, Inspection found)
             throws CommandFailure, IOException {
         String name = node + ':' + found.dataDirectory();
         if (List.of(arguments.value(OVERWRITE).orElse("").split(",", -1)).contains(name)) {
@@ -61,7 +59,7 @@ final class MemberCommands {
         }
         String prompt =
                 "%s holds data. Type %s to replace it by the primary's: ".formatted(node, name);
-        if (!it.call().caller().ask(prompt, false).map(String::strip).equals(Optional.of(name))) {
+        if (!call.tool().caller().ask(prompt, false).map(String::strip).equals(Optional.of(name))) {
             throw CommandFailure.because(
                     "%s holds data, so nothing was changed".formatted(name),
                     "  to replace it by a copy of the primary's, add: %s %s"
@@ -69,11 +67,10 @@ final class MemberCommands {
         }
     }
 
-    static int restart(Invocation it)
+    static int restart(DatabaseCall call)
             throws CommandFailure, RefusedException, IOException, InterruptedException {
-        List<String> operands =
-                it.parse(new Operands("NAME [NODE]", 1, 2), Set.of(), Set.of()).operands();
-        SetStore store = it.store(operands.getFirst());
+        List<String> operands = call.arguments().operands();
+        SetStore store = call.store(operands.getFirst());
         ReplicaSet set = store.set();
         List<String> nodes = new ArrayList<>(operands.subList(1, operands.size()));
         if (nodes.isEmpty()) {
@@ -84,21 +81,24 @@ final class MemberCommands {
         }
         for (String node : nodes) {
             if (node.equals(store.set().primary())) {
-                it.progress("switching over from " + node);
+                call.progress("switching over from " + node);
                 RoleCommands.switchOver(
-                        it, store, new Change.Switchover("", RoleCommands.DRAIN.toMillis(), false));
+                        call,
+                        store,
+                        new Change.Switchover("", RoleCommands.DRAIN.toMillis(), false));
             }
-            it.progress("restarting " + node);
-            request(it, store, node, Member.Request.RESTART);
+            call.progress("restarting " + node);
+            request(call, store, node, Member.Request.RESTART);
         }
-        return it.finish(store);
+        return call.finish(store);
     }
 
-    private static void request(Invocation it, SetStore store, String node, Member.Request request)
+    private static void request(
+            DatabaseCall call, SetStore store, String node, Member.Request request)
             throws CommandFailure, RefusedException, IOException, InterruptedException {
         boolean _ = store.commit(new Change.Request(node, request));
-        it.await(store, CLONE_LIMIT, set -> isDone(set.member(node)));
-        it.await(store, SETTLE_LIMIT, set -> isSettled(set, set.member(node)));
+        call.await(store, CLONE_LIMIT, set -> isDone(set.member(node)));
+        call.await(store, SETTLE_LIMIT, set -> isSettled(set, set.member(node)));
     }
 
     /** Returns whether a member has done what was requested, and fails if it has a problem. */

@@ -3,7 +3,6 @@ package io.aplomb.databases.cli;
 import io.aplomb.base.RefusedException;
 import io.aplomb.cluster.cli.Arguments;
 import io.aplomb.cluster.cli.CommandFailure;
-import io.aplomb.databases.cli.Invocation.Operands;
 import io.aplomb.databases.failover.Candidates;
 import io.aplomb.databases.failover.Change;
 import io.aplomb.databases.failover.Explanation;
@@ -25,25 +24,26 @@ final class RoleCommands {
     static final Duration DRAIN = Duration.ofSeconds(5);
 
     private static final Duration PROMOTION_LIMIT = Duration.ofMinutes(5);
-    private static final Operands NAME_AND_NODE = new Operands("NAME [NODE]", 1, 2);
 
     private RoleCommands() {}
 
-    static int switchover(Invocation it)
+    static int switchover(DatabaseCall call)
             throws CommandFailure, RefusedException, IOException, InterruptedException {
-        Arguments arguments = it.parse(NAME_AND_NODE, Set.of("--cut"), Set.of("--drain"));
+        Arguments arguments = call.arguments();
         String seconds = arguments.value("--drain").orElse(Long.toString(DRAIN.toSeconds()));
         if (!seconds.matches("\\d{1,3}")) {
             throw CommandFailure.because("--drain takes a number of seconds, up to 999");
         }
-        SetStore store = it.store(arguments.operands().getFirst());
+        SetStore store = call.store(arguments.operands().getFirst());
         if (node(arguments).isEmpty()) {
             throw missingTarget(store.set());
         }
         long drainMs = TimeUnit.SECONDS.toMillis(Long.parseLong(seconds));
         switchOver(
-                it, store, new Change.Switchover(node(arguments), drainMs, arguments.has("--cut")));
-        return it.finish(store);
+                call,
+                store,
+                new Change.Switchover(node(arguments), drainMs, arguments.has("--cut")));
+        return call.finish(store);
     }
 
     /** Without a target, a repeated command would move the primary back. */
@@ -66,22 +66,22 @@ final class RoleCommands {
     /**
      * Moves the primary, or joins the move that is under way, and waits until the new one serves.
      */
-    static void switchOver(Invocation it, SetStore store, Change.Switchover request)
+    static void switchOver(DatabaseCall call, SetStore store, Change.Switchover request)
             throws CommandFailure, RefusedException, IOException, InterruptedException {
         ReplicaSet before = store.set();
         boolean arrived = before.primary().equals(request.target());
         if (before.phase() instanceof Phase.Serving && !store.isPaused() && !arrived) {
-            it.peers().prepareHandOver(before.primary(), before.name());
+            call.peers().prepareHandOver(before.primary(), before.name());
         }
         boolean _ = store.commit(request);
         if (!request.target().isEmpty()) {
-            it.progress(
+            call.progress(
                     arrived
                             ? request.target() + " is the primary already"
                             : "switching over to " + request.target());
         }
         Duration limit = PROMOTION_LIMIT.plusMillis(request.drainMs());
-        it.await(store, limit, RoleCommands::completesCommits);
+        call.await(store, limit, RoleCommands::completesCommits);
         ReplicaSet after = store.set();
         if (!arrived && after.primary().equals(before.primary())) {
             String reason =
@@ -112,27 +112,27 @@ final class RoleCommands {
                                         node -> set.member(node).status().epoch() == set.epoch()));
     }
 
-    static int failover(Invocation it)
+    static int failover(DatabaseCall call)
             throws CommandFailure, RefusedException, IOException, InterruptedException {
-        Arguments arguments = it.parse(NAME_AND_NODE, Set.of("--force"), Set.of("--confirm"));
-        SetStore store = it.store(arguments.operands().getFirst());
+        Arguments arguments = call.arguments();
+        SetStore store = call.store(arguments.operands().getFirst());
         ReplicaSet set = store.set();
         String target = node(arguments);
         boolean force = false;
         if (set.phase() instanceof Phase.Electing phase) {
             if (!Candidates.of(set, phase, System.currentTimeMillis()).isSafe(target)) {
-                target = confirmedTarget(it, arguments, set, phase);
+                target = confirmedTarget(call, arguments, set, phase);
                 force = true;
             }
         }
         boolean _ = store.commit(new Change.Failover(set.epoch(), target, force));
-        it.await(store, PROMOTION_LIMIT, now -> now.phase() instanceof Phase.Serving);
-        return it.finish(store);
+        call.await(store, PROMOTION_LIMIT, now -> now.phase() instanceof Phase.Serving);
+        return call.finish(store);
     }
 
     /** Shows what would be lost, and returns the node once the administrator has named it. */
     private static String confirmedTarget(
-            Invocation it, Arguments arguments, ReplicaSet set, Phase.Electing phase)
+            DatabaseCall call, Arguments arguments, ReplicaSet set, Phase.Electing phase)
             throws CommandFailure, IOException {
         long nowMs = System.currentTimeMillis();
         Optional<String> target =
@@ -141,7 +141,7 @@ final class RoleCommands {
                         .or(Candidates.of(set, phase, nowMs)::mostAdvancedReplica)
                         .filter(phase.frozen()::containsKey);
         if (!arguments.has("--force") || target.isEmpty()) {
-            Explanation.of(set, false, nowMs).forEach(it::progress);
+            Explanation.of(set, false, nowMs).forEach(call::progress);
             throw CommandFailure.because(
                     target.isEmpty()
                             ? "no such replica has reported its position"
@@ -149,10 +149,10 @@ final class RoleCommands {
                                     .formatted(target.get()));
         }
         String node = target.get();
-        Explanation.loss(set, phase, node).forEach(it::progress);
+        Explanation.loss(set, phase, node).forEach(call::progress);
         Optional<String> answer = arguments.value("--confirm");
         if (answer.isEmpty()) {
-            answer = it.call().caller().ask("Type %s to promote it: ".formatted(node), false);
+            answer = call.tool().caller().ask("Type %s to promote it: ".formatted(node), false);
         }
         if (!answer.map(String::strip).equals(target)) {
             throw CommandFailure.because(

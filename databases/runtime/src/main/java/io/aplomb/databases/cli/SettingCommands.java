@@ -3,7 +3,6 @@ package io.aplomb.databases.cli;
 import io.aplomb.base.RefusedException;
 import io.aplomb.base.Suggestions;
 import io.aplomb.cluster.cli.CommandFailure;
-import io.aplomb.databases.cli.Invocation.Operands;
 import io.aplomb.databases.failover.Change;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Option;
@@ -25,22 +24,26 @@ final class SettingCommands {
     private SettingCommands() {}
 
     /** The cluster's maintenance mode also keeps the watchdog from stopping the servers. */
-    static int pause(Invocation it, boolean paused) throws CommandFailure, InterruptedException {
-        String name =
-                it.parse(new Operands("NAME", 1, 1), Set.of(), Set.of()).operands().getFirst();
-        SetStore store = it.store(name);
-        it.pcs("resource", "meta", name + "-clone", paused ? "maintenance=true" : "maintenance=");
+    static int pause(DatabaseCall call, boolean paused)
+            throws CommandFailure, InterruptedException {
+        String name = call.operand(0);
+        SetStore store = call.store(name);
+        call.resources()
+                .run(
+                        "resource",
+                        "meta",
+                        name + "-clone",
+                        paused ? "maintenance=true" : "maintenance=");
         if (!paused && store.isPaused()) {
-            it.progress("Warning: the cluster or the primary's node is still in maintenance");
+            call.progress("Warning: the cluster or the primary's node is still in maintenance");
         }
-        return it.finish(store);
+        return call.finish(store);
     }
 
-    static int set(Invocation it)
+    static int set(DatabaseCall call)
             throws CommandFailure, RefusedException, IOException, InterruptedException {
-        Operands usage = new Operands("NAME [NODE] SETTING=VALUE...", 2, Integer.MAX_VALUE);
-        List<String> operands = it.parse(usage, Set.of(), Set.of()).operands();
-        SetStore store = it.store(operands.getFirst());
+        List<String> operands = call.arguments().operands();
+        SetStore store = call.store(operands.getFirst());
         List<Change> changes = new ArrayList<>();
         if (operands.get(1).contains("=")) {
             for (String pair : operands.subList(1, operands.size())) {
@@ -52,7 +55,7 @@ final class SettingCommands {
         for (Change change : changes) {
             boolean _ = store.commit(change);
         }
-        return it.finish(store);
+        return call.finish(store);
     }
 
     private static Change option(String pair) throws CommandFailure {

@@ -6,10 +6,8 @@ import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.LiveCluster;
 import io.aplomb.cluster.cli.ResourceSetup;
 import io.aplomb.cluster.controller.ClusterState;
-import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.node.ResourceStates;
 import io.aplomb.cluster.node.SecretStore;
-import io.aplomb.databases.cli.Invocation.Operands;
 import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Option;
@@ -20,12 +18,10 @@ import io.aplomb.databases.node.DatabaseAgent;
 import io.aplomb.databases.node.SetStore;
 import io.aplomb.databases.server.Inspection;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,7 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 
 /**
  * The subcommands that create a replica set: setup and adopt. They examine every node first, and
@@ -42,30 +37,22 @@ import java.util.regex.Pattern;
 final class SetupCommand {
     private static final int PASSWORD_BYTES = 15; // MariaDB accepts up to 32 characters
     private static final Duration ARBITRATOR_LIMIT = Duration.ofMinutes(1);
-    private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_-]{0,23}");
 
     /** The option that keeps the resource of a stopped set, and with it its constraints. */
     private static final String REPLACE = "--replace";
 
-    private final Invocation it;
-    private final Path state;
+    private final DatabaseCall call;
+
     private final Arguments arguments;
     private final ClusterState cluster;
     private final Settings settings;
     private final List<String> nodes;
 
-    SetupCommand(Invocation it, Path state) throws CommandFailure, InterruptedException {
-        this.it = it;
-        this.state = state;
-        Set<String> valued =
-                new HashSet<>(Set.of("--engine", "--nodes", "--primary", MemberCommands.OVERWRITE));
-        Arrays.stream(Option.values()).forEach(each -> valued.add("--" + each.label()));
-        this.arguments =
-                it.parse(
-                        new Operands("NAME --engine ENGINE --nodes A,B...", 1, 1),
-                        Set.of(REPLACE),
-                        valued);
-        this.cluster = it.call().cluster().committedState();
+    SetupCommand(DatabaseCall call) throws CommandFailure, InterruptedException {
+        this.call = call;
+
+        this.arguments = call.arguments();
+        this.cluster = call.tool().cluster().committedState();
         Settings given = settings();
         this.nodes = nodes();
         this.settings =
@@ -76,11 +63,8 @@ final class SetupCommand {
 
     private Settings settings() throws CommandFailure {
         String name = arguments.operands().getFirst();
-        if (!NAME.matcher(name).matches()) {
-            throw CommandFailure.because(
-                    "a name has up to 24 lower-case letters, digits, '_' and '-', and begins with a letter");
-        }
-        String label = required("--engine");
+        ResourceSetup.requireValidName(name);
+        String label = call.required("--engine");
         List<String> labels = Arrays.stream(Engine.values()).map(Engine::label).toList();
         Engine engine =
                 Engine.of(label)
@@ -109,29 +93,9 @@ final class SetupCommand {
         return result;
     }
 
-    private String required(String option) throws CommandFailure {
-        return arguments
-                .value(option)
-                .orElseThrow(() -> CommandFailure.because(option + " is required"));
-    }
-
-    private List<String> nodes() throws CommandFailure {
-        List<String> names = List.of(required("--nodes").split(",", -1));
-        List<String> usable =
-                cluster.membership().members().stream()
-                        .filter(each -> each.runsResources())
-                        .map(each -> each.name())
-                        .toList();
-        for (String name : names) {
-            if (!usable.contains(name)) {
-                throw CommandFailure.because(
-                        "'%s' is not a node that can run resources".formatted(name),
-                        "  " + Suggestions.advice(name, usable));
-            }
-            if (!cluster.isUp(name)) {
-                throw CommandFailure.because(name + " is offline");
-            }
-        }
+    private List<String> nodes() throws CommandFailure, InterruptedException {
+        List<String> names = List.of(call.required("--nodes").split(",", -1));
+        call.resources().requireOnline(names);
         if (names.size() < 2 || Set.copyOf(names).size() != names.size()) {
             throw CommandFailure.because("--nodes takes two or more different nodes");
         }
@@ -157,7 +121,7 @@ final class SetupCommand {
                         "  to keep the existing replication: aplomb db adopt");
             }
             if (!each.getKey().equals(primary) && each.getValue().userData()) {
-                MemberCommands.confirmOverwrite(it, arguments, each.getKey(), each.getValue());
+                MemberCommands.confirmOverwrite(call, arguments, each.getKey(), each.getValue());
             }
         }
         return create(planned(Member.Request.CLONE, primary));
@@ -212,7 +176,7 @@ final class SetupCommand {
         Map<String, Inspection> found = new LinkedHashMap<>();
         for (String node : nodes) {
             try {
-                Inspection inspection = it.peers().inspect(node, planned(request, primary));
+                Inspection inspection = call.peers().inspect(node, planned(request, primary));
                 found.put(node, inspection);
                 if (replacesResource() && inspection.role() != Inspection.Role.STOPPED) {
                     errors.add("%s: %s needs the server to be stopped".formatted(node, REPLACE));
@@ -220,13 +184,13 @@ final class SetupCommand {
                 inspection.errors().forEach(text -> errors.add(node + ": " + text));
                 inspection
                         .warnings()
-                        .forEach(text -> it.progress("Warning: " + node + ": " + text));
+                        .forEach(text -> call.progress("Warning: " + node + ": " + text));
             } catch (IOException failed) {
                 errors.add(node + ": " + failed.getMessage());
             }
         }
         if (settings.engine() == Engine.GALERA) {
-            errors.addAll(GaleraSetup.inspectArbitrator(it, planned(request, primary)));
+            errors.addAll(GaleraSetup.inspectArbitrator(call, planned(request, primary)));
         }
         if (distinct(found, Inspection::version) > 1) {
             found.forEach(
@@ -244,8 +208,7 @@ final class SetupCommand {
     /** Finds the resources and sets that have the name, or would share a server with this set. */
     private List<String> conflicts() throws CommandFailure {
         List<String> errors = new ArrayList<>();
-        Set<String> ids = Set.of(settings.name(), settings.name() + "-clone");
-        if (hasId(cluster.configuration(), ids) && !replacesResource()) {
+        if (ResourceSetup.isInUse(cluster, settings.name()) && !replacesResource()) {
             errors.add("the name '%s' is in use".formatted(settings.name()));
         }
         if (replaced()
@@ -255,16 +218,16 @@ final class SetupCommand {
                     "%s does not apply to a set that has a copy at another site"
                             .formatted(REPLACE));
         }
-        errors.addAll(sharedServers(it, settings, nodes));
+        errors.addAll(sharedServers(call, settings, nodes));
         return errors;
     }
 
     /** Describes the sets that would share a server with a new one. */
-    static List<String> sharedServers(Invocation it, Settings settings, List<String> nodes)
+    static List<String> sharedServers(DatabaseCall call, Settings settings, List<String> nodes)
             throws CommandFailure {
         List<String> errors = new ArrayList<>();
-        for (String name : SetStore.names(it.node().state())) {
-            ReplicaSet other = new SetStore(it.node(), name).set();
+        for (String name : SetStore.names(call.node().state())) {
+            ReplicaSet other = new SetStore(call.node(), name).set();
             Settings theirs = other.settings();
             boolean sameData =
                     theirs.engine().defaultPort() == settings.engine().defaultPort()
@@ -289,13 +252,8 @@ final class SetupCommand {
 
     private Optional<ReplicaSet> replaced() throws CommandFailure {
         return replacesResource() && SetStore.names(cluster).contains(settings.name())
-                ? Optional.of(new SetStore(it.node(), settings.name()).set())
+                ? Optional.of(new SetStore(call.node(), settings.name()).set())
                 : Optional.empty();
-    }
-
-    private static boolean hasId(Element element, Set<String> ids) {
-        return ids.contains(element.attribute("id", ""))
-                || element.children().stream().anyMatch(child -> hasId(child, ids));
     }
 
     private static long distinct(
@@ -305,38 +263,38 @@ final class SetupCommand {
 
     private int create(ReplicaSet set) throws CommandFailure, IOException, InterruptedException {
         if (cluster.membership().voters() < 3) {
-            it.progress(
+            call.progress(
                     "Warning: with two voters, the loss of a machine needs a fence device or an"
                             + " operator; add a witness: aplomb quorum witness add HOST");
         }
         storePassword();
-        SetStore store = new SetStore(it.node(), set.name());
+        SetStore store = new SetStore(call.node(), set.name());
         if (replacesResource()) {
-            it.pcs("resource", "disable", set.name() + "-clone", "--wait");
+            call.resources().run("resource", "disable", set.name() + "-clone", "--wait");
             store.create(set);
-            it.pcs("resource", "cleanup", set.name());
-            it.pcs("resource", "enable", set.name() + "-clone");
+            call.resources().run("resource", "cleanup", set.name());
+            call.resources().run("resource", "enable", set.name() + "-clone");
         } else {
             store.create(set);
-            createResource(it.resources(), set);
+            createResource(call.resources(), set);
         }
-        it.progress("preparing the primary on " + set.primary());
-        it.await(store, MemberCommands.CLONE_LIMIT, SetupCommand::isServing);
+        call.progress("preparing the primary on " + set.primary());
+        call.await(store, MemberCommands.CLONE_LIMIT, SetupCommand::isServing);
         for (Member replica : set.replicas()) {
-            it.progress("attaching " + replica.node());
-            it.await(
+            call.progress("attaching " + replica.node());
+            call.await(
                     store,
                     MemberCommands.CLONE_LIMIT,
                     now -> MemberCommands.isSettled(now, now.member(replica.node())));
         }
         Optional<String> arbitrator = settings.arbitrator();
         if (arbitrator.isPresent()) {
-            it.await(
+            call.await(
                     store,
                     ARBITRATOR_LIMIT,
                     now -> now.component().view().contains(arbitrator.get()));
         }
-        return it.finish(store);
+        return call.finish(store);
     }
 
     static boolean isServing(ReplicaSet set) throws CommandFailure {
@@ -356,12 +314,12 @@ final class SetupCommand {
                     settings.engine() == Engine.GALERA
                             ? GaleraSetup.newCredentials()
                             : newPassword();
-            new SecretStore(it.node(), state)
+            new SecretStore(call.node(), call.state())
                     .set(
                             name,
                             value,
                             LiveCluster.author(
-                                    it.call().caller().request(), Optional.of(it.node())));
+                                    call.tool().caller().request(), Optional.of(call.node())));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.aplomb.databases.cli;
 
 import io.aplomb.base.RefusedException;
+import io.aplomb.cluster.cli.Arguments;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.ResourceSetup;
 import io.aplomb.cluster.node.SecretStore;
@@ -9,6 +10,7 @@ import io.aplomb.databases.model.Member;
 import io.aplomb.databases.node.MemberClient;
 import io.aplomb.databases.node.SetStore;
 import java.io.IOException;
+import java.nio.file.Path;
 
 /** The preparation of an existing replica set for a copy at another site. */
 public final class SourceSetup {
@@ -19,28 +21,32 @@ public final class SourceSetup {
      * may be repeated.
      */
     public static void prepare(
-            ResourceSetup resources, MemberClient peers, SecretStore secrets, SetStore store)
+            ResourceSetup resources,
+            MemberClient peers,
+            Path state,
+            SecretStore secrets,
+            SetStore store)
             throws CommandFailure, IOException, InterruptedException {
         if (!store.set().isGalera()) {
             return;
         }
-        Invocation it = new Invocation(resources.call(), peers, resources.pcs());
+        DatabaseCall call = new DatabaseCall(resources, Arguments.NONE, peers, state);
         String secret = store.set().settings().loginSecret();
-        if (!it.node().state().secrets().containsKey(secret)) {
+        if (!call.node().state().secrets().containsKey(secret)) {
             secrets.set(secret, SetupCommand.newPassword(), "site");
         }
         try {
             if (store.commit(new Change.EnableLog())) {
-                it.progress(
+                call.progress(
                         "restarting the writer with a binary log; the other servers then copy its data");
             }
         } catch (RefusedException refused) {
             throw CommandFailure.because(String.valueOf(refused.getMessage()));
         }
-        it.await(store, MemberCommands.CLONE_LIMIT, SetupCommand::isServing);
+        call.await(store, MemberCommands.CLONE_LIMIT, SetupCommand::isServing);
         for (Member each : store.set().replicas()) {
             if (each.state() != Member.State.OFFLINE) {
-                it.await(
+                call.await(
                         store,
                         MemberCommands.CLONE_LIMIT,
                         now -> MemberCommands.isSettled(now, now.member(each.node())));

@@ -14,6 +14,7 @@ import io.aplomb.databases.node.MemberClient;
 import io.aplomb.databases.node.SetStore;
 import io.aplomb.databases.server.Inspection;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -21,27 +22,24 @@ import java.util.Optional;
 /** The creation of a replica set that follows the set of another site. Not thread-safe. */
 public final class StandbySetup {
 
-    /** The options of the command that creates it, which apply to this site only. */
-    public static final String SYNOPSIS =
-            "[--nodes A,B] [--overwrite NODE:DIRECTORY] [--data-directory PATH] [--program-directory PATH] [--configuration-file PATH]";
-
-    private final Invocation it;
+    private final DatabaseCall call;
     private final Arguments arguments;
     private final ReplicaSet planned;
 
     /**
-     * Plans the set from the options of {@link #SYNOPSIS}.
+     * Plans the set from the options of {@code aplomb site add database}.
      *
      * @param source the other site's set, which has a primary
      */
     public StandbySetup(
             ResourceSetup resources,
             MemberClient peers,
+            Path state,
             Arguments arguments,
             String name,
             SetSummary source)
             throws CommandFailure {
-        this.it = new Invocation(resources.call(), peers, resources.pcs());
+        this.call = new DatabaseCall(resources, Arguments.NONE, peers, state);
         this.arguments = arguments;
         Settings settings =
                 new Settings(name, source.engine().ofCopy(), source.options(), source.servers());
@@ -86,11 +84,11 @@ public final class StandbySetup {
 
     /** Examines every node without changing it, and fails if one is unsuitable. */
     public void check() throws CommandFailure, IOException, InterruptedException {
-        it.resources().requireFreeName(planned.name());
-        it.resources().requireOnline(planned.members().stream().map(Member::node).toList());
+        call.resources().requireFreeName(planned.name());
+        call.resources().requireOnline(planned.members().stream().map(Member::node).toList());
         List<String> conflicts =
                 SetupCommand.sharedServers(
-                        it,
+                        call,
                         planned.settings(),
                         planned.members().stream().map(Member::node).toList());
         if (!conflicts.isEmpty()) {
@@ -99,14 +97,14 @@ public final class StandbySetup {
         for (Member member : planned.members()) {
             Inspection found = inspect(member.node());
             if (found.userData()) {
-                MemberCommands.confirmOverwrite(it, arguments, member.node(), found);
+                MemberCommands.confirmOverwrite(call, arguments, member.node(), found);
             }
         }
     }
 
     private Inspection inspect(String node) throws CommandFailure {
         try {
-            Inspection found = it.peers().inspect(node, planned);
+            Inspection found = call.peers().inspect(node, planned);
             if (!found.errors().isEmpty()) {
                 throw CommandFailure.because(
                         found.errors().stream()
@@ -126,16 +124,16 @@ public final class StandbySetup {
 
     /** Commits the set and creates its resource. The {@link #secret} must exist. */
     public void start() throws CommandFailure, IOException, InterruptedException {
-        new SetStore(it.node(), planned.name()).create(planned);
-        SetupCommand.createResource(it.resources(), planned);
+        new SetStore(call.node(), planned.name()).create(planned);
+        SetupCommand.createResource(call.resources(), planned);
     }
 
     /** Waits until every member is streaming, and prints the progress. */
-    public void awaitClones() throws CommandFailure, InterruptedException {
-        SetStore store = new SetStore(it.node(), planned.name());
+    public void awaitClones() throws CommandFailure, IOException, InterruptedException {
+        SetStore store = new SetStore(call.node(), planned.name());
         for (Member member : planned.members()) {
-            it.progress("copying the database to " + member.node());
-            it.await(
+            call.progress("copying the database to " + member.node());
+            call.await(
                     store,
                     MemberCommands.CLONE_LIMIT,
                     now -> MemberCommands.isSettled(now, now.member(member.node())));

@@ -34,7 +34,7 @@ final class Drill {
     private static final int OUTPUT_BYTES = 4000;
     private static final String CONSTRAINT = "site-drill-";
 
-    private final SiteCall it;
+    private final SiteCall call;
     private final Pairing site;
     private final LocalItems items;
     private final String resource;
@@ -56,10 +56,10 @@ final class Drill {
             long rtoMs,
             String check) {}
 
-    Drill(SiteCall it) throws CommandFailure, IOException, InterruptedException {
-        this.it = it;
-        this.site = it.pairing();
-        this.items = it.items();
+    Drill(SiteCall call) throws CommandFailure, IOException, InterruptedException {
+        this.call = call;
+        this.site = call.pairing();
+        this.items = call.items();
         this.resource = site.configuration().text(SiteOption.DRILL_RESOURCE);
     }
 
@@ -70,7 +70,7 @@ final class Drill {
             throw CommandFailure.because(
                     "drill-resource must name a resource that does not follow the ticket");
         }
-        if (it.arguments().has("--end")) {
+        if (call.arguments().has("--end")) {
             end();
             return 0;
         }
@@ -88,18 +88,18 @@ final class Drill {
                                     seconds(result.rpoMs()),
                                     seconds(result.rtoMs()));
             Pairing _ =
-                    it.store()
+                    call.store()
                             .commit(
                                     known ->
                                             known.withEvent(
                                                     System.currentTimeMillis(),
                                                     SiteEvent.Kind.DRILL,
                                                     summary));
-            int _ = it.print(result, text(result));
+            int _ = call.print(result, text(result));
             return result.passed() ? 0 : 1;
         } finally {
-            if (it.arguments().has("--keep")) {
-                it.progress("The copies stay until: aplomb site drill --end");
+            if (call.arguments().has("--keep")) {
+                call.progress("The copies stay until: aplomb site drill --end");
             } else {
                 end();
             }
@@ -108,7 +108,9 @@ final class Drill {
 
     private Result rehearse() throws CommandFailure, IOException, InterruptedException {
         List<SiteCopy> copies =
-                it.sites().member().measureNow(site).stream().filter(SiteStatuses::isData).toList();
+                call.sites().member().measureNow(site).stream()
+                        .filter(SiteStatuses::isData)
+                        .toList();
         for (SiteCopy each : copies) {
             if (each.lagMs() < 0) {
                 throw CommandFailure.because(
@@ -150,12 +152,14 @@ final class Drill {
                                         () -> new IOException(each.getKey() + " has gone offline"))
                                 .member()
                                 .node();
-                it.progress("copying database %s on %s".formatted(each.getKey(), node));
+                call.progress("copying database %s on %s".formatted(each.getKey(), node));
                 starts.add(
                         new Start(server(each.getKey()), node, server(each.getKey()).copy(node)));
             }
-            items.directories().keySet().forEach(name -> it.progress("copying directory " + name));
-            directories.get().forEach(copy -> it.progress("a copy is in " + copy));
+            items.directories()
+                    .keySet()
+                    .forEach(name -> call.progress("copying directory " + name));
+            directories.get().forEach(copy -> call.progress("a copy is in " + copy));
             return starts;
         } catch (ExecutionException failed) {
             throw new IOException(directories.exceptionNow().getMessage(), failed);
@@ -179,14 +183,14 @@ final class Drill {
         for (Start each : starts) {
             each.server().start(each.node(), each.directory());
             stopAtTakeover(each.server().resource());
-            it.progress(
+            call.progress(
                     "a server on the copy listens on %s:%d"
                             .formatted(each.node(), each.server().port()));
         }
         if (!resource.isEmpty()) {
             stopAtTakeover(resource);
-            it.resources().run("resource", "enable", resource);
-            it.await(
+            call.resources().run("resource", "enable", resource);
+            call.await(
                     START_LIMIT,
                     "the start of " + resource,
                     () -> {
@@ -197,7 +201,7 @@ final class Drill {
     }
 
     private void stopAtTakeover(String id) throws CommandFailure, InterruptedException {
-        it.resources()
+        call.resources()
                 .run(
                         "constraint",
                         "ticket",
@@ -209,7 +213,7 @@ final class Drill {
     }
 
     private void requireStandby() throws CommandFailure, IOException {
-        Pairing now = it.store().pairing();
+        Pairing now = call.store().pairing();
         if (now.step() == Step.DRAINED || now.ticket().epoch() != site.ticket().epoch()) {
             throw CommandFailure.because("the drill has ended, because the ticket is moving");
         }
@@ -220,7 +224,7 @@ final class Drill {
         if (command.isEmpty()) {
             return Optional.empty();
         }
-        it.progress("running the check");
+        call.progress("running the check");
         return Optional.of(
                 new ProcessRunner(List.of("/bin/sh", "-c", command))
                         .captureMerged(OUTPUT_BYTES)
@@ -233,10 +237,10 @@ final class Drill {
                 .find(resource)
                 .filter(each -> !Application.isDisabled(each))
                 .isPresent()) {
-            it.resources().runQuietly("resource", "disable", resource, "--wait");
+            call.resources().runQuietly("resource", "disable", resource, "--wait");
         }
         if (items.application().hasConstraint(CONSTRAINT + resource)) {
-            it.resources().run("constraint", "remove", CONSTRAINT + resource);
+            call.resources().run("constraint", "remove", CONSTRAINT + resource);
         }
         for (String name : items.databases().keySet()) {
             server(name).remove();
@@ -249,9 +253,10 @@ final class Drill {
 
     private DrillServer server(String name) throws IOException {
         return new DrillServer(
-                it.resources(),
-                it.sites().services().servers(),
-                it.sites().member().secrets(),
+                call.resources(),
+                call.sites().services().servers(),
+                call.sites().services().state(),
+                call.sites().member().secrets(),
                 name);
     }
 

@@ -33,13 +33,13 @@ final class ItemCommands {
     /** The resource that delays the others at startup; see {@link SiteAgent}. */
     private static final String CHECK = "site-check";
 
-    private final SiteCall it;
+    private final SiteCall call;
     private final Pairing site;
     private final boolean active;
 
-    ItemCommands(SiteCall it) throws CommandFailure, IOException, InterruptedException {
-        this.it = it;
-        this.site = it.pairing();
+    ItemCommands(SiteCall call) throws CommandFailure, IOException, InterruptedException {
+        this.call = call;
+        this.site = call.pairing();
         this.active = site.step().holdsTicket();
         if (site.step() != Step.ACTIVE
                 && site.step() != Step.STANDBY
@@ -53,12 +53,12 @@ final class ItemCommands {
 
     private Item item() throws CommandFailure {
         List<String> labels = Arrays.stream(Item.Kind.values()).map(Item.Kind::label).toList();
-        if (!labels.contains(it.operand(0))) {
+        if (!labels.contains(call.operand(0))) {
             throw CommandFailure.because(
-                    "there is no kind '%s'".formatted(it.operand(0)),
-                    "  " + Suggestions.advice(it.operand(0), labels));
+                    "there is no kind '%s'".formatted(call.operand(0)),
+                    "  " + Suggestions.advice(call.operand(0), labels));
         }
-        return new Item(Item.Kind.values()[labels.indexOf(it.operand(0))], it.operand(1));
+        return new Item(Item.Kind.values()[labels.indexOf(call.operand(0))], call.operand(1));
     }
 
     int add() throws CommandFailure, IOException, InterruptedException {
@@ -66,7 +66,7 @@ final class ItemCommands {
         if (site.configuration().items().contains(item)) {
             throw CommandFailure.because(item.label() + " has been added already");
         }
-        if ((it.arguments().operands().size() == 3) != (item.kind() == Item.Kind.DIRECTORY)) {
+        if ((call.arguments().operands().size() == 3) != (item.kind() == Item.Kind.DIRECTORY)) {
             throw CommandFailure.because(
                     "a directory, and nothing else, is followed by NODE[,NODE...]:DIRECTORY");
         }
@@ -86,12 +86,12 @@ final class ItemCommands {
     }
 
     private void commit(Item item) throws CommandFailure, IOException, InterruptedException {
-        it.configure(known -> known.with(item), "added " + item.label());
+        call.configure(known -> known.with(item), "added " + item.label());
     }
 
     /** Asks for a new report, because the item may have been added there just now. */
     private Report source(Item item) throws CommandFailure, IOException, InterruptedException {
-        Report report = it.sites().member().callPeer(Sites.REPORT, "", Report.class);
+        Report report = call.sites().member().callPeer(Sites.REPORT, "", Report.class);
         if (!report.items().contains(item)) {
             throw CommandFailure.because(
                     "%s has not added %s".formatted(site.peerName(), item.label()),
@@ -101,26 +101,27 @@ final class ItemCommands {
     }
 
     private void offerDatabase(Item item) throws CommandFailure, IOException, InterruptedException {
-        List<String> names = SetStore.names(it.node().state());
+        List<String> names = SetStore.names(call.node().state());
         if (!names.contains(item.name())) {
             throw CommandFailure.because(
                     "there is no replica set '%s'".formatted(item.name()),
                     "  " + Suggestions.advice(item.name(), names));
         }
-        if (it.arguments().options().keySet().stream()
+        if (call.arguments().options().keySet().stream()
                 .anyMatch(each -> !each.equals(Subcommands.JSON))) {
             throw CommandFailure.because(
                     "at the active site, the set exists already and takes no options");
         }
-        SetStore store = new SetStore(it.node(), item.name());
+        SetStore store = new SetStore(call.node(), item.name());
         if (store.set().isPassive()) {
             throw CommandFailure.because(
                     "the set '%s' has no primary at this site".formatted(item.name()));
         }
         SourceSetup.prepare(
-                it.resources(),
-                it.sites().services().servers(),
-                it.sites().member().secrets(),
+                call.resources(),
+                call.sites().services().servers(),
+                call.sites().services().state(),
+                call.sites().member().secrets(),
                 store);
         orderAfterCheck(item.name() + "-clone");
         commit(item);
@@ -134,19 +135,20 @@ final class ItemCommands {
         }
         StandbySetup setup =
                 new StandbySetup(
-                        it.resources(),
-                        it.sites().services().servers(),
-                        it.arguments(),
+                        call.resources(),
+                        call.sites().services().servers(),
+                        call.sites().services().state(),
+                        call.arguments(),
                         item.name(),
                         source);
         setup.check();
         Item secret = new Item(Item.Kind.SECRET, setup.secret());
-        it.sites()
+        call.sites()
                 .member()
                 .secrets()
                 .set(
                         secret.name(),
-                        it.sites().member().callPeer(Sites.TEXT, secret, String.class),
+                        call.sites().member().callPeer(Sites.TEXT, secret, String.class),
                         "site " + site.peerName());
         setup.start();
         commit(item);
@@ -163,29 +165,29 @@ final class ItemCommands {
                         "%s has no mirror '%s'".formatted(site.peerName(), item.name()));
             }
         }
-        SiteMirror mirror = it.sites().services().mirror(it.node(), item.name());
-        mirror.create(it.resources(), it.arguments(), it.operand(2), source);
+        SiteMirror mirror = call.sites().services().mirror(call.node(), item.name());
+        mirror.create(call.resources(), call.arguments(), call.operand(2), source);
         commit(item);
         if (!active) {
-            mirror.awaitCopy(it.resources(), it.arguments());
+            mirror.awaitCopy(call.resources(), call.arguments());
         }
     }
 
     private void addText(Item item) throws CommandFailure, IOException, InterruptedException {
         if (active || item.kind() == Item.Kind.FILE) {
-            String _ = it.items().text(item);
+            String _ = call.items().text(item);
         }
         if (!active) {
             Report _ = source(item);
         }
         commit(item);
         if (!active) {
-            it.await(Duration.ofMinutes(10), "the copy", () -> isCopied(item));
+            call.await(Duration.ofMinutes(10), "the copy", () -> isCopied(item));
         }
     }
 
     private boolean isCopied(Item item) throws CommandFailure, IOException {
-        for (SiteStatus.SiteCopy each : it.sites().status().copies()) {
+        for (SiteStatus.SiteCopy each : call.sites().status().copies()) {
             if (each.kind().equals(item.kind().label()) && each.name().equals(item.name())) {
                 if (!each.problem().isEmpty()) {
                     throw CommandFailure.because(
@@ -198,19 +200,19 @@ final class ItemCommands {
     }
 
     private void addResource(Item item) throws CommandFailure, IOException, InterruptedException {
-        if (it.items().application().find(item.name()).isEmpty()) {
+        if (call.items().application().find(item.name()).isEmpty()) {
             throw CommandFailure.because(
                     "there is no resource '%s' outside a group or a clone".formatted(item.name()),
                     "  name the group or the clone; at a standby site, create it with --disabled, and enable it afterwards");
         }
         // Without the ticket, the constraint would stop a resource of the active site.
-        it.await(
+        call.await(
                 SiteCall.CONTACT_LIMIT,
                 "the ticket",
-                () -> it.items().application().isGranted() == active);
+                () -> call.items().application().isGranted() == active);
         orderAfterCheck(item.name());
         if (!hasConstraint("site-ticket-" + item.name())) {
-            it.resources()
+            call.resources()
                     .run(
                             "constraint",
                             "ticket",
@@ -226,11 +228,11 @@ final class ItemCommands {
     /** The order is optional, so that the check never restarts anything. */
     private void orderAfterCheck(String resource)
             throws CommandFailure, IOException, InterruptedException {
-        if (it.items().application().find(CHECK + "-clone").isEmpty()) {
-            it.resources().run("resource", "create", CHECK, "aplomb:" + SiteAgent.TYPE, "clone");
+        if (call.items().application().find(CHECK + "-clone").isEmpty()) {
+            call.resources().run("resource", "create", CHECK, "aplomb:" + SiteAgent.TYPE, "clone");
         }
         if (!hasConstraint("site-order-" + resource)) {
-            it.resources()
+            call.resources()
                     .runQuietly(
                             "constraint",
                             "order",
@@ -246,7 +248,7 @@ final class ItemCommands {
     }
 
     private boolean hasConstraint(String id) throws CommandFailure, IOException {
-        return it.items().application().hasConstraint(id);
+        return call.items().application().hasConstraint(id);
     }
 
     int remove() throws CommandFailure, IOException, InterruptedException {
@@ -263,19 +265,19 @@ final class ItemCommands {
 
     /** At a standby site, nothing may begin to serve because it no longer follows the ticket. */
     void remove(Item item) throws CommandFailure, IOException, InterruptedException {
-        LocalItems items = it.items();
+        LocalItems items = call.items();
         SiteDatabase database =
                 item.kind() == Item.Kind.DATABASE ? items.databases().get(item.name()) : null;
         boolean isMirror =
                 item.kind() == Item.Kind.DIRECTORY && items.directories().containsKey(item.name());
         if (isMirror || (database != null && !active)) {
-            it.resources().run("resource", "delete", item.name() + "-clone");
+            call.resources().run("resource", "delete", item.name() + "-clone");
         } else if (item.kind() == Item.Kind.RESOURCE
                 && !active
                 && items.application().find(item.name()).isPresent()) {
-            it.resources().run("resource", "disable", item.name());
+            call.resources().run("resource", "disable", item.name());
         }
-        it.configure(known -> known.without(item), "removed " + item.label());
+        call.configure(known -> known.without(item), "removed " + item.label());
         if (database != null && active) {
             database.commit(new Change.SetRemoteServers(Map.of()));
             removeConstraint("site-order-" + item.name() + "-clone");
@@ -288,13 +290,13 @@ final class ItemCommands {
     private void removeConstraint(String id)
             throws CommandFailure, IOException, InterruptedException {
         if (hasConstraint(id)) {
-            it.resources().run("constraint", "remove", id);
+            call.resources().run("constraint", "remove", id);
         }
     }
 
     void removeCheck() throws CommandFailure, IOException, InterruptedException {
-        if (it.items().application().find(CHECK + "-clone").isPresent()) {
-            it.resources().run("resource", "delete", CHECK + "-clone");
+        if (call.items().application().find(CHECK + "-clone").isPresent()) {
+            call.resources().run("resource", "delete", CHECK + "-clone");
         }
     }
 }

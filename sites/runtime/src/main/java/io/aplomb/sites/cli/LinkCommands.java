@@ -42,47 +42,45 @@ final class LinkCommands {
 
     private LinkCommands() {}
 
-    static int link(SiteCall it, SiteTool.Enrolment enrolment)
-            throws CommandFailure, IOException, InterruptedException {
-        ClusterState _ = it.call().cluster().committedState();
-        if (it.store().find().isPresent()) {
+    static int link(SiteCall call) throws CommandFailure, IOException, InterruptedException {
+        ClusterState _ = call.tool().cluster().committedState();
+        if (call.store().find().isPresent()) {
             throw CommandFailure.because(
-                    "this cluster is already linked to " + it.pairing().peerName());
+                    "this cluster is already linked to " + call.pairing().peerName());
         }
-        Site local = it.sites().localSite();
+        Site local = call.sites().localSite();
         Link main;
-        try (EnrolChannel channel = enrolment.authenticate(it.operand(0), it.call())) {
+        try (EnrolChannel channel = call.enrolment().authenticate(call.operand(0), call.tool())) {
             main =
                     PlatformJson.read(
                             ForeignConnection.call(channel, Sites.LINK, local), Link.class);
         }
-        it.store()
+        call.store()
                 .create(
                         Pairing.create(
                                 new Link(main.identity(), false, local, main.local()),
                                 System.currentTimeMillis()));
-        it.await(SiteCall.CONTACT_LIMIT, "the first report", () -> isHeard(it));
-        return it.finish();
+        call.await(SiteCall.CONTACT_LIMIT, "the first report", () -> isHeard(call));
+        return call.finish();
     }
 
-    private static boolean isHeard(SiteCall it) {
+    private static boolean isHeard(SiteCall call) {
         try {
-            return !it.sites().status().peerStep().isEmpty();
+            return !call.sites().status().peerStep().isEmpty();
         } catch (IOException notStarted) {
             return false;
         }
     }
 
-    static int arbitrator(SiteCall it, SiteTool.Enrolment enrolment)
-            throws CommandFailure, IOException, InterruptedException {
-        Pairing site = it.pairing();
+    static int arbitrator(SiteCall call) throws CommandFailure, IOException, InterruptedException {
+        Pairing site = call.pairing();
         if (site.step() != Step.ACTIVE) {
             throw CommandFailure.because("run this at the active site, " + site.ticket().holder());
         }
-        Report peer = it.awaitReport("a report of " + site.peerName(), _ -> true);
-        boolean removes = it.operand(0).equals("none");
+        Report peer = call.awaitReport("a report of " + site.peerName(), _ -> true);
+        boolean removes = call.operand(0).equals("none");
         if (removes) {
-            it.configure(
+            call.configure(
                     known -> known.withArbitration(Optional.empty()), "the arbitrator was removed");
         } else if (site.configuration().arbitration().isPresent()
                 || site.ticket().lease().isPresent()) {
@@ -90,45 +88,43 @@ final class LinkCommands {
                     "there is an arbitrator already",
                     "  remove it first: aplomb site arbitrator none");
         } else {
-            Lease lease = lease(it, peer);
+            Lease lease = lease(call, peer);
             Arbitration wanted =
-                    new Arbitration(
-                            enrol(it, enrolment, site), lease, it.arguments().has("--automatic"));
-            it.configure(
+                    new Arbitration(enrol(call, site), lease, call.arguments().has("--automatic"));
+            call.configure(
                     known -> known.withArbitration(Optional.of(wanted)),
                     wanted.machine().name() + " is the arbitrator");
         }
         Report _ =
-                it.awaitReport(
+                call.awaitReport(
                         "the ticket's new terms",
                         theirs -> theirs.state().ticket().lease().isEmpty() == removes);
-        return it.finish();
+        return call.finish();
     }
 
     /** A server runs on for the daemon timeout if its daemon dies just before the lease expires. */
-    private static Lease lease(SiteCall it, Report peer) throws CommandFailure {
-        String seconds = it.arguments().value("--lease").orElse(Long.toString(DEFAULT_LEASE_S));
+    private static Lease lease(SiteCall call, Report peer) throws CommandFailure {
+        String seconds = call.arguments().value("--lease").orElse(Long.toString(DEFAULT_LEASE_S));
         if (!seconds.matches("\\d{1,5}") || Long.parseLong(seconds) < MIN_LEASE_S) {
             throw CommandFailure.because("--lease takes a number of seconds, from " + MIN_LEASE_S);
         }
         long daemonTimeoutMs =
                 Math.max(
                         peer.readiness().daemonTimeoutMs(),
-                        SafetySettings.of(it.node().state().cib()).settings().daemonTimeoutMs());
+                        SafetySettings.of(call.node().state().cib()).settings().daemonTimeoutMs());
         return new Lease(
                 Long.parseLong(seconds),
                 Math.ceilDiv(daemonTimeoutMs + LeaseClock.FIRST_RENEWAL_MS, 1000) + STOP_MARGIN_S);
     }
 
-    private static Machine enrol(SiteCall it, SiteTool.Enrolment enrolment, Pairing site)
-            throws CommandFailure, IOException {
-        try (EnrolChannel channel = enrolment.authenticate(it.operand(0), it.call())) {
+    private static Machine enrol(SiteCall call, Pairing site) throws CommandFailure, IOException {
+        try (EnrolChannel channel = call.enrolment().authenticate(call.operand(0), call.tool())) {
             Machine machine =
                     new Machine(
                             channel.host(),
                             channel.socket().getInetAddress().getHostAddress(),
                             channel.fingerprint());
-            if (it.node().state().membership().find(machine.name()).isPresent()
+            if (call.node().state().membership().find(machine.name()).isPresent()
                     || site.link().peer().has(machine.fingerprint())) {
                 throw CommandFailure.because(
                         machine.name()
@@ -139,10 +135,10 @@ final class LinkCommands {
         }
     }
 
-    static int set(SiteCall it) throws CommandFailure, IOException, InterruptedException {
-        Pairing site = it.pairing();
+    static int set(SiteCall call) throws CommandFailure, IOException, InterruptedException {
+        Pairing site = call.pairing();
         Map<String, String> options = new TreeMap<>();
-        for (String assignment : it.arguments().operands()) {
+        for (String assignment : call.arguments().operands()) {
             String[] parts = assignment.split("=", 2);
             if (parts.length < 2) {
                 throw CommandFailure.because(
@@ -154,9 +150,9 @@ final class LinkCommands {
         Configuration changed = site.configuration().withOptions(options);
         requireNone(EntryPoint.problem(changed));
         if (!changed.text(SiteOption.DNS_SECRET).isEmpty()) {
-            String _ = it.sites().member().secrets().value(changed.text(SiteOption.DNS_SECRET));
+            String _ = call.sites().member().secrets().value(changed.text(SiteOption.DNS_SECRET));
         }
-        it.configure(
+        call.configure(
                 known -> known.withOptions(options), "set " + String.join(", ", options.keySet()));
         return 0;
     }
@@ -178,20 +174,20 @@ final class LinkCommands {
     }
 
     /** With a lease, the other site would take the silence for a loss, or lose its renewals. */
-    static int unlink(SiteCall it) throws CommandFailure, IOException, InterruptedException {
-        Pairing site = it.pairing();
+    static int unlink(SiteCall call) throws CommandFailure, IOException, InterruptedException {
+        Pairing site = call.pairing();
         if (site.ticket().lease().isPresent()) {
             throw CommandFailure.because(
                     "the ticket is a lease",
                     "  at the active site, first run: aplomb site arbitrator none");
         }
-        ItemCommands items = new ItemCommands(it);
+        ItemCommands items = new ItemCommands(call);
         for (Item each : site.configuration().items().reversed()) {
             items.remove(each);
         }
         items.removeCheck();
-        it.store().delete();
-        it.progress(
+        call.store().delete();
+        call.progress(
                 "No data was deleted. Run this at %s too, if it still exists."
                         .formatted(site.peerName()));
         return 0;

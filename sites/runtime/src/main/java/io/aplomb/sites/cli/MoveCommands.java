@@ -50,14 +50,14 @@ final class MoveCommands {
 
     private MoveCommands() {}
 
-    static int failback(SiteCall it) throws CommandFailure, IOException, InterruptedException {
-        Pairing site = it.pairing();
-        return move(it, site, site.link().main() ? site.name() : site.peerName());
+    static int failback(SiteCall call) throws CommandFailure, IOException, InterruptedException {
+        Pairing site = call.pairing();
+        return move(call, site, site.link().main() ? site.name() : site.peerName());
     }
 
-    static int switchover(SiteCall it) throws CommandFailure, IOException, InterruptedException {
-        Pairing site = it.pairing();
-        Optional<String> destination = it.arguments().value("--to");
+    static int switchover(SiteCall call) throws CommandFailure, IOException, InterruptedException {
+        Pairing site = call.pairing();
+        Optional<String> destination = call.arguments().value("--to");
         if (destination.isEmpty()) {
             throw CommandFailure.because(
                     "name the site that is to be active; %s has the ticket now"
@@ -71,77 +71,79 @@ final class MoveCommands {
                     "there is no site '%s'".formatted(destination.get()),
                     "  " + Suggestions.advice(destination.get(), names));
         }
-        return move(it, site, destination.get());
+        return move(call, site, destination.get());
     }
 
     /** Only the site that is not the destination is ever asked to hand over. */
-    private static int move(SiteCall it, Pairing site, String destination)
+    private static int move(SiteCall call, Pairing site, String destination)
             throws CommandFailure, IOException, InterruptedException {
         if (site.ticket().holder().equals(destination)) {
-            return awaitHolder(it, site);
+            return awaitHolder(call, site);
         }
-        requireReady(it, site);
-        catchUp(it, site);
-        it.progress("switching over to " + destination);
+        requireReady(call, site);
+        catchUp(call, site);
+        call.progress("switching over to " + destination);
         long attempt =
                 site.step().holdsTicket()
-                        ? it.sites().handOver(true)
-                        : it.sites().member().callPeer(Sites.HAND_OVER, true, Long.class);
-        return awaitHandOver(it, site, attempt);
+                        ? call.sites().handOver(true)
+                        : call.sites().member().callPeer(Sites.HAND_OVER, true, Long.class);
+        return awaitHandOver(call, site, attempt);
     }
 
     /** Changes nothing, and waits until the site that has the ticket serves. */
-    private static int awaitHolder(SiteCall it, Pairing site)
+    private static int awaitHolder(SiteCall call, Pairing site)
             throws CommandFailure, IOException, InterruptedException {
         String holder = site.ticket().holder();
-        it.progress(holder + " has the ticket already");
-        it.await(
+        call.progress(holder + " has the ticket already");
+        call.await(
                 START_LIMIT,
                 "the application",
                 () -> {
-                    if (hasBegun(it, site)) {
+                    if (hasBegun(call, site)) {
                         throw CommandFailure.because(
                                 "another move takes the ticket from " + holder,
                                 "  wait for its end; see: aplomb site status");
                     }
                     Optional<Step> step =
-                            holder(it, it.store().pairing()).map(each -> each.progress().step());
+                            holder(call, call.store().pairing())
+                                    .map(each -> each.progress().step());
                     if (step.equals(Optional.of(Step.SUSPENDED))
                             || (step.isEmpty()
-                                    && it.sites().member().silentMs() >= READY_LIMIT.toMillis())) {
+                                    && call.sites().member().silentMs()
+                                            >= READY_LIMIT.toMillis())) {
                         throw CommandFailure.because(
                                 holder + (step.isEmpty() ? " does not answer" : " is suspended"),
                                 "  see: aplomb site status");
                     }
                     return step.equals(Optional.of(Step.ACTIVE));
                 });
-        return it.finish();
+        return call.finish();
     }
 
     /** Returns whether the holder of an earlier state is handing over, or has done so. */
-    private static boolean hasBegun(SiteCall it, Pairing before)
+    private static boolean hasBegun(SiteCall call, Pairing before)
             throws CommandFailure, IOException {
-        Pairing now = it.store().pairing();
+        Pairing now = call.store().pairing();
         return !now.ticket().holder().equals(before.ticket().holder())
-                || holder(it, now)
+                || holder(call, now)
                         .filter(each -> each.progress().step().isHandingOver())
                         .isPresent();
     }
 
     /** Whatever is copied now does not prolong the outage. */
-    private static void catchUp(SiteCall it, Pairing site)
+    private static void catchUp(SiteCall call, Pairing site)
             throws CommandFailure, IOException, InterruptedException {
         try {
-            it.await(
+            call.await(
                     CATCH_UP_LIMIT,
                     "the directories to catch up",
                     () ->
-                            hasBegun(it, site)
+                            hasBegun(call, site)
                                     || (site.step().holdsTicket()
-                                            ? it.sites()
+                                            ? call.sites()
                                                     .member()
                                                     .callPeer(Sites.CATCH_UP, "", Boolean.class)
-                                            : it.sites().catchUp()));
+                                            : call.sites().catchUp()));
         } catch (CommandFailure late) {
             throw CommandFailure.because(
                     "nothing was changed: the directories have not caught up within %d minutes"
@@ -150,15 +152,15 @@ final class MoveCommands {
     }
 
     /** Stops nothing unless the other site can be expected to catch up. */
-    private static void requireReady(SiteCall it, Pairing site)
+    private static void requireReady(SiteCall call, Pairing site)
             throws CommandFailure, IOException, InterruptedException {
         try {
-            it.await(
+            call.await(
                     READY_LIMIT,
                     "the copies",
-                    () -> hasBegun(it, site) || obstacles(it, site).isEmpty());
+                    () -> hasBegun(call, site) || obstacles(call, site).isEmpty());
         } catch (CommandFailure notReady) {
-            List<String> obstacles = obstacles(it, site);
+            List<String> obstacles = obstacles(call, site);
             if (!obstacles.isEmpty()) {
                 throw CommandFailure.because(
                         "nothing was changed: " + String.join("; ", obstacles),
@@ -167,14 +169,14 @@ final class MoveCommands {
         }
     }
 
-    private static List<String> obstacles(SiteCall it, Pairing site) throws IOException {
-        SiteStatus status = it.sites().status();
+    private static List<String> obstacles(SiteCall call, Pairing site) throws IOException {
+        SiteStatus status = call.sites().status();
         List<String> obstacles = new ArrayList<>();
-        Optional<Report> peer = it.sites().member().recentReport();
+        Optional<Report> peer = call.sites().member().recentReport();
         if (peer.isEmpty()) {
             return List.of(site.peerName() + " does not answer");
         }
-        obstacles.addAll(it.sites().member().differences(site, peer.get()));
+        obstacles.addAll(call.sites().member().differences(site, peer.get()));
         List<Item> items =
                 site.step().holdsTicket() ? site.configuration().items() : peer.get().items();
         for (Item item :
@@ -197,18 +199,18 @@ final class MoveCommands {
         return obstacles;
     }
 
-    private static int awaitHandOver(SiteCall it, Pairing before, long attempt)
+    private static int awaitHandOver(SiteCall call, Pairing before, long attempt)
             throws CommandFailure, IOException, InterruptedException {
         AtomicBoolean begun = new AtomicBoolean(before.step().holdsTicket());
         Duration limit =
                 START_LIMIT.plusMillis(
                         before.configuration().millis(SiteOption.SWITCHOVER_TIMEOUT));
-        it.await(
+        call.await(
                 limit,
                 "the switchover",
                 () -> {
-                    Pairing now = it.store().pairing();
-                    Optional<Situation.Peer> holder = holder(it, now);
+                    Pairing now = call.store().pairing();
+                    Optional<Situation.Peer> holder = holder(call, now);
                     if (holder.isEmpty() || now.ticket().epoch() > before.ticket().epoch()) {
                         return holder.filter(each -> each.progress().step() == Step.ACTIVE)
                                 .isPresent();
@@ -225,21 +227,22 @@ final class MoveCommands {
                     return false;
                 });
         try {
-            it.await(
+            call.await(
                     READY_LIMIT,
                     "the copies in the new direction",
-                    () -> obstacles(it, it.store().pairing()).isEmpty());
+                    () -> obstacles(call, call.store().pairing()).isEmpty());
         } catch (CommandFailure late) {
-            it.progress("Warning: the move is complete, but the standby site does not follow yet");
+            call.progress(
+                    "Warning: the move is complete, but the standby site does not follow yet");
         }
-        return it.finish();
+        return call.finish();
     }
 
     /** Returns the state of the site that has the ticket, if that knows of it. */
-    private static Optional<Situation.Peer> holder(SiteCall it, Pairing site) throws IOException {
+    private static Optional<Situation.Peer> holder(SiteCall call, Pairing site) throws IOException {
         return site.step().holdsTicket()
                 ? Optional.of(Situation.Peer.of(site))
-                : it.sites()
+                : call.sites()
                         .member()
                         .recentReport()
                         .map(Report::state)
@@ -259,36 +262,36 @@ final class MoveCommands {
                 : "; see at %s: aplomb site history".formatted(site.peerName());
     }
 
-    static int failover(SiteCall it) throws CommandFailure, IOException, InterruptedException {
-        Pairing site = it.pairing();
-        Optional<String> off = it.arguments().value("--confirm-off");
+    static int failover(SiteCall call) throws CommandFailure, IOException, InterruptedException {
+        Pairing site = call.pairing();
+        Optional<String> off = call.arguments().value("--confirm-off");
         if (off.isPresent() && !off.get().equals(site.peerName())) {
             throw CommandFailure.because(
                     "the other site is named '%s'".formatted(site.peerName()),
                     "  run this at the site that is to take over");
         }
         if (site.step().mayWrite()) {
-            return awaitHolder(it, site);
+            return awaitHolder(call, site);
         }
         if (!site.step().holdsTicket()) {
-            showLoss(it, site);
+            showLoss(call, site);
         }
-        if (!site.step().holdsTicket() && answers(it.sites().member())) {
+        if (!site.step().holdsTicket() && answers(call.sites().member())) {
             requireForce(
-                    it,
+                    call,
                     "%s answers; this loses nothing: aplomb site switchover --to %s"
                             .formatted(site.peerName(), site.name()));
-            it.progress("taking over from " + site.peerName());
+            call.progress("taking over from " + site.peerName());
             return awaitHandOver(
-                    it, site, it.sites().member().callPeer(Sites.HAND_OVER, false, Long.class));
+                    call, site, call.sites().member().callPeer(Sites.HAND_OVER, false, Long.class));
         }
         if (off.isEmpty() && site.ticket().lease().isPresent() && !site.step().holdsTicket()) {
-            claim(it, site);
+            claim(call, site);
         } else {
-            confirmOff(it, site, off);
-            it.progress("taking over from " + site.peerName());
+            confirmOff(call, site, off);
+            call.progress("taking over from " + site.peerName());
             Pairing _ =
-                    it.store()
+                    call.store()
                             .commit(
                                     known ->
                                             Requests.force(
@@ -296,8 +299,9 @@ final class MoveCommands {
                                                     site.ticket().epoch(),
                                                     System.currentTimeMillis()));
         }
-        it.await(START_LIMIT, "the application", () -> it.store().pairing().step() == Step.ACTIVE);
-        return it.finish();
+        call.await(
+                START_LIMIT, "the application", () -> call.store().pairing().step() == Step.ACTIVE);
+        return call.finish();
     }
 
     /** The last report may be from just before the loss, so this waits a moment for the next. */
@@ -312,14 +316,16 @@ final class MoveCommands {
         return false;
     }
 
-    private static void showLoss(SiteCall it, Pairing site) throws CommandFailure, IOException {
+    private static void showLoss(SiteCall call, Pairing site) throws CommandFailure, IOException {
         Instant now = Instant.now();
-        long silentMs = it.sites().member().silentMs();
-        it.progress("%s was last heard %d s ago.".formatted(site.peerName(), silentMs / 1000));
+        long silentMs = call.sites().member().silentMs();
+        call.progress("%s was last heard %d s ago.".formatted(site.peerName(), silentMs / 1000));
         List<SiteCopy> data =
-                it.sites().member().measureNow(site).stream().filter(SiteStatuses::isData).toList();
+                call.sites().member().measureNow(site).stream()
+                        .filter(SiteStatuses::isData)
+                        .toList();
         for (SiteCopy each : data) {
-            it.progress(
+            call.progress(
                     each.lagMs() < 0
                             ? "The copy of %s %s is of unknown age, or incomplete. %s"
                                     .formatted(each.kind(), each.name(), each.problem())
@@ -333,38 +339,38 @@ final class MoveCommands {
                                             each.lagText()));
         }
         if (data.size() > 1) {
-            it.progress(
+            call.progress(
                     "The copies end at different times, so a row may refer to a file that has not arrived.");
         }
-        it.progress("When %s returns, what only it has is set aside.".formatted(site.peerName()));
+        call.progress("When %s returns, what only it has is set aside.".formatted(site.peerName()));
         if (data.stream().anyMatch(each -> each.lagMs() < 0)
-                && !it.arguments().has("--allow-incomplete")) {
+                && !call.arguments().has("--allow-incomplete")) {
             throw CommandFailure.because(
                     "nothing was changed, because a copy may be unusable",
                     "  to take over all the same, add: --allow-incomplete");
         }
     }
 
-    private static void requireForce(SiteCall it, String advice) throws CommandFailure {
-        if (!it.arguments().has("--force")) {
+    private static void requireForce(SiteCall call, String advice) throws CommandFailure {
+        if (!call.arguments().has("--force")) {
             throw CommandFailure.because(
                     "nothing was changed", "  " + advice, "  to accept the loss, add: --force");
         }
     }
 
-    private static void claim(SiteCall it, Pairing site)
+    private static void claim(SiteCall call, Pairing site)
             throws CommandFailure, IOException, InterruptedException {
         long waitMs = site.ticket().lease().orElseThrow().takeoverMs();
         requireForce(
-                it,
+                call,
                 "the takeover waits %d s for the end of the lease, unless you add: --confirm-off %s"
                         .formatted(waitMs / 1000, site.peerName()));
-        Pairing _ = it.store().commit(Requests::claim);
-        it.await(
+        Pairing _ = call.store().commit(Requests::claim);
+        call.await(
                 START_LIMIT.plusMillis(waitMs),
                 "the end of the lease",
                 () -> {
-                    Step step = it.store().pairing().step();
+                    Step step = call.store().pairing().step();
                     if (step == Step.STANDBY) {
                         throw CommandFailure.because(
                                 site.peerName()
@@ -374,13 +380,13 @@ final class MoveCommands {
                 });
     }
 
-    private static void confirmOff(SiteCall it, Pairing site, Optional<String> given)
+    private static void confirmOff(SiteCall call, Pairing site, Optional<String> given)
             throws CommandFailure, IOException {
         String peer = site.peerName();
         Optional<String> answer =
                 given.isPresent()
                         ? given
-                        : it.call()
+                        : call.tool()
                                 .caller()
                                 .ask(
                                         "If %s is running, both sites will accept writes. Type its name to confirm that it is off: "

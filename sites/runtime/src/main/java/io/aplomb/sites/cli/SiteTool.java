@@ -6,16 +6,72 @@ import io.aplomb.cluster.cli.Subcommands;
 import io.aplomb.cluster.cli.Tool;
 import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.cluster.join.EnrolChannel;
-import io.aplomb.databases.cli.StandbySetup;
+import io.aplomb.sites.model.SiteOption;
 import io.aplomb.sites.node.Sites;
-import java.io.IOException;
 
 /** The command {@code aplomb site}. Thread-safe. */
 public final class SiteTool implements Tool {
+    private static final Subcommands<SiteCall> COMMANDS =
+            new Subcommands<SiteCall>("site")
+                    .add(
+                            "link ADDRESS",
+                            "make this cluster the recovery site of the one at ADDRESS",
+                            LinkCommands::link)
+                    .add(
+                            "add database NAME [--nodes A,B] [--overwrite NODE:DIRECTORY] [--data-directory PATH]\n[--program-directory PATH] [--configuration-file PATH]",
+                            "",
+                            call -> new ItemCommands(call).add())
+                    .or("add directory NAME NODE[,NODE...]:DIRECTORY [--overwrite END]", "")
+                    .or(
+                            "add file|secret|resource NAME",
+                            "make it follow the ticket; first at the active site, then at the other")
+                    .add(
+                            "remove KIND NAME",
+                            "undo that at this site; no data is deleted",
+                            call -> new ItemCommands(call).remove())
+                    .add(
+                            "set OPTION=VALUE...",
+                            "change the options of this site",
+                            LinkCommands::set)
+                    .add(
+                            "arbitrator ADDRESS|none [--lease SECONDS] [--automatic]",
+                            "make the ticket a lease from a machine in a third place",
+                            LinkCommands::arbitrator)
+                    .add(
+                            "status [--metrics]",
+                            "show the ticket, each lag and any problem",
+                            StatusCommands::status)
+                    .add("history", "list the events", StatusCommands::history)
+                    .add(
+                            "acknowledge",
+                            "end the report that both sites have accepted writes",
+                            StatusCommands::acknowledge)
+                    .add(
+                            "switchover --to SITE",
+                            "move everything to that site, without loss",
+                            MoveCommands::switchover)
+                    .add(
+                            "failback",
+                            "move everything back to the main site, without loss",
+                            MoveCommands::failback)
+                    .add(
+                            "failover [--force] [--confirm-off SITE] [--allow-incomplete]",
+                            "take over at this site; shows the loss first",
+                            MoveCommands::failover)
+                    .add(
+                            "drill [--keep] [--end]",
+                            "start the application on copies, and report RPO and RTO",
+                            call -> new Drill(call).run())
+                    .add(
+                            "unlink",
+                            "remove all items, and forget the other site",
+                            LinkCommands::unlink)
+                    .settings("Options of set:", SiteOption.values(), SiteOption::label);
+
+    private final Enrolment enrolment;
 
     private final Sites sites;
     private final Tool pcs;
-    private final Subcommands subcommands = new Subcommands("site");
 
     /** The source of a connection to a machine that knows this one only by a token. */
     public interface Enrolment {
@@ -27,10 +83,6 @@ public final class SiteTool implements Tool {
         EnrolChannel authenticate(String address, ToolCall call) throws CommandFailure;
     }
 
-    private interface Body {
-        int run(SiteCall call) throws CommandFailure, IOException, InterruptedException;
-    }
-
     /**
      * Creates the command.
      *
@@ -39,38 +91,19 @@ public final class SiteTool implements Tool {
     public SiteTool(Sites sites, Enrolment enrolment, Tool pcs) {
         this.sites = sites;
         this.pcs = pcs;
-        add("link ADDRESS", it -> LinkCommands.link(it, enrolment));
-        add(
-                "arbitrator ADDRESS [--lease SECONDS] [--automatic]",
-                it -> LinkCommands.arbitrator(it, enrolment));
-        add("set OPTION=VALUE...", LinkCommands::set);
-        add("unlink", LinkCommands::unlink);
-        add("add KIND NAME [END] " + StandbySetup.SYNOPSIS, it -> new ItemCommands(it).add());
-        add("remove KIND NAME", it -> new ItemCommands(it).remove());
-        add("status [--metrics]", StatusCommands::status);
-        add("history", StatusCommands::history);
-        add("acknowledge", StatusCommands::acknowledge);
-        add("switchover [--to SITE]", MoveCommands::switchover);
-        add("failback", MoveCommands::failback);
-        add("failover [--force] [--confirm-off SITE] [--allow-incomplete]", MoveCommands::failover);
-        add("drill [--keep] [--end]", it -> new Drill(it).run());
+        this.enrolment = enrolment;
     }
 
-    private void add(String synopsis, Body body) {
-        var _ =
-                subcommands.add(
-                        synopsis,
-                        (call, arguments) ->
-                                body.run(
-                                        new SiteCall(
-                                                call,
-                                                arguments,
-                                                sites,
-                                                new ResourceSetup(call, pcs))));
+    /** Returns the usage message. */
+    public static String usage() {
+        return COMMANDS.usage();
     }
 
     @Override
     public int run(ToolCall call) throws CommandFailure, InterruptedException {
-        return SiteUsage.print(call.arguments(), call.caller().out()) ? 0 : subcommands.run(call);
+        return COMMANDS.run(
+                call,
+                arguments ->
+                        new SiteCall(new ResourceSetup(call, pcs), arguments, sites, enrolment));
     }
 }

@@ -19,13 +19,13 @@ final class StatusCommands {
 
     private StatusCommands() {}
 
-    static int status(SiteCall it) throws CommandFailure, IOException, InterruptedException {
-        Pairing _ = it.pairing();
-        if (it.arguments().has("--metrics")) {
-            it.call().print(metrics(it.sites().status()));
+    static int status(SiteCall call) throws CommandFailure, IOException, InterruptedException {
+        Pairing _ = call.pairing();
+        if (call.arguments().has("--metrics")) {
+            call.tool().print(metrics(call.sites().status()));
             return 0;
         }
-        return it.finish();
+        return call.finish();
     }
 
     static String text(SiteStatus status) {
@@ -86,8 +86,8 @@ final class StatusCommands {
         return page.text();
     }
 
-    static int history(SiteCall it) throws CommandFailure, IOException, InterruptedException {
-        List<SiteEvent> history = it.pairing().history();
+    static int history(SiteCall call) throws CommandFailure, IOException, InterruptedException {
+        List<SiteEvent> history = call.pairing().history();
         List<List<String>> rows =
                 history.stream()
                         .map(
@@ -97,19 +97,19 @@ final class StatusCommands {
                                                 each.kind().label(),
                                                 each.text()))
                         .toList();
-        return it.print(history.toArray(SiteEvent[]::new), TextTable.of(rows));
+        return call.print(history.toArray(SiteEvent[]::new), TextTable.of(rows));
     }
 
-    static int acknowledge(SiteCall it) throws CommandFailure, IOException, InterruptedException {
-        if (it.pairing().writes().unacknowledged().isEmpty()) {
-            it.progress("There is nothing to acknowledge.");
+    static int acknowledge(SiteCall call) throws CommandFailure, IOException, InterruptedException {
+        if (call.pairing().writes().unacknowledged().isEmpty()) {
+            call.progress("There is nothing to acknowledge.");
         }
         Pairing _ =
-                it.store()
+                call.store()
                         .commit(
                                 known ->
                                         Divergences.acknowledged(
                                                 known, System.currentTimeMillis()));
-        return it.finish();
+        return call.finish();
     }
 }

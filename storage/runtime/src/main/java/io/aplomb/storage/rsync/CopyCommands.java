@@ -20,33 +20,33 @@ final class CopyCommands {
 
     private CopyCommands() {}
 
-    static int verify(MirrorCall it) throws CommandFailure, IOException, InterruptedException {
-        MirrorStore store = it.store();
+    static int verify(MirrorCall call) throws CommandFailure, IOException, InterruptedException {
+        MirrorStore store = call.store();
         Mirror before = store.mirror();
         String receiver = store.view().receiver().orElse("");
         if (receiver.isEmpty() || !(before.phase() instanceof MirrorPhase.Following)) {
             throw CommandFailure.because(
                     "the mirror is not following; see: aplomb mirror status " + store.name());
         }
-        long startMs = it.peers().verify(receiver, store.name(), 0);
+        long startMs = call.peers().verify(receiver, store.name(), 0);
         // The request is repeated, because the receiver forgets it when it starts again.
-        it.await(
+        call.await(
                 store,
                 () ->
-                        it.peers().status(receiver, store.name()).verifiedMs()
-                                >= it.peers().verify(receiver, store.name(), startMs));
+                        call.peers().status(receiver, store.name()).verifiedMs()
+                                >= call.peers().verify(receiver, store.name(), startMs));
         Optional<MirrorEvent> repair =
-                MirrorCall.eventSince(before, it.store().mirror(), MirrorEvent.Kind.REPAIRED);
-        it.call().warn(List.of(repair.map(MirrorEvent::text).orElse("the contents are equal")));
-        return it.finish(store);
+                MirrorCall.eventSince(before, call.store().mirror(), MirrorEvent.Kind.REPAIRED);
+        call.progress(repair.map(MirrorEvent::text).orElse("the contents are equal"));
+        return call.finish(store);
     }
 
-    static int resume(MirrorCall it) throws CommandFailure, IOException, InterruptedException {
-        MirrorStore store = it.store();
+    static int resume(MirrorCall call) throws CommandFailure, IOException, InterruptedException {
+        MirrorStore store = call.store();
         long startNs = System.nanoTime();
-        Mirror _ = store.commit(new MirrorChange.Resume(it.number("--allow-deletions", 0)));
-        it.await(store, () -> isHeld(store) || hasRunSince(it, store, startNs));
-        int _ = it.finish(store);
+        Mirror _ = store.commit(new MirrorChange.Resume(call.number("--allow-deletions", 0)));
+        call.await(store, () -> isHeld(store) || hasRunSince(call, store, startNs));
+        int _ = call.finish(store);
         return isHeld(store) ? 1 : 0;
     }
 
@@ -54,23 +54,23 @@ final class CopyCommands {
         return store.mirror().phase() instanceof MirrorPhase.Held;
     }
 
-    private static boolean hasRunSince(MirrorCall it, MirrorStore store, long startNs)
+    private static boolean hasRunSince(MirrorCall call, MirrorStore store, long startNs)
             throws IOException {
         long elapsedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
         Optional<String> receiver = store.view().receiver();
         long lagMs =
-                receiver.isEmpty() ? -1 : it.peers().status(receiver.get(), store.name()).lagMs();
+                receiver.isEmpty() ? -1 : call.peers().status(receiver.get(), store.name()).lagMs();
         return lagMs >= 0 && lagMs <= elapsedMs;
     }
 
     /** Returns the node that {@code --to} names. Without it, a repeated move would go back. */
-    private static String destination(MirrorCall it, Mirror mirror, String command)
+    private static String destination(MirrorCall call, Mirror mirror, String command)
             throws CommandFailure {
         if (mirror.remote().isPresent()) {
             throw CommandFailure.because(
                     "the direction follows the active site; use: aplomb site " + command);
         }
-        Optional<String> node = it.arguments().value("--to");
+        Optional<String> node = call.arguments().value("--to");
         if (node.isEmpty()) {
             throw CommandFailure.because(
                     "name a node of the end that is to be the source",
@@ -86,25 +86,26 @@ final class CopyCommands {
     }
 
     /** Ends a move whose destination is the source. */
-    private static int finishUnchanged(MirrorCall it, MirrorStore store, Mirror mirror)
+    private static int finishUnchanged(MirrorCall call, MirrorStore store, Mirror mirror)
             throws CommandFailure, IOException, InterruptedException {
         if (mirror.isReversing()) {
             throw CommandFailure.because(
                     "a move to %s is under way".formatted(mirror.target().label()),
                     "  wait for its end; see: aplomb mirror status " + mirror.name());
         }
-        it.call().warn(List.of(mirror.source().label() + " is the source already"));
-        return finishReversal(it, store);
+        call.progress(mirror.source().label() + " is the source already");
+        return finishReversal(call, store);
     }
 
-    static int switchover(MirrorCall it) throws CommandFailure, IOException, InterruptedException {
-        MirrorStore store = it.store();
+    static int switchover(MirrorCall call)
+            throws CommandFailure, IOException, InterruptedException {
+        MirrorStore store = call.store();
         Mirror before = store.mirror();
-        String node = destination(it, before, "switchover");
+        String node = destination(call, before, "switchover");
         if (before.source().nodes().contains(node)) {
-            return finishUnchanged(it, store, before);
+            return finishUnchanged(call, store, before);
         }
-        List<String> problems = MirrorStatuses.collect(store, it.peers()).problems();
+        List<String> problems = MirrorStatuses.collect(store, call.peers()).problems();
         if (!problems.isEmpty() && !before.isReversing()) {
             throw CommandFailure.because(
                     String.join("; ", problems),
@@ -112,10 +113,10 @@ final class CopyCommands {
                             .formatted(store.name(), node));
         }
         long startNs = System.nanoTime();
-        long timeoutS = it.number("--timeout", SWITCHOVER_TIMEOUT_S);
+        long timeoutS = call.number("--timeout", SWITCHOVER_TIMEOUT_S);
         Mirror started = store.commit(new MirrorChange.Switchover(node, timeoutS));
-        it.call().warn(List.of("switching over to " + before.target().label()));
-        it.await(store, () -> !store.mirror().isReversing());
+        call.progress("switching over to " + before.target().label());
+        call.await(store, () -> !store.mirror().isReversing());
         Optional<MirrorEvent> cancelled =
                 MirrorCall.eventSince(
                         started, store.mirror(), MirrorEvent.Kind.SWITCHOVER_CANCELLED);
@@ -123,20 +124,20 @@ final class CopyCommands {
             throw CommandFailure.because("the switchover was cancelled: " + cancelled.get().text());
         }
         // The first run in the new direction makes the lag known, and allows another switchover.
-        it.await(store, () -> hasRunSince(it, store, startNs));
-        return finishReversal(it, store);
+        call.await(store, () -> hasRunSince(call, store, startNs));
+        return finishReversal(call, store);
     }
 
-    static int failover(MirrorCall it) throws CommandFailure, IOException, InterruptedException {
-        MirrorStore store = it.store();
+    static int failover(MirrorCall call) throws CommandFailure, IOException, InterruptedException {
+        MirrorStore store = call.store();
         MirrorStore.View view = store.view();
         Mirror mirror = view.mirror();
-        String node = destination(it, mirror, "failover");
+        String node = destination(call, mirror, "failover");
         if (mirror.source().nodes().contains(node)) {
-            return finishUnchanged(it, store, mirror);
+            return finishUnchanged(call, store, mirror);
         }
-        String loss = loss(it, view);
-        if (!it.arguments().has("--force")) {
+        String loss = loss(call, view);
+        if (!call.arguments().has("--force")) {
             boolean sourceUp =
                     mirror.source().nodes().stream().anyMatch(view.sessions()::containsKey);
             throw CommandFailure.because(
@@ -147,20 +148,20 @@ final class CopyCommands {
                             : "  when the source returns, the files that only it has are set aside",
                     "  to go on, add: --force");
         }
-        it.call().warn(List.of(loss));
+        call.progress(loss);
         Mirror _ = store.commit(new MirrorChange.Failover(mirror.epoch()));
-        it.await(store, () -> !store.mirror().isReversing());
-        return finishReversal(it, store);
+        call.await(store, () -> !store.mirror().isReversing());
+        return finishReversal(call, store);
     }
 
     /** Says what the target lacks. Fails if no node has a usable target. */
-    private static String loss(MirrorCall it, MirrorStore.View view) throws CommandFailure {
+    private static String loss(MirrorCall call, MirrorStore.View view) throws CommandFailure {
         End target = view.mirror().target();
         String problem = "it is offline";
         for (String node : target.nodes().stream().filter(view.sessions()::containsKey).toList()) {
             try {
-                long lagMs = it.peers().status(node, view.mirror().name()).lagMs();
-                Mark mark = it.peers().inspect(node, target).mark();
+                long lagMs = call.peers().status(node, view.mirror().name()).lagMs();
+                Mark mark = call.peers().inspect(node, target).mark();
                 if (mark != null && mark.problem(view.mirror(), target).isEmpty()) {
                     return lagMs < 0
                             ? "%s has received no complete copy in epoch %d"
@@ -181,14 +182,14 @@ final class CopyCommands {
     }
 
     /** Returns once the new source can be written to on its online nodes. */
-    private static int finishReversal(MirrorCall it, MirrorStore store)
+    private static int finishReversal(MirrorCall call, MirrorStore store)
             throws CommandFailure, IOException, InterruptedException {
         MirrorStore.View view = store.view();
         for (String node : view.mirror().source().nodes()) {
             if (view.sessions().containsKey(node)) {
-                it.await(store, () -> !it.peers().isProtected(node, store.name()));
+                call.await(store, () -> !call.peers().isProtected(node, store.name()));
             }
         }
-        return it.finish(store);
+        return call.finish(store);
     }
 }

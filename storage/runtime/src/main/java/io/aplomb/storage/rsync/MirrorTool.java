@@ -6,20 +6,53 @@ import io.aplomb.cluster.cli.Subcommands;
 import io.aplomb.cluster.cli.Tool;
 import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.storage.mirror.MirrorOption;
-import java.io.IOException;
-import java.util.Arrays;
-import java.util.stream.Collectors;
 
 /** The command {@code aplomb mirror}. Thread-safe. */
 public final class MirrorTool implements Tool {
+    private static final Subcommands<MirrorCall> COMMANDS =
+            new Subcommands<MirrorCall>("mirror")
+                    .add(
+                            "create NAME SOURCE TARGET [--overwrite TARGET] [OPTION...]",
+                            "copy a directory continuously; each is NODE[,NODE...]:DIRECTORY",
+                            SetupCommands::create)
+                    .add(
+                            "status [NAME] [--metrics]",
+                            "show the direction, the lag and any problem",
+                            ReportCommands::status)
+                    .add("history NAME", "list the events", ReportCommands::history)
+                    .add(
+                            "kept NAME [TEXT]",
+                            "list the files that were deleted, overwritten or set aside",
+                            ReportCommands::kept)
+                    .add(
+                            "verify NAME",
+                            "compare all contents now, and repair the copy",
+                            CopyCommands::verify)
+                    .add(
+                            "resume NAME [--allow-deletions N]",
+                            "go on after a mass deletion",
+                            CopyCommands::resume)
+                    .add(
+                            "switchover NAME --to NODE [--timeout SECONDS]",
+                            "make the source read-only, copy the rest, reverse the direction",
+                            CopyCommands::switchover)
+                    .add(
+                            "failover NAME --to NODE [--force]",
+                            "reverse the direction without the source; shows the loss first",
+                            CopyCommands::failover)
+                    .add(
+                            "mark NAME END [--overwrite END]",
+                            "accept a directory whose disk was replaced",
+                            SetupCommands::mark)
+                    .add("set NAME OPTION=VALUE...", "change an option", SetupCommands::set)
+                    .add("remove NAME", "stop copying; no file is deleted", SetupCommands::remove)
+                    .settings(
+                            "Options of create:",
+                            MirrorOption.values(),
+                            each -> "--" + each.label());
 
     private final MirrorClient peers;
     private final Tool pcs;
-    private final Subcommands subcommands = new Subcommands("mirror");
-
-    private interface Body {
-        int run(MirrorCall call) throws CommandFailure, IOException, InterruptedException;
-    }
 
     /**
      * Creates the command.
@@ -29,38 +62,16 @@ public final class MirrorTool implements Tool {
     public MirrorTool(MirrorClient peers, Tool pcs) {
         this.peers = peers;
         this.pcs = pcs;
-        String options =
-                Arrays.stream(MirrorOption.values())
-                        .map(each -> " [--%s VALUE]".formatted(each.label()))
-                        .collect(Collectors.joining());
-        add("create NAME SOURCE TARGET [--overwrite TARGET]" + options, SetupCommands::create);
-        add("mark NAME END [--overwrite END]", SetupCommands::mark);
-        add("set NAME OPTION=VALUE...", SetupCommands::set);
-        add("remove NAME", SetupCommands::remove);
-        add("status [NAME] [--metrics]", ReportCommands::status);
-        add("history NAME", ReportCommands::history);
-        add("kept NAME [TEXT]", ReportCommands::kept);
-        add("verify NAME", CopyCommands::verify);
-        add("resume NAME [--allow-deletions N]", CopyCommands::resume);
-        add("switchover NAME --to NODE [--timeout SECONDS]", CopyCommands::switchover);
-        add("failover NAME --to NODE [--force]", CopyCommands::failover);
     }
 
-    private void add(String synopsis, Body body) {
-        var _ =
-                subcommands.add(
-                        synopsis,
-                        (call, arguments) ->
-                                body.run(
-                                        new MirrorCall(
-                                                call,
-                                                arguments,
-                                                peers,
-                                                new ResourceSetup(call, pcs))));
+    /** Returns the usage message. */
+    public static String usage() {
+        return COMMANDS.usage();
     }
 
     @Override
     public int run(ToolCall call) throws CommandFailure, InterruptedException {
-        return MirrorUsage.print(call.arguments(), call.caller().out()) ? 0 : subcommands.run(call);
+        return COMMANDS.run(
+                call, arguments -> new MirrorCall(new ResourceSetup(call, pcs), arguments, peers));
     }
 }

@@ -21,17 +21,17 @@ final class ReportCommands {
 
     private ReportCommands() {}
 
-    static int status(MirrorCall it) throws CommandFailure, InterruptedException {
-        boolean named = !it.arguments().operands().isEmpty();
+    static int status(MirrorCall call) throws CommandFailure, InterruptedException {
+        boolean named = !call.arguments().operands().isEmpty();
         List<MirrorStatus> all =
-                (named ? List.of(it.store()) : it.stores())
-                        .stream().map(each -> MirrorStatuses.collect(each, it.peers())).toList();
-        if (it.arguments().has("--metrics")) {
-            it.call().print(metrics(all));
+                (named ? List.of(call.store()) : call.stores())
+                        .stream().map(each -> MirrorStatuses.collect(each, call.peers())).toList();
+        if (call.arguments().has("--metrics")) {
+            call.tool().print(metrics(all));
             return 0;
         }
         String text = all.stream().map(MirrorStatuses::text).collect(Collectors.joining("\n"));
-        return it.print(
+        return call.print(
                 named ? all.getFirst() : all.toArray(MirrorStatus[]::new),
                 all.isEmpty() ? "There is no mirror.\n" : text);
     }
@@ -55,29 +55,29 @@ final class ReportCommands {
         return page.text();
     }
 
-    static int history(MirrorCall it) throws CommandFailure, InterruptedException {
-        List<MirrorEvent> history = it.store().mirror().history();
+    static int history(MirrorCall call) throws CommandFailure, InterruptedException {
+        List<MirrorEvent> history = call.store().mirror().history();
         List<List<String>> rows =
                 history.stream()
                         .map(each -> List.of(time(each.timeMs()), each.kind().label(), each.text()))
                         .toList();
-        return it.print(history.toArray(MirrorEvent[]::new), TextTable.of(rows));
+        return call.print(history.toArray(MirrorEvent[]::new), TextTable.of(rows));
     }
 
     /** Both ends may have kept files, because each may have been the target. */
-    static int kept(MirrorCall it) throws CommandFailure, IOException, InterruptedException {
-        MirrorStore.View view = it.store().view();
-        String part = it.arguments().operands().size() > 1 ? it.operand(1) : "";
+    static int kept(MirrorCall call) throws CommandFailure, IOException, InterruptedException {
+        MirrorStore.View view = call.store().view();
+        String part = call.arguments().operands().size() > 1 ? call.operand(1) : "";
         Map<String, KeptFiles.Listing> byNode = new TreeMap<>();
         List<List<String>> rows = new ArrayList<>(List.of(List.of("MODIFIED", "BYTES", "FILE")));
         for (End end : view.mirror().localEnds().reversed()) {
             Optional<String> node =
                     end.nodes().stream().filter(view.sessions()::containsKey).findFirst();
             if (node.isEmpty()) {
-                it.call().warn(List.of("Warning: " + end.label() + " is offline"));
+                call.progress("Warning: " + end.label() + " is offline");
                 continue;
             }
-            KeptFiles.Listing listing = it.peers().kept(node.get(), end, part);
+            KeptFiles.Listing listing = call.peers().kept(node.get(), end, part);
             byNode.put(node.get(), listing);
             listing.files()
                     .forEach(
@@ -92,14 +92,15 @@ final class ReportCommands {
                                                                     .replaceAll(
                                                                             "\\p{Cntrl}", "?"))));
             if (listing.total() > listing.files().size()) {
-                it.call()
+                call.tool()
                         .warn(
                                 List.of(
                                         "%s has %d files; only the first are listed"
                                                 .formatted(node.get(), listing.total())));
             }
         }
-        return it.print(byNode, rows.size() == 1 ? "No such file is kept.\n" : TextTable.of(rows));
+        return call.print(
+                byNode, rows.size() == 1 ? "No such file is kept.\n" : TextTable.of(rows));
     }
 
     static String time(long timeMs) {

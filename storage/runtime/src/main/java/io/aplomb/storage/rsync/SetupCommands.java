@@ -26,12 +26,12 @@ final class SetupCommands {
 
     private SetupCommands() {}
 
-    static int create(MirrorCall it) throws CommandFailure, IOException, InterruptedException {
-        String name = it.operand(0);
-        it.resources().requireFreeName(name);
+    static int create(MirrorCall call) throws CommandFailure, IOException, InterruptedException {
+        String name = call.operand(0);
+        call.resources().requireFreeName(name);
         Map<String, String> options = new HashMap<>();
         for (MirrorOption option : MirrorOption.values()) {
-            it.arguments()
+            call.arguments()
                     .value("--" + option.label())
                     .ifPresent(value -> options.put(option.label(), value));
         }
@@ -40,26 +40,26 @@ final class SetupCommands {
         Mirror mirror =
                 Mirror.create(
                         settings,
-                        end(1, it.operand(1)),
-                        end(2, it.operand(2)),
+                        end(1, call.operand(1)),
+                        end(2, call.operand(2)),
                         System.currentTimeMillis());
         if (!Collections.disjoint(mirror.source().nodes(), mirror.target().nodes())) {
             throw CommandFailure.because("a node cannot be part of both the source and the target");
         }
-        it.resources().requireOnline(mirror.nodes());
-        requireNoOverlap(it, mirror);
-        boolean _ = hasFiles(it, mirror.source());
-        confirmIfNotEmpty(it, mirror.target());
-        writeMark(it, mirror, mirror.source());
-        writeMark(it, mirror, mirror.target());
-        if (!seesMark(it, mirror.source().nodes().getFirst(), mirror, mirror.source())) {
+        call.resources().requireOnline(mirror.nodes());
+        requireNoOverlap(call, mirror);
+        boolean _ = hasFiles(call, mirror.source());
+        confirmIfNotEmpty(call, mirror.target());
+        writeMark(call, mirror, mirror.source());
+        writeMark(call, mirror, mirror.target());
+        if (!seesMark(call, mirror.source().nodes().getFirst(), mirror, mirror.source())) {
             throw CommandFailure.because("the source and the target are the same directory");
         }
-        MirrorStore store = new MirrorStore(it.call().cluster().node(), name);
+        MirrorStore store = new MirrorStore(call.node(), name);
         store.create(mirror);
-        it.resources()
+        call.resources()
                 .createClone(name, mirror.nodes(), "aplomb:" + MirrorAgent.TYPE, "promotable");
-        return awaitCopy(it, store);
+        return awaitCopy(call, store);
     }
 
     /**
@@ -67,9 +67,9 @@ final class SetupCommands {
      *
      * @param source the other site's end, if that is the source
      */
-    static void createEnd(MirrorCall it, String name, String text, Optional<MirrorSummary> source)
+    static void createEnd(MirrorCall call, String name, String text, Optional<MirrorSummary> source)
             throws CommandFailure, IOException, InterruptedException {
-        it.resources().requireFreeName(name);
+        call.resources().requireFreeName(name);
         String identity = source.map(MirrorSummary::identity).orElse(UUID.randomUUID().toString());
         MirrorSettings settings = new MirrorSettings(name, identity, Map.of());
         End remote = source.map(MirrorSummary::end).orElse(new End(2, List.of(), ""));
@@ -80,25 +80,25 @@ final class SetupCommands {
                                 ? Mirror.create(settings, remote, local, nowMs)
                                 : Mirror.create(settings, local, remote, nowMs))
                         .withRemoteEnd(remote.number());
-        it.resources().requireOnline(local.nodes());
-        requireNoOverlap(it, mirror);
+        call.resources().requireOnline(local.nodes());
+        requireNoOverlap(call, mirror);
         if (source.isPresent()) {
-            confirmIfNotEmpty(it, local);
+            confirmIfNotEmpty(call, local);
         } else {
-            boolean _ = hasFiles(it, local);
+            boolean _ = hasFiles(call, local);
         }
-        writeMark(it, mirror, local);
-        new MirrorStore(it.call().cluster().node(), name).create(mirror);
-        it.resources().createClone(name, local.nodes(), "aplomb:" + MirrorAgent.TYPE, "clone");
+        writeMark(call, mirror, local);
+        new MirrorStore(call.node(), name).create(mirror);
+        call.resources().createClone(name, local.nodes(), "aplomb:" + MirrorAgent.TYPE, "clone");
     }
 
-    static int awaitCopy(MirrorCall it, MirrorStore store)
+    static int awaitCopy(MirrorCall call, MirrorStore store)
             throws CommandFailure, IOException, InterruptedException {
         Mirror before = store.mirror();
-        it.await(store, () -> !(store.mirror().phase() instanceof MirrorPhase.Rejoining));
+        call.await(store, () -> !(store.mirror().phase() instanceof MirrorPhase.Rejoining));
         MirrorCall.eventSince(before, store.mirror(), MirrorEvent.Kind.DIVERGED)
-                .ifPresent(event -> it.call().warn(List.of(event.text())));
-        return it.finish(store);
+                .ifPresent(event -> call.tool().warn(List.of(event.text())));
+        return call.finish(store);
     }
 
     private static End end(int number, String text) throws CommandFailure {
@@ -131,9 +131,9 @@ final class SetupCommands {
         }
     }
 
-    private static void requireNoOverlap(MirrorCall it, Mirror planned)
+    private static void requireNoOverlap(MirrorCall call, Mirror planned)
             throws CommandFailure, InterruptedException {
-        for (MirrorStore other : it.stores()) {
+        for (MirrorStore other : call.stores()) {
             for (String node : planned.nodes()) {
                 Path wanted = Path.of(planned.endOf(node).orElseThrow().directory());
                 Optional<Path> used =
@@ -148,29 +148,29 @@ final class SetupCommands {
         }
     }
 
-    private static boolean hasFiles(MirrorCall it, End end) throws CommandFailure {
+    private static boolean hasFiles(MirrorCall call, End end) throws CommandFailure {
         boolean found = false;
         for (String node : end.nodes()) {
-            found |= inspect(it, node, end).hasFiles();
+            found |= inspect(call, node, end).hasFiles();
         }
         return found;
     }
 
-    private static DirectoryInspection inspect(MirrorCall it, String node, End end)
+    private static DirectoryInspection inspect(MirrorCall call, String node, End end)
             throws CommandFailure {
         try {
-            return it.peers().inspect(node, end);
+            return call.peers().inspect(node, end);
         } catch (IOException unsuitable) {
             throw CommandFailure.because(node + ": " + unsuitable.getMessage());
         }
     }
 
-    private static void confirmIfNotEmpty(MirrorCall it, End target) throws CommandFailure {
+    private static void confirmIfNotEmpty(MirrorCall call, End target) throws CommandFailure {
         Optional<End> confirmed =
-                it.arguments()
+                call.arguments()
                         .value("--overwrite")
                         .flatMap(text -> End.parse(target.number(), text));
-        if (hasFiles(it, target) && !confirmed.equals(Optional.of(target))) {
+        if (hasFiles(call, target) && !confirmed.equals(Optional.of(target))) {
             throw CommandFailure.because(
                     "%s is not empty; it would become read-only, and the files that differ from the source would be set aside"
                             .formatted(target.label()),
@@ -178,11 +178,11 @@ final class SetupCommands {
         }
     }
 
-    private static void writeMark(MirrorCall it, Mirror mirror, End end)
+    private static void writeMark(MirrorCall call, Mirror mirror, End end)
             throws CommandFailure, IOException {
-        it.peers().mark(end.nodes().getFirst(), end, Mark.of(mirror, end));
+        call.peers().mark(end.nodes().getFirst(), end, Mark.of(mirror, end));
         for (String node : end.nodes()) {
-            if (!seesMark(it, node, mirror, end)) {
+            if (!seesMark(call, node, mirror, end)) {
                 throw CommandFailure.because(
                         "%s and %s do not see the same %s"
                                 .formatted(end.nodes().getFirst(), node, end.directory()),
@@ -191,20 +191,20 @@ final class SetupCommands {
         }
     }
 
-    private static boolean seesMark(MirrorCall it, String node, Mirror mirror, End end)
+    private static boolean seesMark(MirrorCall call, String node, Mirror mirror, End end)
             throws CommandFailure {
-        Mark found = inspect(it, node, end).mark();
+        Mark found = inspect(call, node, end).mark();
         return found != null && found.problem(mirror, end).isEmpty();
     }
 
-    static int mark(MirrorCall it) throws CommandFailure, IOException, InterruptedException {
-        MirrorStore store = it.store();
+    static int mark(MirrorCall call) throws CommandFailure, IOException, InterruptedException {
+        MirrorStore store = call.store();
         Mirror mirror = store.mirror();
         End end =
                 mirror.localEnds().stream()
                         .filter(
                                 each ->
-                                        End.parse(each.number(), it.operand(1))
+                                        End.parse(each.number(), call.operand(1))
                                                 .equals(Optional.of(each)))
                         .findFirst()
                         .orElseThrow(
@@ -214,27 +214,27 @@ final class SetupCommands {
                                                         .formatted(
                                                                 mirror.source().label(),
                                                                 mirror.target().label())));
-        it.resources().requireOnline(end.nodes());
-        if (seesMark(it, end.nodes().getFirst(), mirror, end)) {
+        call.resources().requireOnline(end.nodes());
+        if (seesMark(call, end.nodes().getFirst(), mirror, end)) {
             throw CommandFailure.because(end.label() + " already has its mark");
         }
         if (end.equals(mirror.target())) {
-            confirmIfNotEmpty(it, end);
+            confirmIfNotEmpty(call, end);
             Mirror _ = store.commit(new MirrorChange.TargetReplaced());
-        } else if (!hasFiles(it, end)) {
+        } else if (!hasFiles(call, end)) {
             throw CommandFailure.because(
                     "the source %s is empty".formatted(end.label()),
                     "  to go on with the copy instead: aplomb mirror failover %s --to %s"
                             .formatted(mirror.name(), mirror.target().nodes().getFirst()));
         }
-        writeMark(it, mirror, end);
-        return awaitCopy(it, store);
+        writeMark(call, mirror, end);
+        return awaitCopy(call, store);
     }
 
-    static int set(MirrorCall it) throws CommandFailure, IOException, InterruptedException {
-        MirrorStore store = it.store();
+    static int set(MirrorCall call) throws CommandFailure, IOException, InterruptedException {
+        MirrorStore store = call.store();
         Map<String, String> options = new HashMap<>();
-        for (String assignment : it.arguments().operands().stream().skip(1).toList()) {
+        for (String assignment : call.arguments().operands().stream().skip(1).toList()) {
             String[] parts = assignment.split("=", 2);
             if (parts.length < 2) {
                 throw CommandFailure.because(
@@ -244,13 +244,13 @@ final class SetupCommands {
         }
         check(store.mirror().settings().with(options));
         Mirror _ = store.commit(new MirrorChange.Configure(options));
-        return it.finish(store);
+        return call.finish(store);
     }
 
-    static int remove(MirrorCall it) throws CommandFailure, InterruptedException {
-        Mirror mirror = it.store().mirror();
-        it.resources().run("resource", "delete", mirror.name() + "-clone");
-        it.call()
+    static int remove(MirrorCall call) throws CommandFailure, InterruptedException {
+        Mirror mirror = call.store().mirror();
+        call.resources().run("resource", "delete", mirror.name() + "-clone");
+        call.tool()
                 .warn(
                         List.of(
                                 "No file was deleted. The marks and the kept files remain in %s/%s."

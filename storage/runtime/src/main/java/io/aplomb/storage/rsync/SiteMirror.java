@@ -52,16 +52,13 @@ public final class SiteMirror {
             Optional<MirrorSummary> source)
             throws CommandFailure, IOException, InterruptedException {
         SetupCommands.createEnd(
-                new MirrorCall(resources.call(), arguments, peers, resources),
-                store.name(),
-                end,
-                source);
+                new MirrorCall(resources, arguments, peers), store.name(), end, source);
     }
 
     /** Waits for the first copy of a target, and prints the progress. */
     public void awaitCopy(ResourceSetup resources, Arguments arguments)
             throws CommandFailure, IOException, InterruptedException {
-        new MirrorCall(resources.call(), arguments, peers, resources)
+        new MirrorCall(resources, arguments, peers)
                 .await(store, () -> !(store.mirror().phase() instanceof MirrorPhase.Rejoining));
     }
 

@@ -1,12 +1,11 @@
 package io.aplomb.storage.backup.cli;
 
-import io.aplomb.base.Suggestions;
 import io.aplomb.cluster.cli.Arguments;
+import io.aplomb.cluster.cli.CommandCall;
 import io.aplomb.cluster.cli.CommandFailure;
-import io.aplomb.cluster.cli.Subcommands;
-import io.aplomb.cluster.cli.ToolCall;
+import io.aplomb.cluster.cli.ResourceSetup;
+import io.aplomb.cluster.cli.Tool;
 import io.aplomb.host.backup.DatabaseCatalog;
-import io.aplomb.host.control.PlatformJson;
 import io.aplomb.storage.backup.Catalog;
 import io.aplomb.storage.backup.Destination;
 import io.aplomb.storage.backup.Job;
@@ -20,12 +19,8 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /** One run of a subcommand of {@code aplomb backup}. Not thread-safe. */
-record BackupCall(ToolCall call, Arguments arguments, Site site) {
-    /** Returns an operand, which is empty if it was left out. */
-    String operand(int index) {
-        return index < arguments.operands().size() ? arguments.operands().get(index) : "";
-    }
-
+record BackupCall(ResourceSetup resources, Arguments arguments, Site site, Tool db)
+        implements CommandCall {
     Catalog catalog() {
         return site.store().catalog();
     }
@@ -68,18 +63,7 @@ record BackupCall(ToolCall call, Arguments arguments, Site site) {
 
     private static CommandFailure missing(
             String kind, String name, List<String> names, String command) {
-        return CommandFailure.because(
-                "there is no %s '%s'".formatted(kind, name),
-                names.isEmpty()
-                        ? "  create one: aplomb backup " + command
-                        : "  " + Suggestions.advice(name, names));
-    }
-
-    static void requireName(String name) throws CommandFailure {
-        if (!name.matches("[a-z][a-z0-9_-]{0,23}")) {
-            throw CommandFailure.because(
-                    "a name has up to 24 lower-case letters, digits, '_' and '-', and begins with a letter");
-        }
+        return CommandFailure.noSuch(kind, name, names, "create one: aplomb backup " + command);
     }
 
     DatabaseCatalog.SiteRole siteRole(Source source) {
@@ -124,20 +108,9 @@ record BackupCall(ToolCall call, Arguments arguments, Site site) {
             }
             if (!status.text().equals(shown)) {
                 shown = status.text();
-                note(node + ": " + shown);
+                progress(node + ": " + shown);
             }
         }
-    }
-
-    /** Prints a line on standard error. */
-    void note(String line) {
-        call.warn(List.of(line));
-    }
-
-    /** Prints a value as JSON, or else a text, and returns the exit code 0. */
-    int print(Object value, String text) {
-        call.print(arguments.has(Subcommands.JSON) ? PlatformJson.write(value) + "\n" : text);
-        return 0;
     }
 
     /** Prints the result of a command, and returns the exit code 0. */

@@ -1,6 +1,7 @@
 package io.aplomb.storage.backup.cli;
 
 import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.cli.ResourceSetup;
 import io.aplomb.host.control.PlatformJson;
 import io.aplomb.storage.backup.Attempts;
 import io.aplomb.storage.backup.Catalog;
@@ -33,61 +34,61 @@ final class DestinationCommands {
 
     private DestinationCommands() {}
 
-    static int create(BackupCall it) throws CommandFailure, IOException, InterruptedException {
-        String name = it.operand(0);
-        requireUnused(it, name);
-        String secret = it.arguments().value("--credentials").orElse("");
-        if (location(it.operand(1)) instanceof Location.Mounted != secret.isEmpty()) {
+    static int create(BackupCall call) throws CommandFailure, IOException, InterruptedException {
+        String name = call.operand(0);
+        requireUnused(call, name);
+        String secret = call.arguments().value("--credentials").orElse("");
+        if (location(call.operand(1)) instanceof Location.Mounted != secret.isEmpty()) {
             throw CommandFailure.because(
                     "--credentials is required for SFTP and S3, and does not apply to a directory");
         }
-        Optional<String> hostsFile = it.arguments().value("--known-hosts");
+        Optional<String> hostsFile = call.arguments().value("--known-hosts");
         String trusted =
                 hostsFile.isPresent()
                         ? new String(
-                                it.call().caller().readFile(hostsFile.get()),
+                                call.tool().caller().readFile(hostsFile.get()),
                                 StandardCharsets.UTF_8)
                         : "";
         Repository repository =
                 new Repository(
                         name,
-                        it.operand(1),
-                        password(it, name),
-                        secret.isEmpty() ? "" : it.site().secrets().value(secret),
+                        call.operand(1),
+                        password(call, name),
+                        secret.isEmpty() ? "" : call.site().secrets().value(secret),
                         trusted);
-        if (location(it.operand(1)) instanceof Location.Mounted(String path)) {
+        if (location(call.operand(1)) instanceof Location.Mounted(String path)) {
             GuardedDirectory.of(Path.of(path)).create();
         }
         String knownHosts;
-        try (Restic restic = it.site().open(repository)) {
+        try (Restic restic = call.site().open(repository)) {
             restic.create();
             knownHosts = restic.knownHosts();
         }
         if (trusted.isEmpty() && !knownHosts.isEmpty()) {
-            it.note(
+            call.progress(
                     "This key of the server is trusted from now on: "
                             + knownHosts.lines().findFirst().orElseThrow());
         }
         Destination destination =
-                attached(name, new Destination.Access(it.operand(1), secret, knownHosts));
-        requireReachable(it, destination);
-        it.commit(catalog -> catalog.add(destination));
-        it.note(
+                attached(name, new Destination.Access(call.operand(1), secret, knownHosts));
+        requireReachable(call, destination);
+        call.commit(catalog -> catalog.add(destination));
+        call.progress(
                 "Without its key, no backup can be read. Keep a copy outside the cluster: aplomb backup export-key "
                         + name);
-        return it.finish("destination %s is ready".formatted(name));
+        return call.finish("destination %s is ready".formatted(name));
     }
 
     /** A key is never replaced, because an earlier repository may depend on it. */
-    private static String password(BackupCall it, String name)
+    private static String password(BackupCall call, String name)
             throws IOException, InterruptedException {
         String secret = Destination.keySecret(name);
-        if (!it.site().node().state().secrets().containsKey(secret)) {
+        if (!call.site().node().state().secrets().containsKey(secret)) {
             byte[] bytes = new byte[PASSWORD_BYTES];
             new SecureRandom().nextBytes(bytes);
-            it.site().storeSecret(secret, HexFormat.of().formatHex(bytes));
+            call.site().storeSecret(secret, HexFormat.of().formatHex(bytes));
         }
-        return it.site().secrets().value(secret);
+        return call.site().secrets().value(secret);
     }
 
     private static Destination attached(String name, Destination.Access access) {
@@ -102,9 +103,9 @@ final class DestinationCommands {
                 false);
     }
 
-    private static void requireUnused(BackupCall it, String name) throws CommandFailure {
-        BackupCall.requireName(name);
-        if (it.catalog().destination(name).isPresent()) {
+    private static void requireUnused(BackupCall call, String name) throws CommandFailure {
+        ResourceSetup.requireValidName(name);
+        if (call.catalog().destination(name).isPresent()) {
             throw CommandFailure.because("the destination '%s' exists".formatted(name));
         }
     }
@@ -120,17 +121,17 @@ final class DestinationCommands {
     /**
      * Any node may have to continue a schedule, and a directory on one node's disk is lost with it.
      */
-    private static void requireReachable(BackupCall it, Destination destination)
+    private static void requireReachable(BackupCall call, Destination destination)
             throws CommandFailure, IOException {
         Map<String, String> tasks = new LinkedHashMap<>();
-        for (String node : it.site().workers()) {
-            if (!node.equals(it.site().node().self())) {
-                tasks.put(node, it.site().peers().probe(node, destination));
+        for (String node : call.site().workers()) {
+            if (!node.equals(call.site().node().self())) {
+                tasks.put(node, call.site().peers().probe(node, destination));
             }
         }
         for (Map.Entry<String, String> each : tasks.entrySet()) {
             try {
-                String _ = it.await(each.getKey(), each.getValue());
+                String _ = call.await(each.getKey(), each.getValue());
             } catch (CommandFailure failed) {
                 List<String> lines = new ArrayList<>(failed.lines());
                 lines.add(
@@ -141,36 +142,39 @@ final class DestinationCommands {
         }
     }
 
-    static int exportKey(BackupCall it) throws CommandFailure, IOException, InterruptedException {
-        Destination destination = it.destination(it.operand(0));
-        it.call().print(PlatformJson.write(Repository.of(destination, it.site().secrets())) + "\n");
-        it.commit(
+    static int exportKey(BackupCall call) throws CommandFailure, IOException, InterruptedException {
+        Destination destination = call.destination(call.operand(0));
+        call.tool()
+                .print(
+                        PlatformJson.write(Repository.of(destination, call.site().secrets()))
+                                + "\n");
+        call.commit(
                 catalog ->
                         catalog.withDestination(destination.name(), Destination::withKeyExported));
         return 0;
     }
 
-    static int importKey(BackupCall it) throws CommandFailure, IOException, InterruptedException {
-        Repository repository = readKey(it);
+    static int importKey(BackupCall call) throws CommandFailure, IOException, InterruptedException {
+        Repository repository = readKey(call);
         String name = repository.name();
-        requireUnused(it, name);
+        requireUnused(call, name);
         List<Job> jobs;
         String knownHosts;
-        try (Restic restic = it.site().open(repository)) {
+        try (Restic restic = call.site().open(repository)) {
             jobs = describedJobs(restic, name);
             knownHosts = restic.knownHosts();
         }
         for (Job job : jobs) {
-            if (it.catalog().job(job.name()).isPresent()) {
+            if (call.catalog().job(job.name()).isPresent()) {
                 throw CommandFailure.because(
                         "this cluster already has a job '%s'".formatted(job.name()));
             }
         }
         String credentials =
                 repository.credentials().isEmpty() ? "" : "backup-%s-credentials".formatted(name);
-        addSecret(it, Destination.keySecret(name), repository.password());
+        addSecret(call, Destination.keySecret(name), repository.password());
         if (!credentials.isEmpty()) {
-            addSecret(it, credentials, repository.credentials());
+            addSecret(call, credentials, repository.credentials());
         }
         Destination destination =
                 attached(
@@ -178,7 +182,7 @@ final class DestinationCommands {
                                 new Destination.Access(
                                         repository.location(), credentials, knownHosts))
                         .withKeyExported();
-        it.commit(
+        call.commit(
                 catalog -> {
                     Catalog result = catalog.add(destination);
                     for (Job job : jobs) {
@@ -186,20 +190,20 @@ final class DestinationCommands {
                     }
                     return result;
                 });
-        return ReportCommands.print(it, it.catalog().jobsOf(name));
+        return ReportCommands.print(call, call.catalog().jobsOf(name));
     }
 
-    private static Repository readKey(BackupCall it) throws CommandFailure, IOException {
+    private static Repository readKey(BackupCall call) throws CommandFailure, IOException {
         String text =
-                new String(it.call().caller().readFile(it.operand(0)), StandardCharsets.UTF_8);
+                new String(call.tool().caller().readFile(call.operand(0)), StandardCharsets.UTF_8);
         Repository key;
         try {
             key = PlatformJson.read(text, Repository.class);
         } catch (IOException _) {
             throw CommandFailure.because(
-                    it.operand(0) + " is not the output of aplomb backup export-key");
+                    call.operand(0) + " is not the output of aplomb backup export-key");
         }
-        String location = it.arguments().value("--location").orElse(key.location());
+        String location = call.arguments().value("--location").orElse(key.location());
         Location _ = location(location);
         return new Repository(
                 key.name(),
@@ -209,11 +213,11 @@ final class DestinationCommands {
                 location.equals(key.location()) ? key.knownHosts() : "");
     }
 
-    private static void addSecret(BackupCall it, String name, String value)
+    private static void addSecret(BackupCall call, String name, String value)
             throws CommandFailure, IOException, InterruptedException {
-        if (!it.site().node().state().secrets().containsKey(name)) {
-            it.site().storeSecret(name, value);
-        } else if (!it.site().secrets().value(name).equals(value)) {
+        if (!call.site().node().state().secrets().containsKey(name)) {
+            call.site().storeSecret(name, value);
+        } else if (!call.site().secrets().value(name).equals(value)) {
             throw CommandFailure.because("the secret %s exists with another value".formatted(name));
         }
     }
@@ -241,17 +245,17 @@ final class DestinationCommands {
         return List.copyOf(byId.values());
     }
 
-    static int remove(BackupCall it) throws CommandFailure, IOException, InterruptedException {
-        String name = it.destination(it.operand(0)).name();
-        it.commit(catalog -> catalog.withoutDestination(name));
-        if (it.catalog().destination(name).isPresent()) {
+    static int remove(BackupCall call) throws CommandFailure, IOException, InterruptedException {
+        String name = call.destination(call.operand(0)).name();
+        call.commit(catalog -> catalog.withoutDestination(name));
+        if (call.catalog().destination(name).isPresent()) {
             throw CommandFailure.because(
                     "remove its jobs first: "
-                            + it.catalog().jobsOf(name).stream()
+                            + call.catalog().jobsOf(name).stream()
                                     .map(Job::name)
                                     .collect(Collectors.joining(", ")));
         }
-        return it.finish(
+        return call.finish(
                 "the repository and the secret %s remain".formatted(Destination.keySecret(name)));
     }
 }

@@ -34,12 +34,12 @@ final class ReportCommands {
             long verifiedAtMs,
             String problem) {}
 
-    static int list(BackupCall it) throws CommandFailure {
-        return print(it, it.jobs());
+    static int list(BackupCall call) throws CommandFailure {
+        return print(call, call.jobs());
     }
 
     /** Prints the backups of some jobs. */
-    static int print(BackupCall it, List<Job> jobs) {
+    static int print(BackupCall call, List<Job> jobs) {
         List<Entry> entries = new ArrayList<>();
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("JOB", "SOURCE", "BACKUP", "TIME", "SIZE", "TRIAL RESTORE"));
@@ -70,25 +70,25 @@ final class ReportCommands {
                                         : failure));
             }
         }
-        return it.print(entries.toArray(Entry[]::new), TextTable.of(rows));
+        return call.print(entries.toArray(Entry[]::new), TextTable.of(rows));
     }
 
-    static int status(BackupCall it) throws CommandFailure {
-        Catalog catalog = it.catalog();
-        List<Job> jobs = it.jobs();
+    static int status(BackupCall call) throws CommandFailure {
+        Catalog catalog = call.catalog();
+        List<Job> jobs = call.jobs();
         List<BackupStatus> statuses = jobs.stream().map(job -> JobReport.of(catalog, job)).toList();
-        if (it.arguments().has("--metrics")) {
-            it.call().print(metrics(statuses));
+        if (call.arguments().has("--metrics")) {
+            call.tool().print(metrics(statuses));
             return 0;
         }
-        if (it.arguments().has(Subcommands.JSON)) {
-            return it.print(statuses.toArray(BackupStatus[]::new), "");
+        if (call.arguments().has(Subcommands.JSON)) {
+            return call.print(statuses.toArray(BackupStatus[]::new), "");
         }
         List<String> blocks = new ArrayList<>();
         for (Job job : jobs) {
-            blocks.add(text(it, job, JobReport.of(catalog, job)));
+            blocks.add(text(call, job, JobReport.of(catalog, job)));
         }
-        it.call()
+        call.tool()
                 .print(
                         blocks.isEmpty()
                                 ? "There is no job. Create one: aplomb backup schedule\n"
@@ -96,7 +96,8 @@ final class ReportCommands {
         return 0;
     }
 
-    private static String text(BackupCall it, Job job, BackupStatus status) throws CommandFailure {
+    private static String text(BackupCall call, Job job, BackupStatus status)
+            throws CommandFailure {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("Job:", status.name()));
         rows.add(List.of("Source:", status.source()));
@@ -106,7 +107,9 @@ final class ReportCommands {
                         "%s, %s"
                                 .formatted(
                                         status.destination(),
-                                        it.destination(status.destination()).access().location())));
+                                        call.destination(status.destination())
+                                                .access()
+                                                .location())));
         rows.add(
                 List.of(
                         "Schedule:",
@@ -128,8 +131,8 @@ final class ReportCommands {
         } else if (job.settings().source() instanceof Source.Database) {
             rows.add(List.of("Log:", "not archived"));
         }
-        for (String node : busyNodes(it, job)) {
-            progress(it, node, job)
+        for (String node : busyNodes(call, job)) {
+            progress(call, node, job)
                     .forEach(each -> rows.add(List.of("Progress:", node + ": " + each)));
         }
         status.problems().forEach(each -> rows.add(List.of("Problem:", each)));
@@ -137,17 +140,17 @@ final class ReportCommands {
     }
 
     /** Returns the nodes that have a run in a job's repository. */
-    static List<String> busyNodes(BackupCall it, Job job) {
-        return it.catalog().runs().stream()
+    static List<String> busyNodes(BackupCall call, Job job) {
+        return call.catalog().runs().stream()
                 .filter(run -> run.destination().equals(job.settings().destination()))
                 .map(Run::node)
                 .distinct()
                 .toList();
     }
 
-    private static List<String> progress(BackupCall it, String node, Job job) {
+    private static List<String> progress(BackupCall call, String node, Job job) {
         try {
-            return it.site().peers().tasks(node).stream()
+            return call.site().peers().tasks(node).stream()
                     .filter(
                             task ->
                                     task.request()

@@ -24,25 +24,25 @@ final class RestoreCommand {
     private static final String NODES = "--nodes";
     private static final String PASSWORD_SECRET = "--password-secret=";
 
-    private final BackupCall it;
+    private final BackupCall call;
     private final Tool pcs;
     private final Tool db;
     private final Job job;
     private final Source source;
     private final long timeMs;
 
-    RestoreCommand(BackupCall it, Tool pcs, Tool db) throws CommandFailure {
-        this.it = it;
+    RestoreCommand(BackupCall call, Tool pcs, Tool db) throws CommandFailure {
+        this.call = call;
         this.pcs = pcs;
         this.db = db;
-        this.job = it.job();
+        this.job = call.job();
         this.source = job.settings().source();
-        this.timeMs = time(it);
+        this.timeMs = time(call);
     }
 
-    private static long time(BackupCall it) throws CommandFailure {
-        Optional<String> text = it.arguments().value("--time");
-        if (text.isPresent() && !it.operand(1).isEmpty()) {
+    private static long time(BackupCall call) throws CommandFailure {
+        Optional<String> text = call.arguments().value("--time");
+        if (text.isPresent() && !call.operand(1).isEmpty()) {
             throw CommandFailure.because("name either a backup or a time");
         }
         try {
@@ -59,18 +59,18 @@ final class RestoreCommand {
     }
 
     int run() throws CommandFailure, IOException, InterruptedException {
-        Optional<String> into = it.arguments().value("--into");
+        Optional<String> into = call.arguments().value("--into");
         if (into.isPresent()) {
-            if (it.arguments().has("--overwrite") || it.arguments().has(NODES)) {
+            if (call.arguments().has("--overwrite") || call.arguments().has(NODES)) {
                 throw CommandFailure.because("--into excludes --overwrite and --nodes");
             }
             if (!(Source.parse(into.get()).orElse(null) instanceof Source.Directory target)
                     || target.nodes().size() != 1) {
                 throw CommandFailure.because("--into takes NODE:DIRECTORY");
             }
-            return it.finish(restore(target.nodes().getFirst(), target.path()));
+            return call.finish(restore(target.nodes().getFirst(), target.path()));
         }
-        if (!it.arguments()
+        if (!call.arguments()
                 .value("--overwrite")
                 .flatMap(Source::parse)
                 .equals(Optional.of(source))) {
@@ -80,22 +80,22 @@ final class RestoreCommand {
                     "  to restore beside it, add: --into NODE:DIRECTORY");
         }
         if (source instanceof Source.Database(String set)) {
-            return it.finish(replaceDatabase(set));
+            return call.finish(replaceDatabase(set));
         }
-        if (it.arguments().has(NODES)) {
+        if (call.arguments().has(NODES)) {
             throw CommandFailure.because("--nodes applies only to a database");
         }
-        return it.finish(restore(it.reader(source), ""));
+        return call.finish(restore(call.reader(source), ""));
     }
 
     private String restore(String node, String directory) throws CommandFailure, IOException {
         archiveLatest();
         String result =
-                it.perform(
+                call.perform(
                         node,
                         new Request(
-                                Run.Kind.RESTORE, job.name(), it.operand(1), timeMs, directory));
-        it.site()
+                                Run.Kind.RESTORE, job.name(), call.operand(1), timeMs, directory));
+        call.site()
                 .node()
                 .eventSink()
                 .emit(EventKind.BACKUP_RESTORED, job.name(), result.lines().findFirst().orElse(""));
@@ -104,15 +104,15 @@ final class RestoreCommand {
 
     /** The time to restore may lie after the last regular copy of the log. */
     private void archiveLatest() throws IOException {
-        Optional<String> primary = it.site().reader(source);
+        Optional<String> primary = call.site().reader(source);
         if (job.settings().archivesLog()
                 && primary.isPresent()
-                && it.operand(1).isEmpty()
+                && call.operand(1).isEmpty()
                 && (timeMs == 0 || timeMs >= job.archive().untilMs())) {
             try {
-                String _ = it.perform(primary.get(), Request.of(Run.Kind.ARCHIVE, job.name()));
+                String _ = call.perform(primary.get(), Request.of(Run.Kind.ARCHIVE, job.name()));
             } catch (CommandFailure failed) {
-                it.note("Warning: the latest log is not archived: " + failed.getMessage());
+                call.progress("Warning: the latest log is not archived: " + failed.getMessage());
             }
         }
     }
@@ -120,7 +120,7 @@ final class RestoreCommand {
     /** The set keeps serving until the restored copy has been started and queried. */
     private String replaceDatabase(String set)
             throws CommandFailure, IOException, InterruptedException {
-        if (it.siteRole(source) != DatabaseCatalog.SiteRole.NONE) {
+        if (call.siteRole(source) != DatabaseCatalog.SiteRole.NONE) {
             throw CommandFailure.because(
                     "%s is replicated between two sites".formatted(set),
                     "  first run at both: aplomb site remove database " + set,
@@ -128,40 +128,40 @@ final class RestoreCommand {
         }
         List<String> definition = definition(set);
         List<String> nodes = List.of(option(definition, NODES + "=").orElseThrow().split(","));
-        ResourceSetup resources = new ResourceSetup(it.call(), pcs);
+        ResourceSetup resources = new ResourceSetup(call.tool(), pcs);
         resources.requireOnline(nodes);
         Optional<String> secret = option(definition, PASSWORD_SECRET);
-        if (secret.isPresent() && !it.site().node().state().secrets().containsKey(secret.get())) {
+        if (secret.isPresent() && !call.site().node().state().secrets().containsKey(secret.get())) {
             throw CommandFailure.because(
                     "the set needs the secret " + secret.get(),
                     "  restore the backup of the cluster first, or: aplomb secret set "
                             + secret.get());
         }
-        String primary = it.site().reader(source).orElse(nodes.getFirst());
+        String primary = call.site().reader(source).orElse(nodes.getFirst());
         String result = restore(primary, "");
-        if (new VolumeResources(it.site().node().state()).hasId(set + "-clone")) {
-            it.note("stopping " + set);
+        if (new VolumeResources(call.site().node().state()).hasId(set + "-clone")) {
+            call.progress("stopping " + set);
             resources.run("resource", "disable", set + "-clone", "--wait");
         }
         for (String node : nodes) {
-            it.site().peers().stopDatabase(node, job.name());
+            call.site().peers().stopDatabase(node, job.name());
         }
         // The log of the restored data does not continue the archived one.
-        it.commit(catalog -> catalog.restartArchives(source));
+        call.commit(catalog -> catalog.restartArchives(source));
         List<String> setup =
                 new ArrayList<>(List.of("setup", set, "--replace", "--primary=" + primary));
         setup.addAll(definition);
         replaceData(nodes, primary);
-        it.note("running: aplomb db " + String.join(" ", setup));
-        if (it.arguments().has(Subcommands.JSON)) {
+        call.progress("running: aplomb db " + String.join(" ", setup));
+        if (call.arguments().has(Subcommands.JSON)) {
             setup.add(Subcommands.JSON);
         }
-        int code = db.run(new ToolCall(it.call().caller(), setup, it.call().cluster()));
+        int code = db.run(new ToolCall(call.tool().caller(), setup, call.tool().cluster()));
         if (code != 0) {
             throw new CommandFailure(code, List.of());
         }
         if (job.settings().imported()) {
-            it.note(
+            call.progress(
                     "The job is imported, so %s is not being backed up. If the other cluster is gone for good: aplomb backup schedule %s"
                             .formatted(set, job.name()));
         }
@@ -172,21 +172,23 @@ final class RestoreCommand {
             throws CommandFailure, IOException {
         for (String node : nodes) {
             String kept =
-                    it.await(
+                    call.await(
                             node,
-                            it.site().peers().replaceData(node, job.name(), node.equals(primary)));
+                            call.site()
+                                    .peers()
+                                    .replaceData(node, job.name(), node.equals(primary)));
             if (!kept.isEmpty()) {
-                it.note("the replaced data is kept in %s:%s".formatted(node, kept));
+                call.progress("the replaced data is kept in %s:%s".formatted(node, kept));
             }
         }
     }
 
     private List<String> definition(String set) throws CommandFailure {
         Optional<List<String>> live =
-                it.site().databases().find(set).map(DatabaseCatalog.Description::definition);
-        Optional<String> nodes = it.arguments().value(NODES);
+                call.site().databases().find(set).map(DatabaseCatalog.Description::definition);
+        Optional<String> nodes = call.arguments().value(NODES);
         if (nodes.isPresent()
-                && new VolumeResources(it.site().node().state()).hasId(set + "-clone")) {
+                && new VolumeResources(call.site().node().state()).hasId(set + "-clone")) {
             throw CommandFailure.because(
                     "--nodes applies only if the resource does not exist; to delete it: aplomb resource delete %s-clone"
                             .formatted(set));

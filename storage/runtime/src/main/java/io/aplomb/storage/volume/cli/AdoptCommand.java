@@ -7,10 +7,8 @@ import io.aplomb.storage.volume.Volume;
 import io.aplomb.storage.volume.VolumeEngine;
 import java.io.IOException;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The subcommand {@code adopt}. It restarts nothing, and changes options only with {@code --fix}.
@@ -18,52 +16,49 @@ import java.util.Set;
 final class AdoptCommand {
     private AdoptCommand() {}
 
-    static int run(Session session) throws CommandFailure, IOException, InterruptedException {
-        Set<String> valued = Set.of("--engine", ClientResources.MOUNT, ClientResources.ON);
-        String name =
-                CreateCommand.validName(
-                        session.parse(List.of("NAME"), Set.of("--fix"), valued).getFirst());
-        Optional<ClientResources.Mount> mount = ClientResources.Mount.of(session, name);
-        Volume found = find(session, name);
+    static int run(VolumeCall call) throws CommandFailure, IOException, InterruptedException {
+        String name = CreateCommand.validName(call.operand(0));
+        Optional<ClientResources.Mount> mount = ClientResources.Mount.of(call, name);
+        Volume found = find(call, name);
         if (mount.isPresent()) {
-            ClientResources.refuse(mount.get().check(session));
+            ClientResources.refuse(mount.get().check(call));
         }
-        session.store().add(found);
-        session.store().update(name, known -> known.withServers(found.servers()));
-        if (session.arguments().has("--fix")) {
-            fix(session, found);
+        call.store().add(found);
+        call.store().update(name, known -> known.withServers(found.servers()));
+        if (call.arguments().has("--fix")) {
+            fix(call, found);
         }
-        CreateCommand.awaitReports(session, name);
+        CreateCommand.awaitReports(call, name);
         if (mount.isPresent()) {
-            mount.get().create(session);
+            mount.get().create(call);
         }
-        for (String node : session.onlineNodes()) {
-            for (String each : session.peers().singleServerMounts(node, name)) {
-                session.progress(
+        for (String node : call.onlineNodes()) {
+            for (String each : call.peers().singleServerMounts(node, name)) {
+                call.progress(
                         "Warning: %s: %s names one server, and cannot be made while that one is down"
                                 .formatted(node, each));
             }
         }
-        return session.finish(name);
+        return call.finish(name);
     }
 
-    private static Volume find(Session session, String name)
+    private static Volume find(VolumeCall call, String name)
             throws CommandFailure, IOException, InterruptedException {
-        VolumeEngine engine = CreateCommand.engine(session);
+        VolumeEngine engine = CreateCommand.engine(call);
         Map<String, String> servers = new LinkedHashMap<>();
-        for (String node : session.onlineNodes()) {
-            session.peers().find(node, name).ifPresent(id -> servers.put(id, node));
+        for (String node : call.onlineNodes()) {
+            call.peers().find(node, name).ifPresent(id -> servers.put(id, node));
         }
         if (servers.isEmpty()) {
             throw CommandFailure.because(
                     "no online node has a Gluster volume '%s'".formatted(name));
         }
         Definition definition =
-                session.peers().gluster(servers.values().iterator().next()).definition(name);
+                call.peers().gluster(servers.values().iterator().next()).definition(name);
         if (definition.replicas() < 2) {
             throw CommandFailure.because("'%s' is not a replicated volume".formatted(name));
         }
-        if (session.store()
+        if (call.store()
                 .find(name)
                 .filter(known -> !known.definition().id().equals(definition.id()))
                 .isPresent()) {
@@ -82,16 +77,16 @@ final class AdoptCommand {
         return new Volume(name, engine, 0, definition, servers, Map.of());
     }
 
-    private static void fix(Session session, Volume volume)
+    private static void fix(VolumeCall call, Volume volume)
             throws CommandFailure, IOException, InterruptedException {
         Map<String, String> options = Safety.missingOptions(volume.definition());
         options.forEach(
-                (option, value) -> session.progress("setting %s to %s".formatted(option, value)));
-        session.gluster(volume).set(volume.name(), options);
-        session.await(
+                (option, value) -> call.progress("setting %s to %s".formatted(option, value)));
+        call.gluster(volume).set(volume.name(), options);
+        call.await(
                 ClientResources.LIMIT,
                 () ->
-                        Safety.missingOptions(session.volume(volume.name()).definition())
+                        Safety.missingOptions(call.volume(volume.name()).definition())
                                 .keySet()
                                 .stream()
                                 .map(option -> "waiting for " + option)

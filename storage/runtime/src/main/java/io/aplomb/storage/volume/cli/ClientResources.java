@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,22 +24,22 @@ final class ClientResources {
 
     /** The mounts that the options {@code --mount} and {@code --on} ask for. */
     record Mount(String volume, String directory, List<String> nodes) {
-        static Optional<Mount> of(Session session, String volume) throws CommandFailure {
-            return session.arguments().has(MOUNT) || session.arguments().has(ON)
+        static Optional<Mount> of(VolumeCall call, String volume) throws CommandFailure {
+            return call.arguments().has(MOUNT) || call.arguments().has(ON)
                     ? Optional.of(
                             new Mount(
                                     volume,
-                                    Session.directory(session.required(MOUNT)),
-                                    session.nodes(session.required(ON))))
+                                    VolumeCall.directory(call.required(MOUNT)),
+                                    call.nodes(call.required(ON))))
                     : Optional.empty();
         }
 
         /** Returns what prevents the mounts. It changes nothing. */
-        List<String> check(Session session) {
-            List<String> errors = new ArrayList<>(namesInUse(session, volume));
+        List<String> check(VolumeCall call) {
+            List<String> errors = new ArrayList<>(namesInUse(call, volume));
             for (String node : nodes) {
                 try {
-                    session.peers().checkMount(node, volume, directory);
+                    call.peers().checkMount(node, volume, directory);
                 } catch (IOException refused) {
                     errors.add(String.valueOf(refused.getMessage()));
                 }
@@ -48,12 +47,9 @@ final class ClientResources {
             return errors;
         }
 
-        void create(Session session) throws CommandFailure, IOException, InterruptedException {
+        void create(VolumeCall call) throws CommandFailure, IOException, InterruptedException {
             createClone(
-                    session,
-                    volume,
-                    VolumeResources.MOUNT_AGENT + " directory=" + directory,
-                    nodes);
+                    call, volume, VolumeResources.MOUNT_AGENT + " directory=" + directory, nodes);
         }
     }
 
@@ -62,37 +58,37 @@ final class ClientResources {
     }
 
     /** Returns the resources that export and mount a volume, as far as they exist. */
-    static List<String> of(Session session, String volume) {
+    static List<String> of(VolumeCall call, String volume) {
         List<String> found = new ArrayList<>();
-        if (session.resources().has(exportName(volume), VolumeResources.EXPORT_AGENT)) {
+        if (call.configured().has(exportName(volume), VolumeResources.EXPORT_AGENT)) {
             found.add(exportName(volume));
         }
-        if (session.resources().has(volume, VolumeResources.MOUNT_AGENT)) {
+        if (call.configured().has(volume, VolumeResources.MOUNT_AGENT)) {
             found.add(volume);
         }
         return found;
     }
 
-    static int export(Session session) throws CommandFailure, IOException, InterruptedException {
-        String name = session.parse(List.of("NAME"), Set.of(), Set.of(ON, "--clients")).getFirst();
-        String resource = exportName(session.volume(name).name());
-        List<String> nodes = session.nodes(session.required(ON));
-        String clients = session.required("--clients");
+    static int export(VolumeCall call) throws CommandFailure, IOException, InterruptedException {
+        String name = call.operand(0);
+        String resource = exportName(call.volume(name).name());
+        List<String> nodes = call.nodes(call.required(ON));
+        String clients = call.required("--clients");
         if (!ExportAgent.isClientList(clients)) {
             throw CommandFailure.because(
                     "--clients takes addresses and networks, such as 192.0.2.0/24");
         }
-        refuse(namesInUse(session, resource));
+        refuse(namesInUse(call, resource));
         for (String node : nodes) {
-            session.peers().checkExport(node);
+            call.peers().checkExport(node);
         }
         createClone(
-                session,
+                call,
                 resource,
                 "%s volume=%s clients=%s".formatted(VolumeResources.EXPORT_AGENT, name, clients),
                 nodes);
         List<String> shares = nodes.stream().map(node -> node + ":/" + name).toList();
-        return session.print(shares, "Exported as " + String.join(", ", shares) + "\n");
+        return call.print(shares, "Exported as " + String.join(", ", shares) + "\n");
     }
 
     static void refuse(List<String> errors) throws CommandFailure {
@@ -101,33 +97,33 @@ final class ClientResources {
         }
     }
 
-    private static List<String> namesInUse(Session session, String resource) {
+    private static List<String> namesInUse(VolumeCall call, String resource) {
         return Stream.of(resource, resource + "-clone")
-                .filter(session.resources()::hasId)
+                .filter(call.configured()::hasId)
                 .limit(1)
                 .map("the name '%s' is in use in the cluster's configuration"::formatted)
                 .toList();
     }
 
     private static void createClone(
-            Session session, String resource, String agent, List<String> nodes)
+            VolumeCall call, String resource, String agent, List<String> nodes)
             throws CommandFailure, IOException, InterruptedException {
         String others =
                 nodes.stream()
                         .map(node -> "#uname ne " + node)
                         .collect(Collectors.joining(" and "));
         // A resource that was first created disabled would unmount an existing mount.
-        session.pcsAtOnce(
+        call.pcsAtOnce(
                 "resource create %s aplomb:%s meta %s clone interleave=true"
                         .formatted(resource, agent, RETRY),
                 "constraint location %s-clone rule resource-discovery=never score=-INFINITY %s"
                         .formatted(resource, others));
-        session.await(
+        call.await(
                 LIMIT,
                 () -> {
                     List<String> waiting = new ArrayList<>(nodes);
-                    waiting.removeAll(session.resources().runningOn(resource));
-                    waiting.removeAll(session.resources().restingNodes());
+                    waiting.removeAll(call.configured().runningOn(resource));
+                    waiting.removeAll(call.configured().restingNodes());
                     return Optional.of(
                                     "starting %s on %s"
                                             .formatted(resource, String.join(", ", waiting)))

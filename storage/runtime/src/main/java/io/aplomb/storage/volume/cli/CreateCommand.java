@@ -38,8 +38,8 @@ final class CreateCommand {
         return name;
     }
 
-    static VolumeEngine engine(Session session) throws CommandFailure {
-        String label = session.arguments().value("--engine").orElse(VolumeEngine.GLUSTER.label());
+    static VolumeEngine engine(VolumeCall call) throws CommandFailure {
+        String label = call.arguments().value("--engine").orElse(VolumeEngine.GLUSTER.label());
         List<String> labels = Stream.of(VolumeEngine.values()).map(VolumeEngine::label).toList();
         if (!labels.contains(label)) {
             throw CommandFailure.because(
@@ -49,37 +49,23 @@ final class CreateCommand {
         return VolumeEngine.values()[labels.indexOf(label)];
     }
 
-    static int run(Session session) throws CommandFailure, IOException, InterruptedException {
-        Set<String> valued =
-                Set.of(
-                        "--engine",
-                        "--nodes",
-                        "--disk",
-                        NewBricks.ARBITER,
-                        ClientResources.MOUNT,
-                        ClientResources.ON);
-        String name =
-                validName(
-                        session.parse(
-                                        List.of("NAME"),
-                                        Set.of(NO_ARBITER, NewBricks.ALLOW_ROOT_DISK),
-                                        valued)
-                                .getFirst());
-        VolumeEngine engine = engine(session);
-        List<String> nodes = session.nodes(session.required("--nodes"));
-        Optional<String> arbiter = arbiter(session, nodes);
-        NewBricks bricks = new NewBricks(session, name);
-        bricks.addCopies(nodes, session.required("--disk"));
+    static int run(VolumeCall call) throws CommandFailure, IOException, InterruptedException {
+        String name = validName(call.operand(0));
+        VolumeEngine engine = engine(call);
+        List<String> nodes = call.nodes(call.required("--nodes"));
+        Optional<String> arbiter = arbiter(call, nodes);
+        NewBricks bricks = new NewBricks(call, name);
+        bricks.addCopies(nodes, call.required("--disk"));
         if (arbiter.isPresent()) {
             bricks.addArbiter(arbiter.get(), 1, nodes);
         }
-        Optional<ClientResources.Mount> mount = ClientResources.Mount.of(session, name);
-        check(session, name, bricks, mount);
+        Optional<ClientResources.Mount> mount = ClientResources.Mount.of(call, name);
+        check(call, name, bricks, mount);
 
-        session.progress("joining the servers");
+        call.progress("joining the servers");
         Map<String, String> servers = bricks.formPool(List.of(), true);
-        Gluster gluster = session.peers().gluster(nodes.getFirst());
-        session.progress("creating the volume");
+        Gluster gluster = call.peers().gluster(nodes.getFirst());
+        call.progress("creating the volume");
         gluster.change(
                 "create",
                 name,
@@ -89,19 +75,18 @@ final class CreateCommand {
         gluster.set(name, Safety.missingOptions(gluster.definition(name)));
         gluster.set(name, Safety.TLS_OPTIONS);
         gluster.change("start", name, List.of());
-        session.store()
-                .add(new Volume(name, engine, 0, gluster.definition(name), servers, Map.of()));
-        awaitReports(session, name);
+        call.store().add(new Volume(name, engine, 0, gluster.definition(name), servers, Map.of()));
+        awaitReports(call, name);
         if (mount.isPresent()) {
-            mount.get().create(session);
+            mount.get().create(call);
         }
-        return session.finish(name);
+        return call.finish(name);
     }
 
-    private static Optional<String> arbiter(Session session, List<String> nodes)
+    private static Optional<String> arbiter(VolumeCall call, List<String> nodes)
             throws CommandFailure {
-        Optional<String> named = session.arguments().value(NewBricks.ARBITER);
-        boolean declined = session.arguments().has(NO_ARBITER);
+        Optional<String> named = call.arguments().value(NewBricks.ARBITER);
+        boolean declined = call.arguments().has(NO_ARBITER);
         if (nodes.size() < 2 || nodes.size() > 3) {
             throw CommandFailure.because(
                     "--nodes takes two or three nodes; add more with aplomb volume grow");
@@ -114,7 +99,7 @@ final class CreateCommand {
             return named;
         }
         return Optional.of(
-                session.state().membership().members().stream()
+                call.state().membership().members().stream()
                         .filter(each -> !each.runsResources())
                         .map(Member::name)
                         .findFirst()
@@ -129,25 +114,25 @@ final class CreateCommand {
     }
 
     private static void check(
-            Session session, String name, NewBricks bricks, Optional<ClientResources.Mount> mount)
+            VolumeCall call, String name, NewBricks bricks, Optional<ClientResources.Mount> mount)
             throws CommandFailure, IOException {
-        if (session.store().find(name).isPresent()) {
+        if (call.store().find(name).isPresent()) {
             throw CommandFailure.because("the volume '%s' exists".formatted(name));
         }
         List<String> errors = new ArrayList<>(bricks.check());
         List<String> users = new ArrayList<>(bricks.nodes());
         mount.ifPresent(each -> users.addAll(each.nodes()));
-        errors.addAll(SecureCommand.obstacles(session, users, Set.of()));
+        errors.addAll(SecureCommand.obstacles(call, users, Set.of()));
         if (mount.isPresent()) {
-            errors.addAll(mount.get().check(session));
-            Path brick = Path.of(session.required("--disk"), name);
+            errors.addAll(mount.get().check(call));
+            Path brick = Path.of(call.required("--disk"), name);
             Path directory = Path.of(mount.get().directory());
             if (brick.startsWith(directory) || directory.startsWith(brick)) {
                 errors.add("the mount point %s overlaps the brick %s".formatted(directory, brick));
             }
         }
-        for (String node : session.onlineNodes()) {
-            if (session.peers().find(node, name).isPresent()) {
+        for (String node : call.onlineNodes()) {
+            if (call.peers().find(node, name).isPresent()) {
                 errors.add(
                         "%s has a Gluster volume '%s'; see aplomb volume adopt"
                                 .formatted(node, name));
@@ -159,17 +144,17 @@ final class CreateCommand {
     /**
      * Waits until the online servers of a started volume have committed the states of their bricks.
      */
-    static void awaitReports(Session session, String name)
+    static void awaitReports(VolumeCall call, String name)
             throws CommandFailure, IOException, InterruptedException {
-        session.await(
+        call.await(
                 ClientResources.LIMIT,
                 () -> {
-                    Volume volume = session.volume(name);
+                    Volume volume = call.volume(name);
                     return volume.definition().bricks().stream()
                             .filter(
                                     each ->
                                             volume.definition().started()
-                                                    && session.state().isUp(volume.node(each)))
+                                                    && call.state().isUp(volume.node(each)))
                             .filter(each -> volume.report(each).state() == BrickState.UNKNOWN)
                             .map(each -> "waiting for the brick on " + volume.node(each))
                             .findFirst();

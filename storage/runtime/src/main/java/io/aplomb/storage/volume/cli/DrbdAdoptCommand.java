@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 
 /** The subcommand {@code adopt} for DRBD. Without {@code --fix}, it changes no configuration. */
 final class DrbdAdoptCommand {
@@ -21,47 +20,40 @@ final class DrbdAdoptCommand {
 
     private DrbdAdoptCommand() {}
 
-    static int run(Session session) throws CommandFailure, IOException, InterruptedException {
-        String name =
-                CreateCommand.validName(
-                        session.parse(
-                                        List.of("NAME"),
-                                        Set.of(FIX),
-                                        DrbdResources.options(DrbdRepairCommands.KEEP))
-                                .getFirst());
-        ResourceFile first = find(session, name);
+    static int run(VolumeCall call) throws CommandFailure, IOException, InterruptedException {
+        String name = CreateCommand.validName(call.operand(0));
+        ResourceFile first = find(call, name);
         List<DrbdVolume.Copy> copies =
                 first.hosts().stream()
                         .map(each -> new DrbdVolume.Copy(each.node(), each.disk()))
                         .toList();
-        List<String> nodes =
-                session.nodes(copies.getFirst().node() + "," + copies.getLast().node());
-        DrbdResources resources = DrbdResources.of(session, name);
-        resources.check(session, nodes);
-        ResourceFile file = checked(session, name, nodes);
+        List<String> nodes = call.nodes(copies.getFirst().node() + "," + copies.getLast().node());
+        DrbdResources resources = DrbdResources.of(call, name);
+        resources.check(call, nodes);
+        ResourceFile file = checked(call, name, nodes);
         DrbdVolume volume =
                 DrbdVolume.of(
                         name,
                         file.device(),
                         copies,
-                        owner(session, name, nodes),
+                        owner(call, name, nodes),
                         System.currentTimeMillis());
-        session.drbd().add(volume);
+        call.drbd().add(volume);
         ResourceFile managed = file.managed(DrbdCreateCommand.newSecret());
         for (String node : nodes) {
-            if (session.arguments().has(FIX)) {
-                session.drbd(node, name).write(managed);
+            if (call.arguments().has(FIX)) {
+                call.drbd(node, name).write(managed);
             }
-            session.drbd(node, name).start();
+            call.drbd(node, name).start();
         }
-        resources.create(session, volume);
-        return session.finish(name);
+        resources.create(call, volume);
+        return call.finish(name);
     }
 
-    private static ResourceFile find(Session session, String name)
+    private static ResourceFile find(VolumeCall call, String name)
             throws CommandFailure, IOException {
-        for (String node : session.onlineNodes()) {
-            DrbdClient.Configuration files = session.drbd(node, name).read();
+        for (String node : call.onlineNodes()) {
+            DrbdClient.Configuration files = call.drbd(node, name).read();
             if (!files.resource().isEmpty()) {
                 return parse(node, name, files, new Diagnostics());
             }
@@ -81,12 +73,12 @@ final class DrbdAdoptCommand {
     }
 
     /** Returns the file that both nodes have, after printing its unsafe settings. */
-    private static ResourceFile checked(Session session, String name, List<String> nodes)
+    private static ResourceFile checked(VolumeCall call, String name, List<String> nodes)
             throws CommandFailure, IOException {
         Diagnostics found = new Diagnostics();
         List<ResourceFile> files = new ArrayList<>();
         for (String node : nodes) {
-            files.add(parse(node, name, session.drbd(node, name).read(), found));
+            files.add(parse(node, name, call.drbd(node, name).read(), found));
         }
         if (!files.getFirst().text().equals(files.getLast().text())) {
             throw CommandFailure.because(
@@ -95,9 +87,9 @@ final class DrbdAdoptCommand {
         }
         files.forEach(each -> each.checkSafety(found));
         if (!found.isEmpty()) {
-            session.progress(found.render().strip());
+            call.progress(found.render().strip());
         }
-        if (found.hasErrors() && !session.arguments().has(FIX)) {
+        if (found.hasErrors() && !call.arguments().has(FIX)) {
             throw CommandFailure.because(
                     "nothing was changed; add %s to correct these settings".formatted(FIX));
         }
@@ -105,17 +97,17 @@ final class DrbdAdoptCommand {
     }
 
     /** Returns the node whose copy is known to be current. */
-    private static String owner(Session session, String name, List<String> nodes)
+    private static String owner(VolumeCall call, String name, List<String> nodes)
             throws CommandFailure, IOException {
         Map<String, DeviceState> states = new LinkedHashMap<>();
         for (String node : nodes) {
-            states.put(node, session.drbd(node, name).state());
+            states.put(node, call.drbd(node, name).state());
         }
         List<String> primaries =
                 nodes.stream()
                         .filter(node -> Objects.requireNonNull(states.get(node)).isPrimary())
                         .toList();
-        Optional<String> named = session.arguments().value(DrbdRepairCommands.KEEP);
+        Optional<String> named = call.arguments().value(DrbdRepairCommands.KEEP);
         if (primaries.size() > 1
                 || (named.isPresent()
                         && !(primaries.isEmpty() ? nodes : primaries).contains(named.get()))) {

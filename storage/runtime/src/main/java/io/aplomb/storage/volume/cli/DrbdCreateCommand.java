@@ -40,43 +40,37 @@ final class DrbdCreateCommand {
         return HexFormat.of().formatHex(secret);
     }
 
-    static int run(Session session) throws CommandFailure, IOException, InterruptedException {
-        String name =
-                CreateCommand.validName(
-                        session.parse(
-                                        List.of("NAME"),
-                                        Set.of(),
-                                        DrbdResources.options("--nodes", "--disk", LINK, OVERWRITE))
-                                .getFirst());
-        List<String> nodes = session.nodes(session.required("--nodes"));
+    static int run(VolumeCall call) throws CommandFailure, IOException, InterruptedException {
+        String name = CreateCommand.validName(call.operand(0));
+        List<String> nodes = call.nodes(call.required("--nodes"));
         if (nodes.size() != 2) {
             throw CommandFailure.because("DRBD mirrors a disk between two nodes");
         }
-        List<DrbdVolume.Copy> copies = copies(session, nodes);
-        DrbdResources resources = DrbdResources.of(session, name);
-        resources.check(session, nodes);
-        ResourceFile file = file(session, name, copies);
-        checkDisks(session, name, copies);
+        List<DrbdVolume.Copy> copies = copies(call, nodes);
+        DrbdResources resources = DrbdResources.of(call, name);
+        resources.check(call, nodes);
+        ResourceFile file = file(call, name, copies);
+        checkDisks(call, name, copies);
         DrbdVolume volume =
                 DrbdVolume.of(
                         name, file.device(), copies, nodes.getFirst(), System.currentTimeMillis());
-        session.drbd().add(volume);
+        call.drbd().add(volume);
         try {
-            initialize(session, volume, file);
-            session.drbd(volume.owner(), name)
+            initialize(call, volume, file);
+            call.drbd(volume.owner(), name)
                     .format(volume.device(), !resources.directory().isEmpty());
         } catch (CommandFailure | IOException failed) {
-            session.progress(
+            call.progress(
                     "To start again: aplomb volume remove %1$s --destroy %1$s".formatted(name));
             throw failed;
         }
-        resources.create(session, volume);
-        return session.finish(name);
+        resources.create(call, volume);
+        return call.finish(name);
     }
 
-    private static List<DrbdVolume.Copy> copies(Session session, List<String> nodes)
+    private static List<DrbdVolume.Copy> copies(VolumeCall call, List<String> nodes)
             throws CommandFailure {
-        String[] disks = session.required("--disk").split(",", 2);
+        String[] disks = call.required("--disk").split(",", 2);
         for (String disk : disks) {
             if (!disk.matches("/dev/[\\w/.:+-]+")) {
                 throw CommandFailure.because(
@@ -88,12 +82,12 @@ final class DrbdCreateCommand {
                 new DrbdVolume.Copy(nodes.getLast(), disks[disks.length - 1]));
     }
 
-    private static ResourceFile file(Session session, String name, List<DrbdVolume.Copy> copies)
+    private static ResourceFile file(VolumeCall call, String name, List<DrbdVolume.Copy> copies)
             throws CommandFailure, IOException {
         Set<Integer> used = new HashSet<>();
         String common = "";
         for (DrbdVolume.Copy copy : copies) {
-            DrbdClient.Configuration existing = session.drbd(copy.node(), name).read();
+            DrbdClient.Configuration existing = call.drbd(copy.node(), name).read();
             if (!existing.resource().isEmpty()) {
                 throw CommandFailure.because(
                         "%s has %s; see aplomb volume adopt"
@@ -115,7 +109,7 @@ final class DrbdCreateCommand {
                         .orElseThrow();
         List<ResourceFile.Host> hosts = new ArrayList<>();
         for (DrbdVolume.Copy copy : copies) {
-            String address = linkAddress(session, copy.node(), hosts.size());
+            String address = linkAddress(call, copy.node(), hosts.size());
             hosts.add(
                     new ResourceFile.Host(
                             copy.node(),
@@ -127,27 +121,26 @@ final class DrbdCreateCommand {
         return ResourceFile.of(name, minor, hosts, common).managed(newSecret());
     }
 
-    private static String linkAddress(Session session, String node, int index)
+    private static String linkAddress(VolumeCall call, String node, int index)
             throws CommandFailure, IOException {
-        if (!session.arguments().has(LINK)) {
-            return InetAddress.getByName(session.member(node).addresses().getFirst())
-                    .getHostAddress();
+        if (!call.arguments().has(LINK)) {
+            return InetAddress.getByName(call.member(node).addresses().getFirst()).getHostAddress();
         }
-        String[] addresses = session.required(LINK).split(",", -1);
+        String[] addresses = call.required(LINK).split(",", -1);
         if (addresses.length != 2) {
             throw CommandFailure.because(LINK + " takes the addresses of the two nodes");
         }
         return DrbdResources.address(addresses[index]);
     }
 
-    private static void checkDisks(Session session, String name, List<DrbdVolume.Copy> copies)
+    private static void checkDisks(VolumeCall call, String name, List<DrbdVolume.Copy> copies)
             throws CommandFailure, IOException {
         List<String> confirmed =
-                List.of(session.arguments().value(OVERWRITE).orElse("").split(",", -1));
+                List.of(call.arguments().value(OVERWRITE).orElse("").split(",", -1));
         List<String> errors = new ArrayList<>();
         List<String> labels = new ArrayList<>();
         for (DrbdVolume.Copy copy : copies) {
-            DrbdClient.Disk disk = session.drbd(copy.node(), name).inspect(copy.disk());
+            DrbdClient.Disk disk = call.drbd(copy.node(), name).inspect(copy.disk());
             if (!disk.contents().isEmpty()) {
                 labels.add(copy.label());
                 if (!confirmed.contains(copy.label())) {
@@ -168,10 +161,10 @@ final class DrbdCreateCommand {
         ClientResources.refuse(errors);
     }
 
-    private static void initialize(Session session, DrbdVolume volume, ResourceFile file)
+    private static void initialize(VolumeCall call, DrbdVolume volume, ResourceFile file)
             throws CommandFailure, IOException, InterruptedException {
         for (DrbdVolume.Copy copy : volume.copies()) {
-            DrbdClient client = session.drbd(copy.node(), volume.name());
+            DrbdClient client = call.drbd(copy.node(), volume.name());
             client.write(file);
             client.initialize(copy.disk());
             client.start();
@@ -181,8 +174,8 @@ final class DrbdCreateCommand {
                         .formatted(
                                 file.hosts().getFirst().address(),
                                 file.hosts().getLast().address());
-        DrbdClient first = session.drbd(volume.owner(), volume.name());
-        session.await(
+        DrbdClient first = call.drbd(volume.owner(), volume.name());
+        call.await(
                 CONNECT_LIMIT,
                 () -> first.state().isConnected() ? Optional.empty() : Optional.of(waiting));
     }

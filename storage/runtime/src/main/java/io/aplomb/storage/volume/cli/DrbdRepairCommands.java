@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** The subcommands {@code heal}, {@code resolve} and {@code grow} for DRBD. */
 final class DrbdRepairCommands {
@@ -27,14 +26,12 @@ final class DrbdRepairCommands {
 
     private DrbdRepairCommands() {}
 
-    static int heal(Session session) throws CommandFailure, IOException, InterruptedException {
-        String name =
-                session.parse(List.of("NAME"), Set.of(), Set.of(DrbdCreateCommand.OVERWRITE))
-                        .getFirst();
-        DrbdVolume volume = DrbdResources.volume(session, name);
-        List<String> nodes = session.nodes(String.join(",", volume.nodes()));
-        if (session.arguments().has(DrbdCreateCommand.OVERWRITE)) {
-            overwrite(session, volume, session.required(DrbdCreateCommand.OVERWRITE));
+    static int heal(VolumeCall call) throws CommandFailure, IOException, InterruptedException {
+        String name = call.operand(0);
+        DrbdVolume volume = DrbdResources.volume(call, name);
+        List<String> nodes = call.nodes(String.join(",", volume.nodes()));
+        if (call.arguments().has(DrbdCreateCommand.OVERWRITE)) {
+            overwrite(call, volume, call.required(DrbdCreateCommand.OVERWRITE));
         } else if (volume.isSplit()) {
             throw CommandFailure.because(
                     "both copies were changed", "  choose one: aplomb volume resolve " + name);
@@ -42,17 +39,17 @@ final class DrbdRepairCommands {
             for (String node : nodes) {
                 CopyReport report = volume.reports().get(node);
                 if (report != null && report.device().role() != DeviceState.Role.DOWN) {
-                    session.drbd(node, name).start();
+                    call.drbd(node, name).start();
                     if (report.progress().stalled() && volume.isOutdated(node)) {
-                        session.drbd(node, name).reconnect();
+                        call.drbd(node, name).reconnect();
                     }
                 }
             }
         }
-        return awaitEqual(session, name);
+        return awaitEqual(call, name);
     }
 
-    private static void overwrite(Session session, DrbdVolume volume, String label)
+    private static void overwrite(VolumeCall call, DrbdVolume volume, String label)
             throws CommandFailure, IOException, InterruptedException {
         String name = volume.name();
         DrbdVolume.Copy copy =
@@ -69,7 +66,7 @@ final class DrbdRepairCommands {
                                                                 volume.copies().stream()
                                                                         .map(DrbdVolume.Copy::label)
                                                                         .toList())));
-        DrbdClient target = session.drbd(copy.node(), name);
+        DrbdClient target = call.drbd(copy.node(), name);
         // drbdadm writes the metadata to the disk that the file names.
         if (!ResourceFile.path(name).equals(target.read().usedDisks().get(label))) {
             throw CommandFailure.because(
@@ -78,10 +75,10 @@ final class DrbdRepairCommands {
                     "  to change the path of a disk, remove the volume and adopt it again");
         }
         String source = volume.peer(copy.node());
-        DeviceState state = session.drbd(source, name).state();
+        DeviceState state = call.drbd(source, name).state();
         if (!state.isPrimary()
                 || state.disk() != DeviceState.Disk.UP_TO_DATE
-                || session.drbd()
+                || call.drbd()
                         .decide(
                                 name,
                                 known ->
@@ -95,7 +92,7 @@ final class DrbdRepairCommands {
         target.start();
         // The primary may have cleared the record before the disk was detached.
         Optional<DrbdVolume> _ =
-                session.drbd()
+                call.drbd()
                         .decide(
                                 name,
                                 known ->
@@ -104,20 +101,20 @@ final class DrbdRepairCommands {
     }
 
     /** Waits for a connection, and then for the end of the resynchronization. */
-    private static int awaitEqual(Session session, String name)
+    private static int awaitEqual(VolumeCall call, String name)
             throws CommandFailure, IOException, InterruptedException {
-        session.await(
+        call.await(
                 ClientResources.LIMIT,
                 () -> {
-                    DrbdVolume now = DrbdResources.volume(session, name);
+                    DrbdVolume now = DrbdResources.volume(call, name);
                     return Optional.of("waiting for the nodes to connect")
                             .filter(_ -> now.isSplit() || !now.state(now.owner()).isConnected());
                 });
-        session.await(
+        call.await(
                 RESYNC_LIMIT,
                 () -> {
-                    DrbdVolume now = DrbdResources.volume(session, name);
-                    VolumeStatus.Resync resync = session.status(name).resync();
+                    DrbdVolume now = DrbdResources.volume(call, name);
+                    VolumeStatus.Resync resync = call.status(name).resync();
                     return resync != null
                             ? Optional.of(VolumeText.progress(resync))
                             : Optional.of("waiting for the resynchronization")
@@ -127,58 +124,58 @@ final class DrbdRepairCommands {
                                                             && now.state(now.owner())
                                                                     .isConnected());
                 });
-        int _ = session.finish(name);
-        return DrbdResources.volume(session, name).outdated().isEmpty() ? 0 : 1;
+        int _ = call.finish(name);
+        return DrbdResources.volume(call, name).outdated().isEmpty() ? 0 : 1;
     }
 
-    static int resolve(Session session) throws CommandFailure, IOException, InterruptedException {
-        String name = session.parse(List.of("NAME"), Set.of(FORCE), Set.of(KEEP)).getFirst();
-        DrbdVolume volume = DrbdResources.volume(session, name);
+    static int resolve(VolumeCall call) throws CommandFailure, IOException, InterruptedException {
+        String name = call.operand(0);
+        DrbdVolume volume = DrbdResources.volume(call, name);
         List<String> choices =
                 volume.nodes().stream().filter(node -> isChoice(volume, node)).toList();
-        if (!session.arguments().has(KEEP)) {
+        if (!call.arguments().has(KEEP)) {
             List<String> lines =
                     choices.stream()
                             .map(node -> "%s %s: %s\n".formatted(KEEP, node, loss(volume, node)))
                             .toList();
-            return session.print(
+            return call.print(
                     lines,
                     lines.isEmpty() ? "There is nothing to resolve.\n" : String.join("", lines));
         }
-        String node = session.member(session.required(KEEP)).name();
+        String node = call.member(call.required(KEEP)).name();
         if (!choices.contains(node)) {
             throw CommandFailure.because(
                     "the copy on %s cannot be chosen: it is incomplete or stopped, or there is nothing to resolve"
                             .formatted(node),
                     "  see: aplomb volume status " + name);
         }
-        if (!session.arguments().has(FORCE)) {
+        if (!call.arguments().has(FORCE)) {
             throw CommandFailure.because(
                     loss(volume, node), "  nothing was changed; to accept that, add " + FORCE);
         }
-        session.progress("Warning: " + loss(volume, node));
+        call.progress("Warning: " + loss(volume, node));
         Optional<DrbdVolume> _ =
-                session.drbd()
+                call.drbd()
                         .decide(
                                 name,
                                 known ->
                                         Optional.of(
                                                 DrbdTransitions.keep(
                                                         known, node, System.currentTimeMillis())));
-        session.await(
+        call.await(
                 ClientResources.LIMIT,
                 () ->
                         Optional.of("promoting " + node)
                                 .filter(
                                         _ ->
-                                                !session.resources()
+                                                !call.configured()
                                                         .promotedOn(name)
                                                         .equals(List.of(node))));
         if (!volume.isSplit()) {
-            return session.finish(name);
+            return call.finish(name);
         }
-        session.drbd(volume.peer(node), name).discard();
-        return awaitEqual(session, name);
+        call.drbd(volume.peer(node), name).discard();
+        return awaitEqual(call, name);
     }
 
     /**
@@ -206,23 +203,23 @@ final class DrbdRepairCommands {
                 .orElse("the writes that only %s has are lost".formatted(other));
     }
 
-    static int grow(Session session) throws CommandFailure, IOException, InterruptedException {
-        String name = session.parse(List.of("NAME"), Set.of(), Set.of()).getFirst();
-        DrbdVolume volume = DrbdResources.volume(session, name);
-        if (!session.status(name).state().equals("healthy")) {
+    static int grow(VolumeCall call) throws CommandFailure, IOException, InterruptedException {
+        String name = call.operand(0);
+        DrbdVolume volume = DrbdResources.volume(call, name);
+        if (!call.status(name).state().equals("healthy")) {
             throw CommandFailure.because(
                     "the volume is not healthy", "  see: aplomb volume status " + name);
         }
-        DrbdClient primary = session.drbd(volume.primary().orElseThrow(), name);
+        DrbdClient primary = call.drbd(volume.primary().orElseThrow(), name);
         long before = primary.state().sizeBytes();
-        session.progress(primary.grow(volume.device()).strip());
+        call.progress(primary.grow(volume.device()).strip());
         long after = primary.state().sizeBytes();
         if (after == before) {
             throw CommandFailure.because(
                     "%s still has %s; enlarge both disks first"
                             .formatted(name, VolumeText.size(after)));
         }
-        return session.print(
+        return call.print(
                 Map.of("sizeBytes", after),
                 "%s has grown from %s to %s.\n"
                         .formatted(name, VolumeText.size(before), VolumeText.size(after)));

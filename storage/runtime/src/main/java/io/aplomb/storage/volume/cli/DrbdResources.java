@@ -14,8 +14,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -32,32 +30,25 @@ record DrbdResources(String name, String directory, String clients, String addre
     private static final String DESTROY = "--destroy";
 
     /** Returns the options that {@link #of} reads, with some others. */
-    static Set<String> options(String... others) {
-        return Stream.concat(
-                        Stream.of("--engine", ClientResources.MOUNT, CLIENTS, ADDRESS),
-                        Stream.of(others))
-                .collect(Collectors.toSet());
-    }
-
-    static DrbdResources of(Session session, String name) throws CommandFailure {
-        boolean exported = session.arguments().has(CLIENTS) || session.arguments().has(ADDRESS);
+    static DrbdResources of(VolumeCall call, String name) throws CommandFailure {
+        boolean exported = call.arguments().has(CLIENTS) || call.arguments().has(ADDRESS);
         String directory =
-                exported || session.arguments().has(ClientResources.MOUNT)
-                        ? Session.directory(session.required(ClientResources.MOUNT))
+                exported || call.arguments().has(ClientResources.MOUNT)
+                        ? VolumeCall.directory(call.required(ClientResources.MOUNT))
                         : "";
         return exported
-                ? exported(session, name, directory)
+                ? exported(call, name, directory)
                 : new DrbdResources(name, directory, "", "");
     }
 
-    private static DrbdResources exported(Session session, String name, String directory)
+    private static DrbdResources exported(VolumeCall call, String name, String directory)
             throws CommandFailure {
-        if (!ExportAgent.isClientList(session.required(CLIENTS))) {
+        if (!ExportAgent.isClientList(call.required(CLIENTS))) {
             throw CommandFailure.because(
                     "--clients takes addresses and networks, such as 192.0.2.0/24");
         }
         return new DrbdResources(
-                name, directory, session.required(CLIENTS), address(session.required(ADDRESS)));
+                name, directory, call.required(CLIENTS), address(call.required(ADDRESS)));
     }
 
     static String address(String text) throws CommandFailure {
@@ -69,10 +60,10 @@ record DrbdResources(String name, String directory, String clients, String addre
     }
 
     /** Returns a volume with the reports of the nodes that are online. */
-    static DrbdVolume volume(Session session, String name) throws CommandFailure {
-        return session.drbd()
+    static DrbdVolume volume(VolumeCall call, String name) throws CommandFailure {
+        return call.drbd()
                 .find(name)
-                .map(session.drbd()::current)
+                .map(call.drbd()::current)
                 .orElseThrow(
                         () ->
                                 CommandFailure.because(
@@ -80,38 +71,38 @@ record DrbdResources(String name, String directory, String clients, String addre
     }
 
     /** Fails unless the names are free and the nodes are suitable. It changes nothing. */
-    void check(Session session, List<String> nodes) throws CommandFailure, IOException {
-        if (session.names().contains(name)) {
+    void check(VolumeCall call, List<String> nodes) throws CommandFailure, IOException {
+        if (call.names().contains(name)) {
             throw CommandFailure.because("the volume '%s' exists".formatted(name));
         }
-        requireFree(session, name, name + "-clone");
+        requireFree(call, name, name + "-clone");
         for (String node : nodes) {
-            session.drbd(node, name).checkHost();
+            call.drbd(node, name).checkHost();
         }
-        checkExport(session, nodes);
-        if (session.state().membership().members().size() < 3) {
-            session.progress(
+        checkExport(call, nodes);
+        if (call.state().membership().members().size() < 3) {
+            call.progress(
                     "Warning: a node cannot write without the vote of another; add a third: aplomb quorum witness add HOST");
         }
     }
 
-    private static void requireFree(Session session, String... ids) throws CommandFailure {
+    private static void requireFree(VolumeCall call, String... ids) throws CommandFailure {
         ClientResources.refuse(
                 Stream.of(ids)
-                        .filter(session.resources()::hasId)
+                        .filter(call.configured()::hasId)
                         .map("the name '%s' is in use in the cluster's configuration"::formatted)
                         .toList());
     }
 
-    private void checkExport(Session session, List<String> nodes)
+    private void checkExport(VolumeCall call, List<String> nodes)
             throws CommandFailure, IOException {
         if (clients.isEmpty()) {
             return;
         }
-        requireFree(session, addressName(name));
-        for (DrbdVolume other : session.drbd().all()) {
+        requireFree(call, addressName(name));
+        for (DrbdVolume other : call.drbd().all()) {
             if (!Collections.disjoint(other.nodes(), nodes)
-                    && session.resources()
+                    && call.configured()
                             .parameter(other.name(), DrbdAgent.TYPE, "clients")
                             .isPresent()) {
                 throw CommandFailure.because(
@@ -120,7 +111,7 @@ record DrbdResources(String name, String directory, String clients, String addre
             }
         }
         for (String node : nodes) {
-            session.drbd(node, name).checkNfs();
+            call.drbd(node, name).checkNfs();
         }
     }
 
@@ -129,7 +120,7 @@ record DrbdResources(String name, String directory, String clients, String addre
     }
 
     /** Creates the resources, and waits until the volume serves. */
-    void create(Session session, DrbdVolume volume)
+    void create(VolumeCall call, DrbdVolume volume)
             throws CommandFailure, IOException, InterruptedException {
         String parameters =
                 (directory.isEmpty() ? "" : " directory=" + directory)
@@ -147,8 +138,8 @@ record DrbdResources(String name, String directory, String clients, String addre
                 "constraint location %s-clone rule resource-discovery=never score=-INFINITY #uname ne %s and #uname ne %s"
                         .formatted(name, volume.nodes().getFirst(), volume.nodes().getLast()));
         lines.addAll(addressLines());
-        session.pcsAtOnce(lines.toArray(String[]::new));
-        awaitService(session);
+        call.pcsAtOnce(lines.toArray(String[]::new));
+        awaitService(call);
     }
 
     private List<String> addressLines() {
@@ -163,12 +154,12 @@ record DrbdResources(String name, String directory, String clients, String addre
                                 .formatted(name, resource));
     }
 
-    private void awaitService(Session session)
+    private void awaitService(VolumeCall call)
             throws CommandFailure, IOException, InterruptedException {
-        session.await(
+        call.await(
                 ClientResources.LIMIT,
                 () -> {
-                    VolumeResources now = session.resources();
+                    VolumeResources now = call.configured();
                     return Optional.of("starting " + name)
                             .filter(
                                     _ ->
@@ -180,46 +171,45 @@ record DrbdResources(String name, String directory, String clients, String addre
     }
 
     /** The subcommand {@code export}. It restarts the volume, and what depends on it. */
-    static int export(Session session) throws CommandFailure, IOException, InterruptedException {
-        String name = session.parse(List.of("NAME"), Set.of(), Set.of(CLIENTS, ADDRESS)).getFirst();
-        DrbdVolume volume = volume(session, name);
+    static int export(VolumeCall call) throws CommandFailure, IOException, InterruptedException {
+        String name = call.operand(0);
+        DrbdVolume volume = volume(call, name);
         String directory =
-                session.resources()
+                call.configured()
                         .parameter(name, DrbdAgent.TYPE, "directory")
                         .orElseThrow(
                                 () -> CommandFailure.because("the cluster does not mount " + name));
-        DrbdResources wanted = exported(session, name, directory);
-        wanted.checkExport(session, volume.nodes());
-        session.pcsAtOnce(
+        DrbdResources wanted = exported(call, name, directory);
+        wanted.checkExport(call, volume.nodes());
+        call.pcsAtOnce(
                 Stream.concat(
                                 Stream.of(
                                         "resource update %s clients=%s"
                                                 .formatted(name, wanted.clients)),
                                 wanted.addressLines().stream())
                         .toArray(String[]::new));
-        wanted.awaitService(session);
+        wanted.awaitService(call);
         String share = wanted.address + ":/";
-        return session.print(List.of(share), "Exported as " + share + "\n");
+        return call.print(List.of(share), "Exported as " + share + "\n");
     }
 
     /**
      * The subcommand {@code remove}. The disks keep their data unless {@code --destroy} repeats the
      * name.
      */
-    static int remove(Session session) throws CommandFailure, IOException, InterruptedException {
-        String name = session.parse(List.of("NAME"), Set.of(), Set.of(DESTROY)).getFirst();
-        DrbdVolume volume = volume(session, name);
-        boolean destroy = session.arguments().has(DESTROY);
-        if (destroy && !session.required(DESTROY).equals(name)) {
+    static int remove(VolumeCall call) throws CommandFailure, IOException, InterruptedException {
+        String name = call.operand(0);
+        DrbdVolume volume = volume(call, name);
+        boolean destroy = call.arguments().has(DESTROY);
+        if (destroy && !call.required(DESTROY).equals(name)) {
             throw CommandFailure.because(
                     "%s must repeat the name '%s'; nothing was changed".formatted(DESTROY, name));
         }
-        List<String> nodes = session.nodes(String.join(",", volume.nodes()));
-        Optional<String> directory =
-                session.resources().parameter(name, DrbdAgent.TYPE, "directory");
-        deleteResources(session, name);
+        List<String> nodes = call.nodes(String.join(",", volume.nodes()));
+        Optional<String> directory = call.configured().parameter(name, DrbdAgent.TYPE, "directory");
+        deleteResources(call, name);
         for (String node : nodes) {
-            DrbdClient client = session.drbd(node, name);
+            DrbdClient client = call.drbd(node, name);
             client.stop(volume.device());
             if (directory.isPresent()) {
                 client.release(directory.get());
@@ -230,7 +220,7 @@ record DrbdResources(String name, String directory, String clients, String addre
                 withdrawHandlers(client);
             }
         }
-        session.drbd().remove(name);
+        call.drbd().remove(name);
         String warning =
                 volume.outdated()
                         .map(
@@ -238,7 +228,7 @@ record DrbdResources(String name, String directory, String clients, String addre
                                         "The copy on %s is outdated since %s.\n"
                                                 .formatted(each.node(), each.since()))
                         .orElse("");
-        return session.print(
+        return call.print(
                 new RemoveCommand.Removal(name, destroy),
                 destroy
                         ? "The volume %s was deleted, and its disks can be reused.\n"
@@ -247,9 +237,9 @@ record DrbdResources(String name, String directory, String clients, String addre
                                 .formatted(name, warning));
     }
 
-    private static void deleteResources(Session session, String name)
+    private static void deleteResources(VolumeCall call, String name)
             throws CommandFailure, InterruptedException {
-        VolumeResources resources = session.resources();
+        VolumeResources resources = call.configured();
         List<String> foreign = new ArrayList<>(resources.dependencies(name + "-clone"));
         foreign.removeAll(resources.dependencies(addressName(name)));
         ClientResources.refuse(
@@ -259,10 +249,10 @@ record DrbdResources(String name, String directory, String clients, String addre
                                         ::formatted)
                         .toList());
         if (resources.has(addressName(name), "IPaddr2")) {
-            session.pcs("resource delete " + addressName(name));
+            call.pcs("resource delete " + addressName(name));
         }
         if (resources.has(name, DrbdAgent.TYPE)) {
-            session.pcs("resource delete " + name);
+            call.pcs("resource delete " + name);
         }
     }
 

@@ -18,38 +18,33 @@ import java.util.Set;
 final class GrowCommand {
     private static final Duration REBALANCE_LIMIT = Duration.ofDays(7);
 
-    private final Session session;
+    private final VolumeCall call;
     private final Volume volume;
     private final String name;
     private final Definition definition;
     private final NewBricks bricks;
 
-    private GrowCommand(Session session, Volume volume) {
-        this.session = session;
+    private GrowCommand(VolumeCall call, Volume volume) {
+        this.call = call;
         this.volume = volume;
         this.name = volume.name();
         this.definition = volume.definition();
-        this.bricks = new NewBricks(session, name);
+        this.bricks = new NewBricks(call, name);
     }
 
-    static int run(Session session) throws CommandFailure, IOException, InterruptedException {
-        String name =
-                session.parse(
-                                List.of("NAME"),
-                                Set.of(NewBricks.ALLOW_ROOT_DISK),
-                                Set.of("--disk", "--nodes", NewBricks.ARBITER))
-                        .getFirst();
-        GrowCommand command = new GrowCommand(session, session.whole(name));
-        Arguments arguments = session.arguments();
+    static int run(VolumeCall call) throws CommandFailure, IOException, InterruptedException {
+        String name = call.operand(0);
+        GrowCommand command = new GrowCommand(call, call.whole(name));
+        Arguments arguments = call.arguments();
         if (arguments.has("--disk") || arguments.has("--nodes")) {
             command.addSet();
             command.rebalance();
         } else if (arguments.has(NewBricks.ARBITER)) {
-            command.addArbiters(session.required(NewBricks.ARBITER));
+            command.addArbiters(call.required(NewBricks.ARBITER));
         } else {
             command.rebalance();
         }
-        return session.finish(name);
+        return call.finish(name);
     }
 
     private List<String> copies(List<Brick> set) {
@@ -59,22 +54,20 @@ final class GrowCommand {
     private void addSet() throws CommandFailure, IOException, InterruptedException {
         List<Brick> last = definition.sets().getLast();
         List<String> nodes =
-                session.nodes(
-                        session.arguments()
-                                .value("--nodes")
-                                .orElse(String.join(",", copies(last))));
+                call.nodes(
+                        call.arguments().value("--nodes").orElse(String.join(",", copies(last))));
         if (nodes.size() != copies(last).size()) {
             throw CommandFailure.because(
                     "--nodes takes %d nodes for this volume".formatted(copies(last).size()));
         }
-        bricks.addCopies(nodes, session.required("--disk"));
+        bricks.addCopies(nodes, call.required("--disk"));
         if (definition.hasArbiter()) {
             String usual = volume.node(last.getLast()) + ':' + NewBricks.disk(name, last.getLast());
             bricks.addArbiter(
-                    session.arguments().value(NewBricks.ARBITER).orElse(usual),
+                    call.arguments().value(NewBricks.ARBITER).orElse(usual),
                     definition.sets().size() + 1,
                     nodes);
-        } else if (session.arguments().has(NewBricks.ARBITER)) {
+        } else if (call.arguments().has(NewBricks.ARBITER)) {
             throw CommandFailure.because(
                     "the volume has no arbiter; add it in a command of its own");
         }
@@ -90,7 +83,7 @@ final class GrowCommand {
             bricks.addArbiter(place, set + 1, copies(definition.sets().get(set)));
         }
         add(bricks.arguments("replica", "3", "arbiter", "1"));
-        HealCommands.awaitHealed(session, name);
+        HealCommands.awaitHealed(call, name);
     }
 
     private void add(List<String> arguments)
@@ -99,40 +92,39 @@ final class GrowCommand {
         if (volume.hasManagementTls()) {
             List<String> all = new ArrayList<>(volume.nodes());
             all.addAll(bricks.nodes());
-            ClientResources.refuse(SecureCommand.obstacles(session, all, Set.of()));
+            ClientResources.refuse(SecureCommand.obstacles(call, all, Set.of()));
         }
         if (definition.bricks().stream().anyMatch(each -> volume.report(each).pending() > 0)) {
             throw CommandFailure.because(
                     "heals are pending", "  wait for them: aplomb volume heal " + name);
         }
         Map<String, String> servers = bricks.formPool(volume.nodes(), volume.hasManagementTls());
-        session.store().update(name, known -> known.withServers(servers));
-        session.progress("adding the bricks");
-        session.gluster(volume).change("add-brick", name, arguments);
-        session.await(
+        call.store().update(name, known -> known.withServers(servers));
+        call.progress("adding the bricks");
+        call.gluster(volume).change("add-brick", name, arguments);
+        call.await(
                 ClientResources.LIMIT,
                 () ->
-                        session.volume(name).definition().bricks().size()
-                                        > definition.bricks().size()
+                        call.volume(name).definition().bricks().size() > definition.bricks().size()
                                 ? Optional.empty()
                                 : Optional.of("waiting for the new bricks"));
-        CreateCommand.awaitReports(session, name);
+        CreateCommand.awaitReports(call, name);
     }
 
     private void rebalance() throws CommandFailure, IOException, InterruptedException {
         if (!isRebalancing()) {
-            session.progress(
+            call.progress(
                     "spreading the files over the bricks; this goes on if the command is interrupted");
-            session.gluster(volume).change("rebalance", name, List.of("start"));
+            call.gluster(volume).change("rebalance", name, List.of("start"));
         }
-        session.await(
+        call.await(
                 REBALANCE_LIMIT,
                 () ->
                         Optional.of(progress())
                                 .filter(GlusterReply.Rebalance::running)
                                 .map(GrowCommand::text));
         GlusterReply.Rebalance result = progress();
-        session.progress(text(result));
+        call.progress(text(result));
         if (!result.complete() || result.failures() > 0) {
             throw CommandFailure.because(
                     "the rebalance did not complete, so some files are still on their former bricks",
@@ -150,16 +142,16 @@ final class GrowCommand {
     }
 
     private GlusterReply.Rebalance progress() throws IOException, InterruptedException {
-        return session.gluster(volume).run("volume", "rebalance", name, "status").rebalance();
+        return call.gluster(volume).run("volume", "rebalance", name, "status").rebalance();
     }
 
-    private static String text(GlusterReply.Rebalance it) {
+    private static String text(GlusterReply.Rebalance status) {
         return "rebalance: %d files examined, %d moved (%s), %d skipped, %d failed"
                 .formatted(
-                        it.scannedFiles(),
-                        it.movedFiles(),
-                        VolumeText.size(it.movedBytes()),
-                        it.skippedFiles(),
-                        it.failures());
+                        status.scannedFiles(),
+                        status.movedFiles(),
+                        VolumeText.size(status.movedBytes()),
+                        status.skippedFiles(),
+                        status.failures());
     }
 }

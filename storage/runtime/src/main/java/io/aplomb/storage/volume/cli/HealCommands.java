@@ -32,17 +32,15 @@ final class HealCommands {
      */
     private record Divergence(String path, List<FileCopy> copies, List<String> kept) {}
 
-    static int heal(Session session) throws CommandFailure, IOException, InterruptedException {
-        String name =
-                session.parse(List.of("NAME"), Set.of(NewBricks.ALLOW_ROOT_DISK), Set.of(OVERWRITE))
-                        .getFirst();
-        if (session.arguments().has(OVERWRITE)) {
-            reset(session, session.observe(name), session.required(OVERWRITE));
+    static int heal(VolumeCall call) throws CommandFailure, IOException, InterruptedException {
+        String name = call.operand(0);
+        if (call.arguments().has(OVERWRITE)) {
+            reset(call, call.observe(name), call.required(OVERWRITE));
         } else {
-            session.gluster(session.whole(name)).startHeal(name);
+            call.gluster(call.whole(name)).startHeal(name);
         }
-        awaitHealed(session, name);
-        return session.finish(name);
+        awaitHealed(call, name);
+        return call.finish(name);
     }
 
     /**
@@ -50,7 +48,7 @@ final class HealCommands {
      * it starts it, and restarts the self-heal daemons, which begin by themselves. A brick that is
      * online is left as it is, so the command can be repeated.
      */
-    private static void reset(Session session, Volume volume, String label)
+    private static void reset(VolumeCall call, Volume volume, String label)
             throws CommandFailure, IOException, InterruptedException {
         List<Brick> bricks = volume.definition().bricks();
         List<String> labels =
@@ -70,31 +68,31 @@ final class HealCommands {
                     "%s was not changed: %s".formatted(label, objection.get()),
                     "  see: aplomb volume status " + volume.name());
         }
-        boolean ownDisk = !brick.arbiter() && !session.arguments().has(NewBricks.ALLOW_ROOT_DISK);
-        session.peers().prepareReset(volume, brick, ownDisk);
-        session.progress("creating the brick " + label);
-        session.peers()
+        boolean ownDisk = !brick.arbiter() && !call.arguments().has(NewBricks.ALLOW_ROOT_DISK);
+        call.peers().prepareReset(volume, brick, ownDisk);
+        call.progress("creating the brick " + label);
+        call.peers()
                 .gluster(volume.node(brick))
                 .change(
                         "reset-brick",
                         volume.name(),
                         List.of(brick.name(), brick.name(), "commit", "force"));
-        session.await(
+        call.await(
                 ClientResources.LIMIT,
                 () ->
-                        session.observe(volume.name()).report(brick).isOnline()
+                        call.observe(volume.name()).report(brick).isOnline()
                                 ? Optional.empty()
                                 : Optional.of("waiting for the brick " + label));
     }
 
     /** Waits until nothing is pending, and fails if a brick is lost or the heals are blocked. */
-    static void awaitHealed(Session session, String name)
+    static void awaitHealed(VolumeCall call, String name)
             throws CommandFailure, IOException, InterruptedException {
-        session.await(
+        call.await(
                 HEAL_LIMIT,
                 () -> {
-                    Volume volume = session.whole(name);
-                    for (VolumeProblem each : session.store().status(volume).problems()) {
+                    Volume volume = call.whole(name);
+                    for (VolumeProblem each : call.store().status(volume).problems()) {
                         if (Set.of("split-brain", "heal-stalled").contains(each.kind())) {
                             throw CommandFailure.because(each.text(), "  " + each.advice());
                         }
@@ -108,29 +106,28 @@ final class HealCommands {
                 });
     }
 
-    static int resolve(Session session) throws CommandFailure, IOException, InterruptedException {
-        List<String> operands =
-                session.parse(List.of("NAME", "[PATH]"), Set.of(), Set.of("--keep"));
-        Volume volume = session.whole(operands.getFirst());
+    static int resolve(VolumeCall call) throws CommandFailure, IOException, InterruptedException {
+        List<String> operands = call.arguments().operands();
+        Volume volume = call.whole(operands.getFirst());
         String path = operands.size() > 1 ? operands.getLast() : "";
         List<Conflict> conflicts =
-                session.peers().conflicts(volume.nodes().getFirst(), volume.name(), path);
+                call.peers().conflicts(volume.nodes().getFirst(), volume.name(), path);
         if (!path.isEmpty() && conflicts.isEmpty()) {
             throw CommandFailure.because(
                     "%s is not in split brain".formatted(path),
                     "  list those that are: aplomb volume resolve " + volume.name());
         }
-        if (session.arguments().has("--keep")) {
+        if (call.arguments().has("--keep")) {
             if (path.isEmpty()) {
                 throw CommandFailure.because("--keep needs the path of one file");
             }
-            return keep(session, volume, conflicts.getFirst(), session.required("--keep"));
+            return keep(call, volume, conflicts.getFirst(), call.required("--keep"));
         }
         List<Divergence> all = new ArrayList<>();
         for (Conflict each : conflicts) {
-            all.add(new Divergence(each.path(), copies(session, volume, each), List.of()));
+            all.add(new Divergence(each.path(), copies(call, volume, each), List.of()));
         }
-        return session.print(
+        return call.print(
                 all,
                 all.isEmpty()
                         ? "No file is in split brain.\n"
@@ -149,19 +146,19 @@ final class HealCommands {
                 .toList();
     }
 
-    private static List<FileCopy> copies(Session session, Volume volume, Conflict file)
+    private static List<FileCopy> copies(VolumeCall call, Volume volume, Conflict file)
             throws IOException {
         List<FileCopy> copies = new ArrayList<>();
         for (Brick brick : bricks(volume, file)) {
-            copies.add(session.peers().describeCopy(volume, brick, file));
+            copies.add(call.peers().describeCopy(volume, brick, file));
         }
         return copies;
     }
 
-    private static int keep(Session session, Volume volume, Conflict file, String node)
+    private static int keep(VolumeCall call, Volume volume, Conflict file, String node)
             throws CommandFailure, IOException, InterruptedException {
         List<Brick> bricks = bricks(volume, file);
-        List<FileCopy> copies = copies(session, volume, file);
+        List<FileCopy> copies = copies(call, volume, file);
         int winner = copies.stream().map(FileCopy::node).toList().indexOf(node);
         if (winner < 0 || !copies.get(winner).exists()) {
             throw CommandFailure.because("%s has no copy of %s".formatted(node, file.path()));
@@ -178,14 +175,14 @@ final class HealCommands {
                 kept.add(
                         copies.get(i).node()
                                 + ':'
-                                + session.peers().keepCopy(volume, bricks.get(i), file));
+                                + call.peers().keepCopy(volume, bricks.get(i), file));
             }
         }
-        session.gluster(volume).resolve(volume.name(), file, bricks.get(winner));
+        call.gluster(volume).resolve(volume.name(), file, bricks.get(winner));
         StringBuilder text =
                 new StringBuilder("%s now has the copy of %s.\n".formatted(file.path(), node));
         kept.forEach(each -> text.append("The other copy is kept as ").append(each).append('\n'));
-        return session.print(new Divergence(file.path(), copies, kept), text.toString());
+        return call.print(new Divergence(file.path(), copies, kept), text.toString());
     }
 
     private static String table(List<Divergence> all) {

@@ -25,14 +25,14 @@ final class NewBricks {
     private static final String BRICK = "brick";
     private static final Duration POOL_LIMIT = Duration.ofSeconds(90);
 
-    private final Session session;
+    private final VolumeCall call;
     private final String volume;
     private final List<Planned> planned = new ArrayList<>();
 
     private record Planned(String node, String address, String path, boolean ownDisk) {}
 
-    NewBricks(Session session, String volume) {
-        this.session = session;
+    NewBricks(VolumeCall call, String volume) {
+        this.call = call;
         this.volume = volume;
     }
 
@@ -44,8 +44,8 @@ final class NewBricks {
         for (String node : nodes) {
             add(
                     node,
-                    Session.directory(disk) + '/' + volume,
-                    !session.arguments().has(ALLOW_ROOT_DISK));
+                    VolumeCall.directory(disk) + '/' + volume,
+                    !call.arguments().has(ALLOW_ROOT_DISK));
         }
     }
 
@@ -62,7 +62,7 @@ final class NewBricks {
             throw CommandFailure.because(
                     "the arbiter must be on a third node, and %s has a copy".formatted(parts[0]));
         }
-        String directory = parts.length > 1 ? Session.directory(parts[1]) : ARBITER_DIRECTORY;
+        String directory = parts.length > 1 ? VolumeCall.directory(parts[1]) : ARBITER_DIRECTORY;
         add(parts[0], directory + '/' + volume + (set > 1 ? "." + set : ""), false);
     }
 
@@ -71,7 +71,7 @@ final class NewBricks {
         planned.add(
                 new Planned(
                         node,
-                        session.member(node).addresses().getFirst(),
+                        call.member(node).addresses().getFirst(),
                         parent + '/' + BRICK,
                         ownDisk));
     }
@@ -102,7 +102,7 @@ final class NewBricks {
         List<String> errors = new ArrayList<>();
         for (Planned each : planned) {
             try {
-                session.peers().checkBrick(each.node, each.path, each.ownDisk);
+                call.peers().checkBrick(each.node, each.path, each.ownDisk);
             } catch (IOException refused) {
                 errors.add(String.valueOf(refused.getMessage()));
             }
@@ -125,9 +125,9 @@ final class NewBricks {
                         .distinct()
                         .toList()) {
             if (tls) {
-                session.peers().enableTls(node);
+                call.peers().enableTls(node);
             }
-            servers.put(session.peers().start(node), node);
+            servers.put(call.peers().start(node), node);
         }
         if (!servers.values().containsAll(planned.stream().map(Planned::node).toList())) {
             throw CommandFailure.because(
@@ -135,25 +135,25 @@ final class NewBricks {
         }
         String host = poolMember(servers.values());
         for (Planned each : planned) {
-            session.peers().createParent(each.node, each.path);
+            call.peers().createParent(each.node, each.path);
             if (!each.node.equals(host)) {
-                GlusterReply _ = session.peers().gluster(host).run("peer", "probe", each.address);
+                GlusterReply _ = call.peers().gluster(host).run("peer", "probe", each.address);
             }
         }
-        awaitPool(session, servers);
+        awaitPool(call, servers);
         return servers;
     }
 
     /** Waits until some servers, given by UUID, are all connected to each other. */
-    static void awaitPool(Session session, Map<String, String> servers)
+    static void awaitPool(VolumeCall call, Map<String, String> servers)
             throws CommandFailure, IOException, InterruptedException {
-        session.await(POOL_LIMIT, () -> missingPeer(session, servers));
+        call.await(POOL_LIMIT, () -> missingPeer(call, servers));
     }
 
     /** Only a member of an existing pool can invite others. */
     private String poolMember(Collection<String> nodes) throws IOException, InterruptedException {
         for (String node : nodes) {
-            Gluster gluster = session.peers().gluster(node);
+            Gluster gluster = call.peers().gluster(node);
             if (!gluster.run("peer", "status").peers().isEmpty()
                     || !gluster.run("volume", "info").volumes().isEmpty()) {
                 return node;
@@ -162,11 +162,10 @@ final class NewBricks {
         return nodes.iterator().next();
     }
 
-    private static Optional<String> missingPeer(Session session, Map<String, String> servers)
+    private static Optional<String> missingPeer(VolumeCall call, Map<String, String> servers)
             throws IOException, InterruptedException {
         for (String node : servers.values()) {
-            Map<String, Boolean> peers =
-                    session.peers().gluster(node).run("peer", "status").peers();
+            Map<String, Boolean> peers = call.peers().gluster(node).run("peer", "status").peers();
             for (Map.Entry<String, String> other : servers.entrySet()) {
                 if (!other.getValue().equals(node) && !peers.getOrDefault(other.getKey(), false)) {
                     return Optional.of(

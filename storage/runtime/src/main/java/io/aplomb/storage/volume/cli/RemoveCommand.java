@@ -10,7 +10,6 @@ import io.aplomb.storage.volume.node.VolumeResources;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** The subcommand {@code remove}. Files are deleted only if {@code --destroy} repeats the name. */
 final class RemoveCommand {
@@ -20,25 +19,25 @@ final class RemoveCommand {
 
     record Removal(String name, boolean destroyed) {}
 
-    static int run(Session session) throws CommandFailure, IOException, InterruptedException {
-        String name = session.parse(List.of("NAME"), Set.of("--force"), Set.of(DESTROY)).getFirst();
-        Volume volume = session.volume(name);
-        boolean destroy = session.arguments().has(DESTROY);
+    static int run(VolumeCall call) throws CommandFailure, IOException, InterruptedException {
+        String name = call.operand(0);
+        Volume volume = call.volume(name);
+        boolean destroy = call.arguments().has(DESTROY);
         if (destroy) {
-            checkDestroy(session, volume);
+            checkDestroy(call, volume);
         }
-        Optional<String> directory = session.resources().directory(name);
-        removeResources(session, name, directory);
+        Optional<String> directory = call.configured().directory(name);
+        removeResources(call, name, directory);
         if (directory.isPresent()) {
-            for (String node : session.onlineNodes()) {
-                session.peers().releaseMountPoint(node, directory.get());
+            for (String node : call.onlineNodes()) {
+                call.peers().releaseMountPoint(node, directory.get());
             }
         }
         if (destroy) {
-            destroy(session, volume);
+            destroy(call, volume);
         }
-        session.store().remove(name);
-        return session.print(
+        call.store().remove(name);
+        return call.print(
                 new Removal(name, destroy),
                 destroy
                         ? "The volume %s and its files were deleted.\n".formatted(name)
@@ -46,16 +45,16 @@ final class RemoveCommand {
                                 .formatted(name));
     }
 
-    private static void checkDestroy(Session session, Volume volume) throws CommandFailure {
-        if (!session.required(DESTROY).equals(volume.name())) {
+    private static void checkDestroy(VolumeCall call, Volume volume) throws CommandFailure {
+        if (!call.required(DESTROY).equals(volume.name())) {
             throw CommandFailure.because(
                     "%s must repeat the name '%s'; nothing was changed"
                             .formatted(DESTROY, volume.name()));
         }
         for (String node : volume.nodes()) {
-            Member _ = session.member(node);
+            Member _ = call.member(node);
         }
-        Volume current = session.observe(volume.name());
+        Volume current = call.observe(volume.name());
         ClientResources.refuse(
                 current.definition().bricks().stream()
                         .filter(each -> current.report(each).sizeBytes() == 0)
@@ -66,10 +65,10 @@ final class RemoveCommand {
                         .toList());
     }
 
-    private static void removeResources(Session session, String name, Optional<String> directory)
+    private static void removeResources(VolumeCall call, String name, Optional<String> directory)
             throws CommandFailure, IOException, InterruptedException {
-        VolumeResources resources = session.resources();
-        List<String> own = ClientResources.of(session, name);
+        VolumeResources resources = call.configured();
+        List<String> own = ClientResources.of(call, name);
         ClientResources.refuse(
                 own.stream()
                         .flatMap(each -> resources.dependencies(each + "-clone").stream())
@@ -77,10 +76,10 @@ final class RemoveCommand {
                                 "another resource depends on the volume; first run: aplomb constraint delete %s"
                                         ::formatted)
                         .toList());
-        if (directory.isPresent() && !session.arguments().has("--force")) {
+        if (directory.isPresent() && !call.arguments().has("--force")) {
             for (String node : resources.runningOn(name)) {
                 try {
-                    session.peers().checkUnused(node, directory.get());
+                    call.peers().checkUnused(node, directory.get());
                 } catch (IOException used) {
                     throw CommandFailure.because(
                             String.valueOf(used.getMessage()), "  stop them, or use --force");
@@ -88,13 +87,13 @@ final class RemoveCommand {
             }
         }
         for (String each : own) {
-            session.pcs("resource delete " + each);
+            call.pcs("resource delete " + each);
         }
     }
 
-    private static void destroy(Session session, Volume volume)
+    private static void destroy(VolumeCall call, Volume volume)
             throws IOException, InterruptedException {
-        Gluster gluster = session.gluster(volume);
+        Gluster gluster = call.gluster(volume);
         Definition definition = gluster.run("volume", "info").volumes().get(volume.name());
         // It is absent if an earlier run was interrupted.
         if (definition != null) {
@@ -108,7 +107,7 @@ final class RemoveCommand {
             gluster.change("delete", volume.name(), List.of());
         }
         for (Brick brick : volume.definition().bricks()) {
-            session.peers().erase(volume, brick);
+            call.peers().erase(volume, brick);
         }
     }
 }

@@ -34,27 +34,27 @@ final class SecureCommand {
     /** Gluster stores options with this prefix and ignores them, but cannot reset them. */
     private static final String RESTART_OPTION = "user.aplomb-restart";
 
-    private final Session session;
+    private final VolumeCall call;
 
-    private SecureCommand(Session session) {
-        this.session = session;
+    private SecureCommand(VolumeCall call) {
+        this.call = call;
     }
 
-    static int run(Session session) throws CommandFailure, IOException, InterruptedException {
-        List<String> _ = session.parse(List.of(), Set.of(), Set.of());
-        SecureCommand command = new SecureCommand(session);
-        List<Volume> all = session.store().all();
+    static int run(VolumeCall call) throws CommandFailure, IOException, InterruptedException {
+
+        SecureCommand command = new SecureCommand(call);
+        List<Volume> all = call.store().all();
         command.convert(command.withoutTls(all));
         List<VolumeStatus> statuses = new ArrayList<>();
         for (Volume volume : all) {
             command.resume(volume);
         }
-        session.awaitIdle();
+        call.awaitIdle();
         for (Volume volume : all) {
             command.closeBricks(volume);
-            statuses.add(session.status(volume.name()));
+            statuses.add(call.status(volume.name()));
         }
-        return session.print(
+        return call.print(
                 statuses,
                 all.isEmpty()
                         ? "There is no Gluster volume.\n"
@@ -68,18 +68,18 @@ final class SecureCommand {
      *
      * @param stopping the volumes that will be stopped first, with the cluster's mounts of them
      */
-    static List<String> obstacles(Session session, Collection<String> nodes, Set<String> stopping)
+    static List<String> obstacles(VolumeCall call, Collection<String> nodes, Set<String> stopping)
             throws IOException {
         Map<String, GlusterTls.Status> statuses = new TreeMap<>();
         for (String node : Set.copyOf(nodes)) {
-            statuses.put(node, session.peers().tlsStatus(node));
+            statuses.put(node, call.peers().tlsStatus(node));
         }
         List<String> ids = statuses.values().stream().map(GlusterTls.Status::id).toList();
         List<String> errors = new ArrayList<>();
         statuses.forEach(
                 (node, status) -> {
                     if (!status.enabled()) {
-                        obstacle(session, status, ids, stopping)
+                        obstacle(call, status, ids, stopping)
                                 .ifPresent(each -> errors.add(node + ": " + each));
                     }
                 });
@@ -97,7 +97,7 @@ final class SecureCommand {
     }
 
     private static Optional<String> obstacle(
-            Session session, GlusterTls.Status status, List<String> ids, Set<String> stopping) {
+            VolumeCall call, GlusterTls.Status status, List<String> ids, Set<String> stopping) {
         Stream<String> volumes =
                 Stream.concat(status.startedVolumes().stream(), status.mounts().values().stream())
                         .filter(each -> !stopping.contains(each))
@@ -106,7 +106,7 @@ final class SecureCommand {
                                         "the volume %s is used without TLS, and Gluster has one setting for all; %s"
                                                 .formatted(
                                                         each,
-                                                        session.store().find(each).isPresent()
+                                                        call.store().find(each).isPresent()
                                                                 ? "first run: aplomb volume secure"
                                                                 : "adopt it and run aplomb volume secure, or stop and unmount it"));
         Stream<String> peers =
@@ -126,9 +126,9 @@ final class SecureCommand {
         for (Volume volume : all) {
             boolean secure = true;
             for (String node : volume.nodes()) {
-                secure &= session.peers().tlsStatus(session.member(node).name()).enabled();
+                secure &= call.peers().tlsStatus(call.member(node).name()).enabled();
             }
-            String _ = session.peers().start(volume.nodes().getFirst());
+            String _ = call.peers().start(volume.nodes().getFirst());
             if (!secure || !definition(volume).requiresTls()) {
                 found.add(volume);
             }
@@ -137,7 +137,7 @@ final class SecureCommand {
     }
 
     private Definition definition(Volume volume) throws IOException, InterruptedException {
-        return session.gluster(volume).definition(volume.name());
+        return call.gluster(volume).definition(volume.name());
     }
 
     private void convert(List<Volume> volumes)
@@ -148,24 +148,24 @@ final class SecureCommand {
         }
         for (Volume volume : volumes) {
             if (definition(volume).started()) {
-                session.progress("stopping " + volume.name());
-                session.gluster(volume).set(volume.name(), Map.of(RESTART_OPTION, "on"));
-                session.gluster(volume).change("stop", volume.name(), List.of());
+                call.progress("stopping " + volume.name());
+                call.gluster(volume).set(volume.name(), Map.of(RESTART_OPTION, "on"));
+                call.gluster(volume).change("stop", volume.name(), List.of());
             }
         }
         for (Volume volume : volumes) {
-            session.progress("enabling TLS for " + volume.name());
+            call.progress("enabling TLS for " + volume.name());
             for (String node : volume.nodes()) {
-                session.peers().enableTls(node);
+                call.peers().enableTls(node);
             }
         }
         for (Volume volume : volumes) {
             Map<String, String> servers = new LinkedHashMap<>();
             for (String node : volume.nodes()) {
-                servers.put(session.peers().start(node), node);
+                servers.put(call.peers().start(node), node);
             }
-            NewBricks.awaitPool(session, servers);
-            session.gluster(volume).set(volume.name(), Safety.TLS_OPTIONS);
+            NewBricks.awaitPool(call, servers);
+            call.gluster(volume).set(volume.name(), Safety.TLS_OPTIONS);
         }
     }
 
@@ -174,24 +174,24 @@ final class SecureCommand {
         Set<String> nodes = new TreeSet<>();
         for (Volume volume : volumes) {
             if (definition(volume).started()) {
-                Volume _ = session.whole(volume.name());
+                Volume _ = call.whole(volume.name());
             }
             nodes.addAll(volume.nodes());
-            clients(volume).forEach(each -> nodes.addAll(session.resources().runningOn(each)));
+            clients(volume).forEach(each -> nodes.addAll(call.configured().runningOn(each)));
         }
         Set<String> names = volumes.stream().map(Volume::name).collect(Collectors.toSet());
-        List<String> errors = new ArrayList<>(obstacles(session, nodes, names));
+        List<String> errors = new ArrayList<>(obstacles(call, nodes, names));
         nodes.stream()
-                .filter(session.resources().restingNodes()::contains)
+                .filter(call.configured().restingNodes()::contains)
                 .forEach(node -> errors.add(node + " is in standby or maintenance"));
-        for (String node : session.onlineNodes()) {
+        for (String node : call.onlineNodes()) {
             mounts(node, names)
                     .forEach(
                             (directory, name) -> {
-                                if (!session.resources()
+                                if (!call.configured()
                                                 .directory(name)
                                                 .equals(Optional.of(directory))
-                                        || !session.resources().runningOn(name).contains(node)) {
+                                        || !call.configured().runningOn(name).contains(node)) {
                                     errors.add(
                                             "%s: the cluster does not manage the mount on %s; unmount it first"
                                                     .formatted(node, directory));
@@ -203,14 +203,14 @@ final class SecureCommand {
 
     /** Returns a node's mounts of some volumes, by directory. */
     private Map<String, String> mounts(String node, Set<String> names) throws IOException {
-        Map<String, String> found = new TreeMap<>(session.peers().tlsStatus(node).mounts());
+        Map<String, String> found = new TreeMap<>(call.peers().tlsStatus(node).mounts());
         boolean _ = found.values().retainAll(names);
         return found;
     }
 
     /** Returns the resources that mount or export a volume. */
     private List<String> clients(Volume volume) {
-        return ClientResources.of(session, volume.name());
+        return ClientResources.of(call, volume.name());
     }
 
     private static String constraint(String resource) {
@@ -220,17 +220,17 @@ final class SecureCommand {
     private void stopClients(Volume volume)
             throws CommandFailure, IOException, InterruptedException {
         for (String resource : clients(volume)) {
-            if (!session.resources().hasId(constraint(resource))) {
-                session.progress("stopping %s-clone, and what depends on it".formatted(resource));
-                session.pcs(
+            if (!call.configured().hasId(constraint(resource))) {
+                call.progress("stopping %s-clone, and what depends on it".formatted(resource));
+                call.pcs(
                         "constraint location %s-clone rule constraint-id=%s score=-INFINITY defined #uname"
                                 .formatted(resource, constraint(resource)));
             }
         }
-        session.await(
+        call.await(
                 ClientResources.LIMIT,
                 () -> {
-                    for (String node : session.onlineNodes()) {
+                    for (String node : call.onlineNodes()) {
                         if (!mounts(node, Set.of(volume.name())).isEmpty()) {
                             return Optional.of(
                                     "waiting for %s to unmount %s".formatted(node, volume.name()));
@@ -238,24 +238,24 @@ final class SecureCommand {
                     }
                     return Optional.empty();
                 });
-        session.awaitIdle();
+        call.awaitIdle();
     }
 
     /** Starts what this run, or an interrupted one, has stopped. */
     private void resume(Volume volume) throws CommandFailure, IOException, InterruptedException {
         String name = volume.name();
-        Gluster gluster = session.gluster(volume);
+        Gluster gluster = call.gluster(volume);
         Definition definition = definition(volume);
         if ("on".equals(definition.options().get(RESTART_OPTION))) {
             if (!definition.started()) {
-                session.progress("starting " + name);
+                call.progress("starting " + name);
                 gluster.change("start", name, List.of());
             }
             // The clients learn from the committed reports that they need TLS.
-            session.await(
+            call.await(
                     ClientResources.LIMIT,
                     () -> {
-                        Volume now = session.volume(name);
+                        Volume now = call.volume(name);
                         return now.definition().started()
                                         && now.requiresTls()
                                         && now.hasManagementTls()
@@ -265,22 +265,22 @@ final class SecureCommand {
             gluster.set(name, Map.of(RESTART_OPTION, "off"));
         }
         for (String resource : clients(volume)) {
-            if (session.resources().hasId(constraint(resource))) {
-                session.progress("starting %s-clone".formatted(resource));
-                session.pcs("constraint delete " + constraint(resource));
+            if (call.configured().hasId(constraint(resource))) {
+                call.progress("starting %s-clone".formatted(resource));
+                call.pcs("constraint delete " + constraint(resource));
             }
         }
     }
 
     private void closeBricks(Volume volume) throws CommandFailure {
-        Volume current = session.observe(volume.name());
+        Volume current = call.observe(volume.name());
         for (Brick brick : current.definition().bricks()) {
             try {
                 if (!current.report(brick).state().lacksDisk()) {
-                    session.peers().createParent(volume.node(brick), brick.path());
+                    call.peers().createParent(volume.node(brick), brick.path());
                 }
             } catch (IOException refused) {
-                session.progress("Warning: " + refused.getMessage());
+                call.progress("Warning: " + refused.getMessage());
             }
         }
     }

@@ -9,7 +9,6 @@ import io.aplomb.storage.volume.VolumeEngine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The status of volumes as text, and the subcommand {@code status}. */
@@ -18,20 +17,20 @@ final class VolumeText {
 
     private VolumeText() {}
 
-    static int run(Session session) throws CommandFailure {
-        List<String> named = session.parse(List.of("[NAME]"), Set.of("--metrics"), Set.of());
-        boolean metrics = session.arguments().has("--metrics");
+    static int run(VolumeCall call) throws CommandFailure {
+        List<String> named = call.arguments().operands();
+        boolean metrics = call.arguments().has("--metrics");
         if (!named.isEmpty() && !metrics) {
-            return session.finish(named.getFirst());
+            return call.finish(named.getFirst());
         }
         List<VolumeStatus> all = new ArrayList<>();
-        for (String name : named.isEmpty() ? session.names() : named) {
-            all.add(session.status(name));
+        for (String name : named.isEmpty() ? call.names() : named) {
+            all.add(call.status(name));
         }
         if (metrics) {
-            return session.print(all, VolumeMetrics.page(all));
+            return call.print(all, VolumeMetrics.page(all));
         }
-        return session.print(
+        return call.print(
                 all,
                 all.isEmpty()
                         ? "There is no volume. Create one: aplomb volume create\n"
