@@ -12,11 +12,9 @@ import io.aplomb.cluster.node.SavedConfiguration;
 import io.aplomb.cluster.pcs.AgentCatalog;
 import io.aplomb.daemon.cache.Peers;
 import io.aplomb.daemon.config.ClusterDocuments;
-import io.aplomb.daemon.config.ConfigRpc;
 import io.aplomb.daemon.console.AplombPlatform;
 import io.aplomb.databases.cli.DatabaseTool;
 import io.aplomb.databases.node.MemberClient;
-import io.aplomb.host.control.MachineServices;
 import io.aplomb.host.control.MachineStreams;
 import io.aplomb.host.process.StateDirectory;
 import io.aplomb.host.rpc.AdminRequest;
@@ -72,7 +70,10 @@ final class ClusterDaemon implements AutoCloseable {
      * @param services serves local and remote requests about this machine
      */
     record Extensions(
-            MachineServices services, Operations operations, Backups backups, Sites sites) {}
+            Operations services,
+            Map<String, MachineStreams.Service> streams,
+            Backups backups,
+            Sites sites) {}
 
     private ClusterDaemon(
             DaemonSettings settings,
@@ -85,7 +86,7 @@ final class ClusterDaemon implements AutoCloseable {
         Sites sites = extensions.sites();
         this.clock = clock;
         this.lifecycle = new NodeLifecycle(state, nodes);
-        MachineServices services = withPlugins(extensions, state, lifecycle);
+        Operations services = withPlugins(extensions, state, lifecycle);
         this.saved = new SavedConfiguration(state.path());
 
         EnrolTokens tokens =
@@ -125,15 +126,10 @@ final class ClusterDaemon implements AutoCloseable {
         this.documents =
                 new ClusterDocuments(
                         settings.name(), state, settings.environment(), lifecycle::node);
+        documents.addHandlers(services);
         this.platform =
                 new NodeRpcRouter(
-                        settings,
-                        lifecycle,
-                        others,
-                        services.with(ConfigRpc.NAME, documents::handle),
-                        sites,
-                        this::execute,
-                        clock);
+                        settings, lifecycle, others, services, sites, this::execute, clock);
         this.environment = settings.environment();
         // Started first, so that other machines can reach this one by the time the admin socket
         // exists.
@@ -142,22 +138,23 @@ final class ClusterDaemon implements AutoCloseable {
                         settings,
                         tokens,
                         new RemoteRequestHandler(
-                                machine, machines, platform, services.streams(), sites));
+                                machine, machines, platform, extensions.streams(), sites));
         try {
-            this.server = AdminServer.open(state.socket(), this::execute);
+            this.server =
+                    AdminServer.open(state.socket(), this::execute, platform.adminOperations());
         } catch (IOException refused) {
             enrolment.close();
             throw refused;
         }
     }
 
-    private static MachineServices withPlugins(
+    private static Operations withPlugins(
             Extensions own, StateDirectory state, NodeLifecycle lifecycle) {
 
         for (DaemonService each : ServiceLoader.load(DaemonService.class)) {
-            each.addHandlers(own.operations(), state.path(), lifecycle::node);
+            each.addHandlers(own.services(), state.path(), lifecycle::node);
         }
-        return own.services().with(own.operations());
+        return own.services();
     }
 
     private static EnrolServer enrolment(
@@ -230,7 +227,7 @@ final class ClusterDaemon implements AutoCloseable {
     }
 
     private String forward(String machine, Call call) throws IOException {
-        return platform.forward(machine, List.of(call.operation(), call.json()));
+        return platform.send(machine, call);
     }
 
     ClusterDocuments documents() {
@@ -255,9 +252,7 @@ final class ClusterDaemon implements AutoCloseable {
     private int execute(Caller caller) throws InterruptedException {
         AdminRequest request = caller.request();
         List<String> arguments = request.arguments();
-        if (!arguments.isEmpty() && arguments.getFirst().equals(NodeRpcRouter.NAME)) {
-            return platform.execute(caller);
-        }
+
         if (arguments.isEmpty() || !ClusterPrograms.names().contains(arguments.getFirst())) {
             caller.err().println("Error: the daemon does not know this program");
             return 1;

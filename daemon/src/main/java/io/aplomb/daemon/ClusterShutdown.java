@@ -22,8 +22,6 @@ import java.util.Optional;
  * last nodes would stop them without regard to the constraints between nodes.
  */
 final class ClusterShutdown {
-    /** The request that makes a node run {@link #stopResources}. */
-    static final EnrolRequest.Forward REQUEST = new EnrolRequest.Forward(List.of("stop-resources"));
 
     private static final int STOPPED = 0;
     private static final int STILL_STOPPING = 1;
@@ -60,7 +58,8 @@ final class ClusterShutdown {
                 throw new InterruptedException();
             }
             try {
-                if (sender.send(candidates.getFirst(), REQUEST) instanceof EnrolReply.Output output
+                if (sender.send(candidates.getFirst(), new EnrolRequest.StopResources())
+                                instanceof EnrolReply.Output output
                         && output.exit() == STOPPED) {
                     return;
                 }

@@ -23,9 +23,6 @@ import java.util.Set;
  */
 final class EventsCommand implements Tool {
 
-    /** The request that fetches the events of another node. */
-    static final EnrolRequest.Forward REQUEST = new EnrolRequest.Forward(List.of("events"));
-
     private final Map<String, String> environment;
     private final RemoteMachineClient others;
     private final NodeLifecycle lifecycle;
@@ -52,7 +49,9 @@ final class EventsCommand implements Tool {
         for (Member member : members) {
             if (!member.name().equals(node.orElseThrow().self())) {
                 try {
-                    EnrolReply reply = others.send(member.name(), member.addresses(), REQUEST);
+                    EnrolReply reply =
+                            others.send(
+                                    member.name(), member.addresses(), new EnrolRequest.Events());
                     if (reply instanceof EnrolReply.Output output) {
                         call.print(output.output());
                     }

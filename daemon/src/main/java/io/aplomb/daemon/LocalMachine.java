@@ -126,11 +126,14 @@ final class LocalMachine implements EnrolHandler {
                     known.addNew(others);
                     yield new EnrolReply.Done();
                 }
-                case EnrolRequest.Forward forward when forward.equals(EventsCommand.REQUEST) ->
+                case EnrolRequest.Events _ ->
                         new EnrolReply.Output(0, EventHistory.lines(environment), "");
-                case EnrolRequest.Forward forward when forward.equals(ClusterShutdown.REQUEST) ->
+                case EnrolRequest.StopResources _ ->
                         ClusterShutdown.stopResources(lifecycle.node());
-                case EnrolRequest.Forward _, EnrolRequest.Stream _, EnrolRequest.Join _ ->
+                case EnrolRequest.Invoke _,
+                        EnrolRequest.Foreign _,
+                        EnrolRequest.Stream _,
+                        EnrolRequest.Join _ ->
                         new EnrolReply.Refused("this request is not supported by " + name);
             };
         } catch (IOException | GeneralSecurityException | IncompatibleVersionException failed) {

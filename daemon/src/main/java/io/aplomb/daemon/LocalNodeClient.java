@@ -3,6 +3,7 @@ package io.aplomb.daemon;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.daemon.console.NodeClient;
 import io.aplomb.host.control.BufferingCaller;
+import io.aplomb.host.rpc.Call;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -25,8 +26,8 @@ record LocalNodeClient(NodeRpcRouter router) implements NodeClient {
     }
 
     @Override
-    public String ask(String machine, List<String> request) throws IOException {
-        return router.forward(machine, request);
+    public String send(String machine, Call call) throws IOException {
+        return router.send(machine, call);
     }
 
     @Override

@@ -2,12 +2,13 @@ package io.aplomb.daemon;
 
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.join.EnrolChannel;
-import io.aplomb.cluster.join.EnrolReply;
 import io.aplomb.cluster.join.EnrolRequest;
 import io.aplomb.daemon.cache.Peers;
+import io.aplomb.host.rpc.Call;
+import io.aplomb.host.rpc.CallFailedException;
+import io.aplomb.host.rpc.CallFailedException.Code;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +26,7 @@ final class MachineConnection implements Peers.Connection {
         @Nullable EnrolChannel open() throws IOException, CommandFailure;
 
         /** Sends a request through a third machine. */
-        String relayed(List<String> request) throws IOException;
+        String relayed(Call request) throws IOException;
     }
 
     MachineConnection(Connector connector, Duration timeout) {
@@ -34,16 +35,19 @@ final class MachineConnection implements Peers.Connection {
     }
 
     @Override
-    public String call(List<String> request) throws IOException {
+    public String send(Call request) throws IOException {
         try {
             return fetch(request);
-        } catch (CommandFailure unreachable) {
-            throw new IOException(unreachable.getMessage(), unreachable);
+        } catch (CallFailedException failed) {
+            throw failed;
+        } catch (IOException | CommandFailure unreachable) {
+            throw new CallFailedException(
+                    Code.UNAVAILABLE, String.valueOf(unreachable.getMessage()), unreachable);
         }
     }
 
     /** Sends a request on the existing connection, or on a new one if the peer has closed it. */
-    private String fetch(List<String> request) throws IOException, CommandFailure {
+    private String fetch(Call request) throws IOException, CommandFailure {
         EnrolChannel known = channel;
         if (known != null) {
             try {
@@ -70,14 +74,8 @@ final class MachineConnection implements Peers.Connection {
         closed.close();
     }
 
-    private String fetch(EnrolChannel channel, List<String> request) throws IOException {
-        return switch (channel.call(new EnrolRequest.Forward(request), timeout)) {
-            case EnrolReply.Output output when output.exit() == 0 -> output.output();
-            case EnrolReply.Output output -> throw new IOException(output.errors());
-            case EnrolReply.Refused refused -> throw new IOException(refused.reason());
-            case EnrolReply.Status _, EnrolReply.Key _, EnrolReply.Done _ ->
-                    throw new IOException("unexpected reply type");
-        };
+    private String fetch(EnrolChannel channel, Call request) throws IOException {
+        return channel.call(new EnrolRequest.Invoke(request), timeout).response();
     }
 
     @Override

@@ -13,8 +13,6 @@ import io.aplomb.daemon.service.DaemonStatus;
 import io.aplomb.daemon.watchdog.VrrpSupervisor;
 import io.aplomb.databases.node.Databases;
 import io.aplomb.host.control.ControlSocket;
-import io.aplomb.host.control.MachineServices;
-import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.control.RuntimeDirectory;
 import io.aplomb.host.process.ChildEnvironment;
 import io.aplomb.host.rpc.Operations;
@@ -107,7 +105,10 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
                         new LiveNodeFactory(node),
                         LocalAgents.of(settings.state()),
                         new ClusterDaemon.Extensions(
-                                services(environment), operations(), backups, sites),
+                                operations(environment),
+                                Map.of(Mirrors.RUN.name(), mirrors::serve),
+                                backups,
+                                sites),
                         InstantSource.system());
         cluster.lifecycle().followRoutes(components::routes);
         caches.start(cluster.peers());
@@ -127,8 +128,13 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
         LOG.info("the daemon is listening on {}", settings.state().socket());
     }
 
-    private Operations operations() {
-        Operations operations = new Operations();
+    private Operations operations(Map<String, String> environment) {
+        Operations operations =
+                ConsoleRpcServices.of(environment)
+                        .on(
+                                DaemonStatus.REQUEST,
+                                _ -> new DaemonStatus(components.statuses(), InternalErrors.all()));
+        caches.addHandlers(operations);
         databases.addHandlers(operations);
         volumes.addHandlers(operations);
         backups.addHandlers(operations);
@@ -136,18 +142,6 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
         mirrors.addHandlers(operations);
         sites.addHandlers(operations);
         return operations;
-    }
-
-    private MachineServices services(Map<String, String> environment) {
-        return ConsoleRpcServices.of(environment)
-                .withStream(Mirrors.SERVICE, mirrors::serve)
-                .with(CacheReplication.SERVICE, caches::handle)
-                .with(
-                        ComponentStatus.SERVICE,
-                        _ ->
-                                PlatformJson.write(
-                                        new DaemonStatus(
-                                                components.statuses(), InternalErrors.all())));
     }
 
     private void followSites(Path state, String machine) {

@@ -6,6 +6,7 @@ import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.MirrorStatus;
 import io.aplomb.api.platform.SiteStatus;
+import io.aplomb.host.rpc.Operation;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,10 @@ record MachineReport(
         List<DatabaseStatus> databases,
         List<MirrorStatus> mirrors,
         @Nullable SiteStatus site) {
+    /** The request for a report. Its value says whether to include the cluster. */
+    static final Operation<Boolean, MachineReport> REQUEST =
+            new Operation<>("machine.report", Boolean.class, MachineReport.class);
+
     /** Makes an immutable copy of the lists. */
     MachineReport {
         links = List.copyOf(links);

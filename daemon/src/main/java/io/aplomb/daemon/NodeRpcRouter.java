@@ -14,19 +14,22 @@ import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.controller.Membership;
 import io.aplomb.cluster.join.EnrolChannel;
 import io.aplomb.cluster.join.EnrolReply;
-import io.aplomb.cluster.join.EnrolRequest;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.NodeFiles;
 import io.aplomb.daemon.cache.Peers;
+import io.aplomb.daemon.console.ConsoleRpcServices;
+import io.aplomb.daemon.console.NodeClient;
 import io.aplomb.databases.cli.SetStatus;
 import io.aplomb.databases.node.MemberClient;
 import io.aplomb.host.control.BufferingCaller;
 import io.aplomb.host.control.LocalStatusCache;
-import io.aplomb.host.control.MachineServices;
 import io.aplomb.host.control.MachineStreams;
-import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.rpc.AdminHandler;
-import io.aplomb.host.rpc.Caller;
+import io.aplomb.host.rpc.Call;
+import io.aplomb.host.rpc.CallFailedException;
+import io.aplomb.host.rpc.CallFailedException.Code;
+import io.aplomb.host.rpc.Json;
+import io.aplomb.host.rpc.Operations;
 import io.aplomb.host.rpc.Transport;
 import io.aplomb.sites.node.Sites;
 import io.aplomb.storage.backup.node.CatalogStore;
@@ -53,29 +56,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Routes console requests through this daemon to all machines: requests for the platform snapshot,
- * and those that {@link MachineServices} serves. A machine that this one does not know is reached
- * through one that does. Thread-safe.
+ * The {@link Transport} of the daemon: it delivers the requests of this machine to all machines,
+ * and serves theirs. A machine that this one does not know is reached through one that does.
+ * Thread-safe.
  */
-final class NodeRpcRouter implements Peers, MachineStreams, AutoCloseable {
-
-    /** The program name on the admin socket that selects this router. */
-    static final String NAME = "machines";
-
-    private static final String SNAPSHOT = "picture";
-    private static final String FORWARD = "ask";
-
-    /** Request to run a pcs command on behalf of a user, on a node that has the configuration. */
-    private static final String RUN_PCS = "deed";
-
-    /**
-     * Request between machines for a status report. With {@link #SNAPSHOT}, it includes the
-     * cluster.
-     */
-    private static final String STATUS = "stand";
-
-    /** Request between machines to forward a request to a third machine. */
-    private static final String RELAY = "relay";
+final class NodeRpcRouter implements Transport, Peers, MachineStreams, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.daemon");
 
@@ -92,7 +77,7 @@ final class NodeRpcRouter implements Peers, MachineStreams, AutoCloseable {
     private final NodeFiles files;
     private final NodeLifecycle lifecycle;
     private final RemoteMachineClient others;
-    private final MachineServices services;
+    private final Operations services;
     private final Sites sites;
     private final LocalStatusCache machine;
     private final InstantSource clock;
@@ -104,7 +89,7 @@ final class NodeRpcRouter implements Peers, MachineStreams, AutoCloseable {
             DaemonSettings settings,
             NodeLifecycle lifecycle,
             RemoteMachineClient others,
-            MachineServices services,
+            Operations services,
             Sites sites,
             AdminHandler commands,
             InstantSource clock) {
@@ -117,45 +102,32 @@ final class NodeRpcRouter implements Peers, MachineStreams, AutoCloseable {
         this.sites = sites;
         this.machine = new LocalStatusCache(self, settings.environment());
         this.clock = clock;
+        var _ =
+                services.on(MachineReport.REQUEST, this::localReport)
+                        .on(NodeClient.FORWARD, this::relay)
+                        .on(
+                                NodeClient.RUN_PCS,
+                                command -> runPcsLocally(command.arguments(), command.author()));
     }
 
     /**
-     * Serves a console request: {@code picture}, {@code ask MACHINE ARGUMENT...} or {@code deed
-     * AUTHOR ARGUMENT...}.
+     * Returns the handlers for the admin socket, which only root and the daemon's user can reach.
      */
-    int execute(Caller caller) {
-        List<String> arguments = caller.request().arguments();
-        try {
-            String requested = arguments.size() > 1 ? arguments.get(1) : "";
-            caller.out()
-                    .print(
-                            switch (requested) {
-                                case SNAPSHOT -> PlatformJson.write(snapshot());
-                                case FORWARD ->
-                                        forward(
-                                                arguments.get(2),
-                                                arguments.subList(3, arguments.size()));
-                                case RUN_PCS ->
-                                        PlatformJson.write(
-                                                runPcs(
-                                                        arguments.subList(3, arguments.size()),
-                                                        arguments.get(2)));
-                                default -> throw new IOException("unknown request: " + requested);
-                            });
-            return 0;
-        } catch (IOException failed) {
-            caller.err().print(failed.getMessage());
-            return 1;
-        }
+    Operations adminOperations() {
+        return new Operations()
+                .on(NodeClient.SNAPSHOT, _ -> snapshot())
+                .on(NodeClient.FORWARD, forward -> send(forward.machine(), forward.call()))
+                .on(NodeClient.RUN_PCS, command -> runPcs(command.arguments(), command.author()));
     }
 
     /**
-     * Forwards a request. An action invalidates the cached snapshot, because the next action may
+     * Delivers a request. An action invalidates the cached snapshot, because the next action may
      * refer to something that this one added.
      */
-    String forward(String name, List<String> request) throws IOException {
-        String response = send(name, request);
-        if (request.indexOf(MachineServices.ACT) == 0) {
+    @Override
+    public String send(String name, Call call) throws IOException {
+        String response = name.equals(self) ? dispatch(call) : sendToOther(name, call);
+        if (call.is(ConsoleRpcServices.ACT)) {
             synchronized (this) {
                 snapshot = null;
             }
@@ -163,34 +135,28 @@ final class NodeRpcRouter implements Peers, MachineStreams, AutoCloseable {
         return response;
     }
 
-    /** Serves a request from another machine. */
-    EnrolReply handleRemote(List<String> arguments) {
+    /** Serves a request from another machine, which has been authorized. */
+    EnrolReply handleRemote(Call call) {
         try {
-            return new EnrolReply.Output(0, dispatch(arguments), "");
+            return new EnrolReply.Result(dispatch(call));
         } catch (IOException failed) {
-            return new EnrolReply.Output(1, "", String.valueOf(failed.getMessage()));
+            return EnrolReply.Failure.of(failed);
         }
     }
 
-    private String dispatch(List<String> arguments) throws IOException {
-        return switch (arguments.isEmpty() ? "" : arguments.getFirst()) {
-            case STATUS -> PlatformJson.write(localReport(arguments.contains(SNAPSHOT)));
-            case RELAY -> {
-                String to = arguments.get(1);
-                List<String> request = arguments.subList(2, arguments.size());
-                yield to.equals(self) ? dispatch(request) : sendDirectly(to, request);
-            }
-            case RUN_PCS ->
-                    PlatformJson.write(
-                            runPcsLocally(
-                                    arguments.subList(2, arguments.size()), arguments.get(1)));
-            case MachineServices.ACT -> {
-                String outcome = services.handle(arguments);
-                machine.invalidate();
-                yield outcome;
-            }
-            default -> services.handle(arguments);
-        };
+    private String dispatch(Call call) throws IOException {
+        String response = services.handle(call);
+        if (call.is(ConsoleRpcServices.ACT)) {
+            machine.invalidate();
+        }
+        return response;
+    }
+
+    /** Passes on another machine's request. It is not relayed a second time. */
+    private String relay(NodeClient.Forward forward) throws IOException {
+        return forward.machine().equals(self)
+                ? dispatch(forward.call())
+                : sendDirectly(forward.machine(), forward.call());
     }
 
     /**
@@ -213,9 +179,7 @@ final class NodeRpcRouter implements Peers, MachineStreams, AutoCloseable {
                                                 new IOException(
                                                         "%s is a witness, and no node that could run the command is reachable"
                                                                 .formatted(self)));
-        List<String> request = new ArrayList<>(List.of(RUN_PCS, author));
-        request.addAll(arguments);
-        return PlatformJson.read(send(node, request), BufferingCaller.CommandResult.class);
+        return call(node, NodeClient.RUN_PCS, new NodeClient.PcsCommand(arguments, author));
     }
 
     private boolean isWitness(Optional<Membership> membership) {
@@ -248,20 +212,16 @@ final class NodeRpcRouter implements Peers, MachineStreams, AutoCloseable {
                 site());
     }
 
-    private Transport local() {
-        return (_, call) -> services.handle(List.of(call.operation(), call.json()));
-    }
-
     private @Nullable SiteStatus site() throws IOException {
         return sites.ownStatus().orElse(null);
     }
 
     private List<MirrorStatus> mirrors(ClusterNode node) {
-        return MirrorStatuses.ofNode(node, new MirrorClient(local()));
+        return MirrorStatuses.ofNode(node, new MirrorClient(services.local()));
     }
 
     private List<DatabaseStatus> databases(ClusterNode node) {
-        return SetStatus.ofNode(node, new MemberClient(local()));
+        return SetStatus.ofNode(node, new MemberClient(services.local()));
     }
 
     private ClusterOverview cluster(ClusterNode node) {
@@ -282,12 +242,12 @@ final class NodeRpcRouter implements Peers, MachineStreams, AutoCloseable {
         Optional<Membership> membership = membership();
         List<Member> members = membership.map(Membership::members).orElse(List.of());
         boolean hasClusterState = lifecycle.node().isPresent() && !isWitness(membership);
-        List<String> request = hasClusterState ? List.of(STATUS) : List.of(STATUS, SNAPSHOT);
+
         dropFormerMembers(members);
         List<CompletableFuture<Void>> requested = new ArrayList<>();
         for (Member member : members) {
             if (!member.name().equals(self)) {
-                requested.add(remoteStatus(member.name()).refresh(request));
+                requested.add(remoteStatus(member.name()).refresh(!hasClusterState));
             }
         }
         MachineReport own = localReport(true);
@@ -339,7 +299,7 @@ final class NodeRpcRouter implements Peers, MachineStreams, AutoCloseable {
     }
 
     @Override
-    public Socket open(String name, List<String> request) throws IOException {
+    public Socket open(String name, Call request) throws IOException {
         try {
             return others.openStream(name, addresses(name), request);
         } catch (CommandFailure failure) {
@@ -355,7 +315,7 @@ final class NodeRpcRouter implements Peers, MachineStreams, AutoCloseable {
             }
 
             @Override
-            public String relayed(List<String> request) throws IOException {
+            public String relayed(Call request) throws IOException {
                 return NodeRpcRouter.this.relayed(name, request);
             }
         };
@@ -377,14 +337,11 @@ final class NodeRpcRouter implements Peers, MachineStreams, AutoCloseable {
                 .map(Member::addresses)
                 .orElseThrow(
                         () ->
-                                new IOException(
+                                CallFailedException.notFound(
                                         "'%s' is not a machine of this cluster".formatted(name)));
     }
 
-    private String send(String name, List<String> request) throws IOException {
-        if (name.equals(self)) {
-            return dispatch(request);
-        }
+    private String sendToOther(String name, Call request) throws IOException {
         try {
             return others.names().contains(name)
                     ? sendDirectly(name, request)
@@ -394,19 +351,12 @@ final class NodeRpcRouter implements Peers, MachineStreams, AutoCloseable {
         }
     }
 
-    private String sendDirectly(String name, List<String> request) throws IOException {
-        try {
-            EnrolReply reply =
-                    others.send(name, addresses(name), new EnrolRequest.Forward(request));
-            if (reply instanceof EnrolReply.Output output && output.exit() == 0) {
-                return output.output();
-            }
-            throw new IOException(
-                    reply instanceof EnrolReply.Output output
-                            ? output.errors()
-                            : name + " sent an unexpected reply type");
-        } catch (CommandFailure failure) {
-            throw new IOException(failure.getMessage(), failure);
+    private String sendDirectly(String name, Call request) throws IOException {
+        try (EnrolChannel channel = others.connect(name, addresses(name))) {
+            return RemoteMachineClient.invoke(channel, request);
+        } catch (CommandFailure unreachable) {
+            throw new CallFailedException(
+                    Code.UNAVAILABLE, String.valueOf(unreachable.getMessage()), unreachable);
         }
     }
 
@@ -414,11 +364,10 @@ final class NodeRpcRouter implements Peers, MachineStreams, AutoCloseable {
      * Sends a request through another member. Machines that were set up from one machine may know
      * only that one.
      */
-    private String relayed(String name, List<String> request) throws IOException {
-        List<String> arguments = new ArrayList<>(List.of(RELAY, name));
-        arguments.addAll(request);
+    private String relayed(String name, Call request) throws IOException {
+        Call forward = Call.of(NodeClient.FORWARD, new NodeClient.Forward(name, request));
         IOException failure =
-                new IOException(
+                CallFailedException.unavailable(
                         ("%s is not known to this machine or to any reachable one: run aplomb"
                                         + " host auth %s")
                                 .formatted(name, name));
@@ -426,7 +375,7 @@ final class NodeRpcRouter implements Peers, MachineStreams, AutoCloseable {
             String via = member.name();
             try {
                 if (!via.equals(self) && !via.equals(name) && others.names().contains(via)) {
-                    return sendDirectly(via, arguments);
+                    return Json.read(sendDirectly(via, forward), String.class);
                 }
             } catch (IOException | CommandFailure refused) {
                 failure.addSuppressed(refused);

@@ -4,7 +4,6 @@ import io.aplomb.daemon.cache.Peers;
 import io.aplomb.host.rpc.Call;
 import io.aplomb.host.rpc.Transport;
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -38,7 +37,7 @@ final class PooledTransport implements Transport {
                 Objects.requireNonNullElseGet(
                         connections.remove(machine), () -> peers.connection(machine));
         try {
-            return connection.call(List.of(call.operation(), call.json()));
+            return connection.send(call);
         } finally {
             if (connections.putIfAbsent(machine, connection) != null) {
                 connection.close();

@@ -10,6 +10,8 @@ import io.aplomb.cluster.join.EnrolReply;
 import io.aplomb.cluster.join.EnrolRequest;
 import io.aplomb.cluster.join.EnrolTokens;
 import io.aplomb.cluster.join.KnownHosts;
+import io.aplomb.host.rpc.Call;
+import io.aplomb.host.rpc.CallFailedException;
 import io.aplomb.host.rpc.Caller;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -168,6 +170,22 @@ final class RemoteMachineClient {
         }
     }
 
+    /**
+     * Calls an operation on a connection, and returns the response as JSON.
+     *
+     * @throws CommandFailure if the machine does not answer
+     */
+    static String invoke(EnrolChannel channel, Call call)
+            throws CallFailedException, CommandFailure {
+        EnrolReply reply;
+        try {
+            reply = channel.call(new EnrolRequest.Invoke(call), TIMEOUT);
+        } catch (IOException failed) {
+            throw failure(channel.host(), failed);
+        }
+        return reply.response();
+    }
+
     /** Sends a single request on a new connection. */
     EnrolReply send(String host, List<String> addresses, EnrolRequest request)
             throws CommandFailure {
@@ -179,7 +197,7 @@ final class RemoteMachineClient {
     }
 
     /** Opens a byte stream on a new connection, which the caller must close. */
-    Socket openStream(String host, List<String> addresses, List<String> request)
+    Socket openStream(String host, List<String> addresses, Call request)
             throws CommandFailure, IOException {
         EnrolChannel channel = connect(host, addresses);
         try {

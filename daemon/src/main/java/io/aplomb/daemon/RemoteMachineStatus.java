@@ -1,9 +1,7 @@
 package io.aplomb.daemon;
 
-import io.aplomb.host.control.PlatformJson;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -46,11 +44,11 @@ final class RemoteMachineStatus implements AutoCloseable {
     /**
      * Refreshes the status, unless a refresh is in progress or has just finished.
      *
-     * @param request the request that returns a {@link MachineReport}
+     * @param withCluster whether the report is to include the cluster
      * @return a future that completes when the refresh succeeds or fails, or immediately if the
      *     machine did not respond last time, so that callers do not wait for it
      */
-    synchronized CompletableFuture<Void> refresh(List<String> request) {
+    synchronized CompletableFuture<Void> refresh(boolean withCluster) {
         CompletableFuture<Void> result = inFlight;
         if (result == null) {
             if (responding && System.nanoTime() - lastNs < FRESH_NS) {
@@ -59,15 +57,16 @@ final class RemoteMachineStatus implements AutoCloseable {
             CompletableFuture<Void> done = new CompletableFuture<>();
             result = done;
             inFlight = done;
-            Thread _ = Thread.ofVirtual().name("ask-" + name).start(() -> refresh(request, done));
+            Thread _ =
+                    Thread.ofVirtual().name("ask-" + name).start(() -> refresh(withCluster, done));
         }
         return responding || !queried ? result : CompletableFuture.completedFuture(null);
     }
 
-    private void refresh(List<String> request, CompletableFuture<Void> done) {
+    private void refresh(boolean withCluster, CompletableFuture<Void> done) {
         MachineReport result = null;
         try {
-            result = PlatformJson.read(connection.call(request), MachineReport.class);
+            result = connection.call(MachineReport.REQUEST, withCluster);
         } catch (IOException failure) {
             LOG.debug("cannot get the status of {}: {}", name, failure.getMessage());
         } finally {

@@ -7,9 +7,9 @@ import io.aplomb.cluster.join.EnrolReply;
 import io.aplomb.cluster.join.EnrolRequest;
 import io.aplomb.cluster.join.ForeignMachines;
 import io.aplomb.host.control.MachineStreams;
+import io.aplomb.host.rpc.Call;
 import java.io.IOException;
 import java.net.Socket;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -45,14 +45,11 @@ final class RemoteRequestHandler implements EnrolHandler {
 
     @Override
     public EnrolReply handle(EnrolRequest request, String host) {
-        if (request instanceof EnrolRequest.Forward forward
-                && !forward.equals(EventsCommand.REQUEST)
-                && !forward.equals(ClusterShutdown.REQUEST)) {
-            return platform.handleRemote(forward.arguments());
+        if (request instanceof EnrolRequest.Invoke(Call call)) {
+            return platform.handleRemote(call);
         }
-        if (request instanceof EnrolRequest.Stream(List<String> arguments)
-                && !arguments.isEmpty()
-                && streams.containsKey(arguments.getFirst())) {
+        if (request instanceof EnrolRequest.Stream(Call call)
+                && streams.containsKey(call.operation())) {
             return new EnrolReply.Done();
         }
         if (!(request instanceof EnrolRequest.Join join)) {
@@ -78,9 +75,7 @@ final class RemoteRequestHandler implements EnrolHandler {
 
     @Override
     public void serve(EnrolRequest.Stream stream, Socket socket) throws IOException {
-        List<String> arguments = stream.arguments();
-        Objects.requireNonNull(streams.get(arguments.getFirst()))
-                .serve(arguments.subList(1, arguments.size()), socket);
+        Objects.requireNonNull(streams.get(stream.call().operation())).serve(stream.call(), socket);
     }
 
     @Override

@@ -18,7 +18,6 @@ import io.aplomb.cluster.node.SavedConfiguration;
 import io.aplomb.cluster.pcs.AgentCatalog;
 import io.aplomb.doctor.facts.HeartbeatStatus;
 import io.aplomb.doctor.gather.RunningCluster;
-import io.aplomb.host.control.MachineServices;
 import io.aplomb.host.process.StateDirectory;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.sites.node.Sites;
@@ -566,10 +565,7 @@ class ClusterCommandsTest {
                 new OneNode(node),
                 AgentCatalog.none(),
                 new ClusterDaemon.Extensions(
-                        MachineServices.of(Map.of()),
-                        new Operations(),
-                        new Backups(),
-                        new Sites(directory)),
+                        new Operations(), Map.of(), new Backups(), new Sites(directory)),
                 InstantSource.system());
     }
 

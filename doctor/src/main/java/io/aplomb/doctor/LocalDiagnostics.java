@@ -8,6 +8,7 @@ import io.aplomb.doctor.gather.ConfigurationReader.UnknownFileException;
 import io.aplomb.doctor.gather.FactGatherer;
 import io.aplomb.doctor.gather.RunningCluster;
 import io.aplomb.host.process.StateDirectory;
+import io.aplomb.host.rpc.Operation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.OffsetDateTime;
@@ -20,11 +21,10 @@ import java.util.Map;
  * Thread-safe; a run takes several seconds.
  */
 public final class LocalDiagnostics {
-    /** The name of the RPC service that other machines call. */
-    public static final String SERVICE = "doctor";
+    /** The request for a machine's report. */
+    public static final Operation<Language, String> REPORT =
+            new Operation<>("doctor.report", Language.class, String.class);
 
-    private static final String FRENCH = "fr";
-    private static final String ENGLISH = "en";
     private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
 
     private final Map<String, String> environment;
@@ -41,14 +41,12 @@ public final class LocalDiagnostics {
         this.gatherer = new FactGatherer(machine, version, StateDirectory.of(environment).path());
     }
 
-    /** Returns the request for a machine's report. */
-    public static List<String> request(boolean french) {
-        return List.of(SERVICE, french ? FRENCH : ENGLISH);
-    }
+    /** The language in which a machine answers. */
+    public record Language(boolean french) {}
 
-    /** Handles that request, given without the service name. */
-    public String handle(List<String> arguments) {
-        return new Doctor(gatherer, arguments.contains(FRENCH))
+    /** Examines this machine, and returns its {@link #REPORT}. */
+    public String report(Language language) {
+        return new Doctor(gatherer, language.french())
                 .report(
                         RunningCluster.cib(environment),
                         RunningCluster.heartbeats(environment),

@@ -59,7 +59,9 @@ final class RemoteDiagnostics {
     private static MachineResponse ask(RemoteMachines machines, String name, boolean french) {
         long askedMs = System.currentTimeMillis();
         try {
-            String report = machines.ask(name, LocalDiagnostics.request(french));
+            String report =
+                    machines.call(
+                            name, LocalDiagnostics.REPORT, new LocalDiagnostics.Language(french));
             return new MachineResponse.Examined(name, report, askedMs, System.currentTimeMillis());
         } catch (IOException unreachable) {
             return new MachineResponse.Unreachable(name, String.valueOf(unreachable.getMessage()));

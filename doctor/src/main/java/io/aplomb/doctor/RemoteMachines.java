@@ -1,10 +1,13 @@
 package io.aplomb.doctor;
 
+import io.aplomb.host.rpc.Call;
+import io.aplomb.host.rpc.CallFailedException;
+import io.aplomb.host.rpc.Transport;
 import java.io.IOException;
 import java.util.List;
 
 /** RPC access to the other machines of the platform. Thread-safe. */
-public interface RemoteMachines {
+public interface RemoteMachines extends Transport {
 
     /** For a platform that consists of one machine. */
     RemoteMachines NONE =
@@ -15,19 +18,12 @@ public interface RemoteMachines {
                 }
 
                 @Override
-                public String ask(String machine, List<String> request) throws IOException {
-                    throw new IOException("this machine is not part of a running cluster");
+                public String send(String machine, Call call) throws IOException {
+                    throw CallFailedException.unavailable(
+                            "this machine is not part of a running cluster");
                 }
             };
 
     /** Returns the names of all machines except this one. */
     List<String> names() throws IOException;
-
-    /**
-     * Sends a request to a machine and waits for the response.
-     *
-     * @param request the service name, followed by its arguments
-     * @throws IOException with a message for the operator
-     */
-    String ask(String machine, List<String> request) throws IOException;
 }

@@ -1,6 +1,7 @@
 package io.aplomb.daemon.cache;
 
 import io.aplomb.balancer.routing.cache.CacheReplica;
+import io.aplomb.host.rpc.Operations;
 import io.aplomb.host.time.Loop;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,8 +20,6 @@ import org.jspecify.annotations.Nullable;
  * depends on a quorum or a leader. Thread-safe.
  */
 public final class CacheReplication implements AutoCloseable {
-    /** The name of the service that {@link #handle} implements. */
-    public static final String SERVICE = "cache";
 
     private static final Duration MEMBERSHIP_INTERVAL = Duration.ofSeconds(1);
     private static final Duration COPY_INTERVAL = Duration.ofSeconds(5);
@@ -123,9 +122,9 @@ public final class CacheReplication implements AutoCloseable {
         }
     }
 
-    /** Serves a request of another machine. */
-    public String handle(List<String> arguments) throws IOException {
-        return CacheRpc.handle(arguments, log, caches.values());
+    /** Adds the handlers of the other machines' requests. */
+    public void addHandlers(Operations operations) {
+        CacheRpc.addHandlers(operations, log, caches.values());
     }
 
     @Override

@@ -2,7 +2,8 @@ package io.aplomb.daemon.cache;
 
 import io.aplomb.api.cache.HotObject;
 import io.aplomb.api.cache.ObjectCopy;
-import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.rpc.Operation;
+import io.aplomb.host.rpc.Operations;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -10,9 +11,12 @@ import java.util.Optional;
 
 /** The requests of cache replication between two daemons, on both sides. */
 record CacheRpc(Peers.Connection connection) {
-    private static final String LOG = "log";
-    private static final String HOTTEST = "hottest";
-    private static final String COPY = "copy";
+    private static final Operation<InvalidationLog.Entry[], Positions> LOG =
+            new Operation<>("cache.log", InvalidationLog.Entry[].class, Positions.class);
+    private static final Operation<String, HotObject[]> HOTTEST =
+            new Operation<>("cache.hottest", String.class, HotObject[].class);
+    private static final Operation<Copy, ObjectCopy[]> COPY =
+            new Operation<>("cache.copy", Copy.class, ObjectCopy[].class);
 
     /**
      * A request for copies.
@@ -23,17 +27,14 @@ record CacheRpc(Peers.Connection connection) {
 
     /** Sends log entries, and returns the positions of the receiver's log. */
     Positions send(List<InvalidationLog.Entry> entries) throws IOException {
-        return call(
-                LOG,
-                PlatformJson.write(entries.toArray(InvalidationLog.Entry[]::new)),
-                Positions.class);
+        return connection.call(LOG, entries.toArray(InvalidationLog.Entry[]::new));
     }
 
     /**
      * Returns the hot objects of the caches with a configuration; none if there are no such caches.
      */
     List<HotObject> hottest(String configuration) throws IOException {
-        return List.of(call(HOTTEST, configuration, HotObject[].class));
+        return List.of(connection.call(HOTTEST, configuration));
     }
 
     /**
@@ -41,37 +42,27 @@ record CacheRpc(Peers.Connection connection) {
      */
     List<ObjectCopy> copy(String configuration, Positions required, List<HotObject> objects)
             throws IOException {
-        return List.of(
-                call(
-                        COPY,
-                        PlatformJson.write(new Copy(configuration, required, objects)),
-                        ObjectCopy[].class));
+        return List.of(connection.call(COPY, new Copy(configuration, required, objects)));
     }
 
-    private <T> T call(String operation, String argument, Class<T> response) throws IOException {
-        return PlatformJson.read(
-                connection.call(List.of(CacheReplication.SERVICE, operation, argument)), response);
-    }
-
-    /** Serves a request. */
-    static String handle(List<String> arguments, InvalidationLog log, Collection<LocalCache> caches)
-            throws IOException {
-        String argument = arguments.size() == 2 ? arguments.getLast() : "";
-        return PlatformJson.write(
-                switch (argument.isEmpty() ? "" : arguments.getFirst()) {
-                    case LOG -> {
-                        log.receive(
-                                List.of(
-                                        PlatformJson.read(
-                                                argument, InvalidationLog.Entry[].class)));
-                        yield log.positions();
-                    }
-                    case HOTTEST -> localHottest(caches, argument).toArray(HotObject[]::new);
-                    case COPY ->
-                            localCopies(caches, PlatformJson.read(argument, Copy.class))
-                                    .toArray(ObjectCopy[]::new);
-                    default -> throw new IOException("unknown cache request");
-                });
+    static void addHandlers(
+            Operations operations, InvalidationLog log, Collection<LocalCache> caches) {
+        var _ =
+                operations
+                        .on(
+                                LOG,
+                                entries -> {
+                                    log.receive(List.of(entries));
+                                    return log.positions();
+                                })
+                        .on(
+                                HOTTEST,
+                                configuration ->
+                                        localHottest(caches, configuration)
+                                                .toArray(HotObject[]::new))
+                        .on(
+                                COPY,
+                                request -> localCopies(caches, request).toArray(ObjectCopy[]::new));
     }
 
     private static List<HotObject> localHottest(Collection<LocalCache> caches, String configuration)

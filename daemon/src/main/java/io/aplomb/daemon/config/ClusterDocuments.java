@@ -7,6 +7,7 @@ import io.aplomb.cluster.document.Documents;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.NodeFiles;
 import io.aplomb.host.process.StateDirectory;
+import io.aplomb.host.rpc.Operations;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
@@ -112,10 +113,12 @@ public final class ClusterDocuments implements AutoCloseable {
         return follower == null || follower.seen == null ? null : follower.store;
     }
 
-    /** Serves a request of {@link ConfigRpc}. */
-    public String handle(List<String> arguments) throws IOException {
-        return ConfigRpc.handle(
-                new LocalDocuments(name, files, this::store, InstantSource.system()), arguments);
+    /** Adds the handlers of {@link ConfigRpc}, in place of those for a machine without a daemon. */
+    public void addHandlers(Operations operations) {
+        var _ =
+                ConfigRpc.addHandlers(
+                        operations,
+                        () -> new LocalDocuments(name, files, this::store, InstantSource.system()));
     }
 
     /**

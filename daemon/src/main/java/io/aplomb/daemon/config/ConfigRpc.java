@@ -1,86 +1,70 @@
 package io.aplomb.daemon.config;
 
-import com.google.gson.Gson;
-import com.google.gson.JsonParseException;
 import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.console.backend.Platform.Version;
+import io.aplomb.daemon.config.MachineDocuments.FileStatus;
+import io.aplomb.daemon.config.MachineDocuments.Progress;
+import io.aplomb.host.rpc.Operation;
+import io.aplomb.host.rpc.Operation.Empty;
+import io.aplomb.host.rpc.Operations;
+import io.aplomb.host.rpc.Transport;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Client and server of the RPC protocol for another machine's documents. A request consists of a
- * verb, the document name and an optional argument; the response is JSON.
- */
+/** The requests for another machine's {@link MachineDocuments}, on both sides. */
 public final class ConfigRpc {
+    private static final Operation<Empty, FileStatus[]> LIST =
+            new Operation<>("files.list", Empty.class, FileStatus[].class);
+    private static final Operation<String, Version[]> VERSIONS =
+            new Operation<>("files.versions", String.class, Version[].class);
+    private static final Operation<VersionOf, String> TEXT =
+            new Operation<>("files.text", VersionOf.class, String.class);
+    private static final Operation<String, Boolean> ADD =
+            new Operation<>("files.add", String.class, Boolean.class);
+    private static final Operation<Text, ActionOutcome> CHECK =
+            new Operation<>("files.check", Text.class, ActionOutcome.class);
+    private static final Operation<Change, String> BEGIN =
+            new Operation<>("files.begin", Change.class, String.class);
+    private static final Operation<Text, ActionOutcome> OVERRIDE =
+            new Operation<>("files.override", Text.class, ActionOutcome.class);
+    private static final Operation<String, ActionOutcome> REVERT =
+            new Operation<>("files.revert", String.class, ActionOutcome.class);
+    static final Operation<ChangeId, Progress> PROGRESS =
+            new Operation<>("files.progress", ChangeId.class, Progress.class);
 
-    /** The name of the RPC service. */
-    public static final String NAME = "files";
+    private record VersionOf(String document, Optional<Integer> version) {}
 
-    private static final String LIST = "list";
-    private static final String VERSIONS = "versions";
-    private static final String TEXT = "text";
-    private static final String ADD = "add";
-    private static final String CHECK = "check";
-    private static final String BEGIN = "begin";
-    private static final String PROGRESS = "progress";
-    private static final String OVERRIDE = "override";
-    private static final String REVERT = "revert";
+    private record Text(String document, String text) {}
 
-    private static final String ACTIVE_VERSION = "";
-    private static final Gson GSON = new Gson();
+    private record Change(String document, ChangeRequest request) {}
+
+    record ChangeId(String document, String change) {}
+
+    /** The source of this machine's documents. */
+    public interface Source {
+        /** Returns the documents as they are now. */
+        MachineDocuments get() throws IOException;
+    }
 
     private ConfigRpc() {}
 
-    /** The transport to another machine. */
-    public interface Transport {
-        /**
-         * Sends a request and returns the response.
-         *
-         * @throws IOException with a message for the operator
-         */
-        String ask(List<String> arguments) throws IOException;
-    }
-
     /**
-     * Handles a request on the target machine.
+     * Adds the handlers, and returns the given object.
      *
-     * @throws IOException if the request fails, or comes from an incompatible version
+     * @param machine supplies this machine's documents, once for each request
      */
-    public static String handle(MachineDocuments machine, List<String> arguments)
-            throws IOException {
-        String verb = arguments.isEmpty() ? "" : arguments.getFirst();
-        if (verb.equals(LIST)) {
-            return GSON.toJson(machine.documents());
-        }
-        if (arguments.size() < 2) {
-            throw unknown(machine);
-        }
-        String document = arguments.get(1);
-        String argument = arguments.size() > 2 ? arguments.get(2) : "";
-        return GSON.toJson(
-                switch (verb) {
-                    case VERSIONS -> machine.versions(document);
-                    case TEXT ->
-                            machine.text(
-                                    document,
-                                    argument.equals(ACTIVE_VERSION)
-                                            ? Optional.empty()
-                                            : Optional.of(Integer.valueOf(argument)));
-                    case ADD -> machine.add(document);
-                    case CHECK -> machine.check(document, argument);
-                    case BEGIN ->
-                            machine.begin(document, GSON.fromJson(argument, ChangeRequest.class));
-                    case PROGRESS -> machine.progress(document, argument);
-                    case OVERRIDE -> machine.override(document, argument);
-                    case REVERT -> machine.revert(document);
-                    default -> throw unknown(machine);
-                });
-    }
-
-    private static IOException unknown(MachineDocuments machine) {
-        return new IOException(machine.name() + " runs another version of this program");
+    public static Operations addHandlers(Operations operations, Source machine) {
+        return operations
+                .on(LIST, _ -> machine.get().documents().toArray(FileStatus[]::new))
+                .on(VERSIONS, document -> machine.get().versions(document).toArray(Version[]::new))
+                .on(TEXT, named -> machine.get().text(named.document(), named.version()))
+                .on(ADD, document -> machine.get().add(document))
+                .on(CHECK, text -> machine.get().check(text.document(), text.text()))
+                .on(BEGIN, change -> machine.get().begin(change.document(), change.request()))
+                .on(PROGRESS, id -> machine.get().progress(id.document(), id.change()))
+                .on(OVERRIDE, text -> machine.get().override(text.document(), text.text()))
+                .on(REVERT, document -> machine.get().revert(document));
     }
 
     /** Returns a proxy for a remote machine. */
@@ -89,66 +73,49 @@ public final class ConfigRpc {
     }
 
     private record Remote(String name, Transport transport) implements MachineDocuments {
-
-        private <T> T ask(Class<T> type, String... arguments) throws IOException {
-            try {
-                T response = GSON.fromJson(transport.ask(List.of(arguments)), type);
-                if (response != null) {
-                    return response;
-                }
-            } catch (JsonParseException malformed) {
-                throw new IOException(name + " sent an invalid response: " + malformed, malformed);
-            }
-            throw new IOException(name + " sent an empty response");
-        }
-
         @Override
         public List<FileStatus> documents() throws IOException {
-            return Arrays.asList(ask(FileStatus[].class, LIST));
+            return List.of(transport.call(name, LIST, Operation.EMPTY));
         }
 
         @Override
         public List<Version> versions(String document) throws IOException {
-            return Arrays.asList(ask(Version[].class, VERSIONS, document));
+            return List.of(transport.call(name, VERSIONS, document));
         }
 
         @Override
         public String text(String document, Optional<Integer> version) throws IOException {
-            return ask(
-                    String.class,
-                    TEXT,
-                    document,
-                    version.map(String::valueOf).orElse(ACTIVE_VERSION));
+            return transport.call(name, TEXT, new VersionOf(document, version));
         }
 
         @Override
         public boolean add(String document) throws IOException {
-            return ask(Boolean.class, ADD, document);
+            return transport.call(name, ADD, document);
         }
 
         @Override
         public ActionOutcome check(String document, String text) throws IOException {
-            return ask(ActionOutcome.class, CHECK, document, text);
+            return transport.call(name, CHECK, new Text(document, text));
         }
 
         @Override
         public String begin(String document, ChangeRequest change) throws IOException {
-            return ask(String.class, BEGIN, document, GSON.toJson(change));
+            return transport.call(name, BEGIN, new Change(document, change));
         }
 
         @Override
         public Progress progress(String document, String change) throws IOException {
-            return ask(Progress.class, PROGRESS, document, change);
+            return transport.call(name, PROGRESS, new ChangeId(document, change));
         }
 
         @Override
         public ActionOutcome override(String document, String text) throws IOException {
-            return ask(ActionOutcome.class, OVERRIDE, document, text);
+            return transport.call(name, OVERRIDE, new Text(document, text));
         }
 
         @Override
         public ActionOutcome revert(String document) throws IOException {
-            return ask(ActionOutcome.class, REVERT, document);
+            return transport.call(name, REVERT, document);
         }
     }
 }

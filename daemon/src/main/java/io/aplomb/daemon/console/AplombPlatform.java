@@ -13,12 +13,15 @@ import io.aplomb.daemon.config.MachineDocuments;
 import io.aplomb.doctor.RemoteMachines;
 import io.aplomb.host.control.ControlSocketDirectory;
 import io.aplomb.host.control.LocalStatusCache;
-import io.aplomb.host.control.MachineServices;
 import io.aplomb.host.control.ParallelCalls;
-import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.control.RuntimeDirectory;
 import io.aplomb.host.events.EventHistory;
 import io.aplomb.host.events.EventJournal;
+import io.aplomb.host.rpc.Call;
+import io.aplomb.host.rpc.CallFailedException;
+import io.aplomb.host.rpc.Operation;
+import io.aplomb.host.rpc.Operations;
+import io.aplomb.host.rpc.Transport;
 import io.aplomb.monitoring.report.AvailabilityReports;
 import io.aplomb.monitoring.timeline.Timelines;
 import java.io.IOException;
@@ -60,7 +63,7 @@ public final class AplombPlatform implements Platform {
     private final String self;
     private final NodeClient nodeClient;
     private final ClusterActions cluster;
-    private final MachineServices services;
+    private final Operations services;
     private final LocalStatusCache machine;
     private final ConfigDocuments documents;
     private final FindingsCache diagnosis;
@@ -86,7 +89,7 @@ public final class AplombPlatform implements Platform {
         this.machine = new LocalStatusCache(self, environment);
         this.documents = new ConfigDocuments(this::machines, warning -> LOG.warn("{}", warning));
         this.diagnosis =
-                new FindingsCache(environment, self, machines(_ -> true, this::askIfReachable));
+                new FindingsCache(environment, self, machines(_ -> true, this::sendIfReachable));
     }
 
     /**
@@ -108,7 +111,7 @@ public final class AplombPlatform implements Platform {
 
     /** Returns access to the other machines, for callers that send their own requests. */
     public RemoteMachines others() {
-        return machines(name -> !name.equals(self), this::ask);
+        return machines(name -> !name.equals(self), this::send);
     }
 
     private RemoteMachines machines(Predicate<String> filter, Transport transport) {
@@ -122,14 +125,10 @@ public final class AplombPlatform implements Platform {
             }
 
             @Override
-            public String ask(String name, List<String> request) throws IOException {
-                return transport.ask(name, request);
+            public String send(String name, Call call) throws IOException {
+                return transport.send(name, call);
             }
         };
-    }
-
-    private interface Transport {
-        String ask(String name, List<String> request) throws IOException;
     }
 
     @Override
@@ -212,10 +211,15 @@ public final class AplombPlatform implements Platform {
 
     private ActionOutcome actOnMachines(Action action, String author) throws IOException {
         List<String> machines = ActionTargets.of(action, snapshot());
-        List<String> request = List.of(MachineServices.ACT, PlatformJson.write(action), author);
+        var request = new ConsoleRpcServices.Act(action, author);
         List<Callable<ActionOutcome>> calls = new ArrayList<>();
         for (String each : machines) {
-            calls.add(() -> outcome(each, action, ask(each, request)));
+            calls.add(
+                    () ->
+                            outcome(
+                                    each,
+                                    action,
+                                    call(each, ConsoleRpcServices.ACT, request).outcome()));
         }
         List<Optional<ActionOutcome>> responses = ParallelCalls.invokeAll(calls, ACTION_TIMEOUT);
         List<ActionOutcome> outcomes = new ArrayList<>();
@@ -233,12 +237,12 @@ public final class AplombPlatform implements Platform {
                 .orElseGet(() -> new ActionOutcome(false, ActionTargets.noTargetMessage(action)));
     }
 
-    private static ActionOutcome outcome(String machine, Action action, String answer)
-            throws IOException {
+    private static ActionOutcome outcome(
+            String machine, Action action, Optional<ActionOutcome> answer) {
         if (answer.isEmpty()) {
             return new ActionOutcome(false, machine + ": " + ActionTargets.noTargetMessage(action));
         }
-        ActionOutcome outcome = PlatformJson.read(answer, ActionOutcome.class);
+        ActionOutcome outcome = answer.get();
         return new ActionOutcome(outcome.done(), machine + ": " + outcome.text());
     }
 
@@ -247,27 +251,28 @@ public final class AplombPlatform implements Platform {
      *
      * @throws IOException with a message for the operator, if there is no response
      */
-    String ask(String name, List<String> request) throws IOException {
-        return name.equals(self) ? services.handle(request) : askDaemon(name, request);
+    <Q, R> R call(String name, Operation<Q, R> operation, Q request) throws IOException {
+        Transport machines = this::send;
+        return machines.call(name, operation, request);
     }
 
-    /**
-     * Sends a request to the daemon of this or another machine.
-     *
-     * @throws IOException if that machine has no daemon, or there is no response
-     */
-    public String askDaemon(String name, List<String> request) throws IOException {
-        return nodeClient.ask(name, request);
+    private String send(String name, Call call) throws IOException {
+        return name.equals(self) ? services.handle(call) : nodeClient.send(name, call);
     }
 
-    /** Like {@link #ask}, but fails at once if the machine is known to be unreachable. */
-    private String askIfReachable(String name, List<String> request) throws IOException {
+    /** Returns the channel to the daemons of all machines, including this one. */
+    public Transport daemons() {
+        return nodeClient;
+    }
+
+    /** Like {@link #send}, but fails at once if the machine is known to be unreachable. */
+    private String sendIfReachable(String name, Call call) throws IOException {
         for (MachineStatus status : snapshot().machines()) {
             if (status.name().equals(name) && !status.reachable()) {
-                throw new IOException(name + " does not answer");
+                throw CallFailedException.unavailable(name + " does not answer");
             }
         }
-        return ask(name, request);
+        return send(name, call);
     }
 
     @Override
@@ -290,7 +295,7 @@ public final class AplombPlatform implements Platform {
     public List<String> ledgers() throws IOException {
         List<Callable<String>> calls = new ArrayList<>();
         for (MachineStatus each : snapshot().machines()) {
-            calls.add(() -> ask(each.name(), List.of(ConsoleRpcServices.LEDGER)));
+            calls.add(() -> call(each.name(), ConsoleRpcServices.LEDGER, Operation.EMPTY));
         }
         return ParallelCalls.invokeAll(calls, LEDGER_TIMEOUT).stream()
                 .flatMap(Optional::stream)
@@ -337,20 +342,10 @@ public final class AplombPlatform implements Platform {
             String name = status.name();
             // Only the daemon can reach the cluster's store.
             Transport transport =
-                    name.equals(self) && now.cluster() != null
-                            ? this::askDaemon
-                            : this::askIfReachable;
-            machines.add(
-                    ConfigRpc.remote(
-                            name, arguments -> transport.ask(name, configRequest(arguments))));
+                    name.equals(self) && now.cluster() != null ? nodeClient : this::sendIfReachable;
+            machines.add(ConfigRpc.remote(name, transport));
         }
         return machines;
-    }
-
-    private static List<String> configRequest(List<String> arguments) {
-        List<String> request = new ArrayList<>(List.of(ConfigRpc.NAME));
-        request.addAll(arguments);
-        return request;
     }
 
     /** Returns the name of this machine. */
@@ -365,6 +360,6 @@ public final class AplombPlatform implements Platform {
 
     @Override
     public List<String> log(String machineName, int lines) throws IOException {
-        return MachineLog.lines(ask(machineName, List.of(MachineLog.NAME, String.valueOf(lines))));
+        return MachineLog.lines(call(machineName, MachineLog.READ, lines));
     }
 }

@@ -2,20 +2,19 @@ package io.aplomb.daemon.console;
 
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.host.control.BufferingCaller;
-import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.process.StateDirectory;
 import io.aplomb.host.rpc.AdminClient.NotListeningException;
+import io.aplomb.host.rpc.Call;
+import io.aplomb.host.rpc.Operation;
+import io.aplomb.host.rpc.RpcClient;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** Reaches all machines through one machine's cluster daemon. */
 final class DaemonNodeClient implements NodeClient {
-
-    private static final String MACHINES = "machines";
 
     private final Path socket;
 
@@ -36,9 +35,7 @@ final class DaemonNodeClient implements NodeClient {
     @Override
     public Optional<PlatformSnapshot> snapshot() throws IOException {
         try {
-            String json =
-                    output(BufferingCaller.ask(socket, List.of(MACHINES, "picture"), Map.of()));
-            return Optional.of(PlatformJson.read(json, PlatformSnapshot.class));
+            return Optional.of(RpcClient.of(socket).call(SNAPSHOT, Operation.EMPTY));
         } catch (NotListeningException noDaemon) {
             return Optional.empty();
         }
@@ -57,19 +54,14 @@ final class DaemonNodeClient implements NodeClient {
     }
 
     @Override
-    public String ask(String machine, List<String> request) throws IOException {
-        List<String> arguments = new ArrayList<>(List.of(MACHINES, "ask", machine));
-        arguments.addAll(request);
-        return output(BufferingCaller.ask(socket, arguments, Map.of()));
+    public String send(String machine, Call call) throws IOException {
+        return RpcClient.of(socket).call(FORWARD, new Forward(machine, call));
     }
 
     @Override
     public BufferingCaller.CommandResult pcs(List<String> arguments, String author)
             throws IOException {
-        List<String> all = new ArrayList<>(List.of(MACHINES, "deed", author));
-        all.addAll(arguments);
-        String json = output(BufferingCaller.ask(socket, all, Map.of()));
-        return PlatformJson.read(json, BufferingCaller.CommandResult.class);
+        return RpcClient.of(socket).call(RUN_PCS, new PcsCommand(arguments, author));
     }
 
     private static String output(BufferingCaller.CommandResult result) throws IOException {

@@ -98,7 +98,9 @@ final class FindingsCache {
     private MachineResponse ask(String name) {
         long askedMs = System.currentTimeMillis();
         try {
-            String report = machines.ask(name, LocalDiagnostics.request(french));
+            String report =
+                    machines.call(
+                            name, LocalDiagnostics.REPORT, new LocalDiagnostics.Language(french));
             return new MachineResponse.Examined(name, report, askedMs, System.currentTimeMillis());
         } catch (IOException | RuntimeException unreachable) {
             return new MachineResponse.Unreachable(name, String.valueOf(unreachable.getMessage()));

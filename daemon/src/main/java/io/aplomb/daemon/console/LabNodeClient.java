@@ -6,6 +6,8 @@ import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.host.control.BufferingCaller;
 import io.aplomb.host.control.ParallelCalls;
 import io.aplomb.host.events.EventHistory;
+import io.aplomb.host.rpc.Call;
+import io.aplomb.host.rpc.CallFailedException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -104,10 +106,10 @@ final class LabNodeClient implements NodeClient {
     }
 
     @Override
-    public String ask(String machine, List<String> request) throws IOException {
+    public String send(String machine, Call call) throws IOException {
         return client(machine)
-                .orElseThrow(() -> new IOException(machine + " is off"))
-                .ask(machine, request);
+                .orElseThrow(() -> CallFailedException.unavailable(machine + " is off"))
+                .send(machine, call);
     }
 
     private Optional<NodeClient> client(String machine) {

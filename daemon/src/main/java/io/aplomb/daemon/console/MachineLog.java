@@ -1,10 +1,10 @@
 package io.aplomb.daemon.console;
 
 import io.aplomb.host.control.ControlSocketDirectory;
-import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.control.ProcessStatusReport;
 import io.aplomb.host.logging.LogLine;
 import io.aplomb.host.logging.SystemdJournal;
+import io.aplomb.host.rpc.Operation;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -25,8 +25,9 @@ import org.slf4j.LoggerFactory;
  */
 final class MachineLog {
 
-    /** The service name. */
-    static final String NAME = "log";
+    /** The request for a number of lines. */
+    static final Operation<Integer, LogLine[]> READ =
+            new Operation<>("machine.log", Integer.class, LogLine[].class);
 
     /** More than an operator would read. */
     static final int MAX_LINES = 10_000;
@@ -38,14 +39,9 @@ final class MachineLog {
 
     private MachineLog() {}
 
-    /**
-     * Handles the request on the target machine.
-     *
-     * @param arguments the number of lines
-     */
-    static String handle(Map<String, String> environment, List<String> arguments)
-            throws IOException {
-        int maxLines = Math.clamp(Integer.parseInt(arguments.getFirst()), 0, MAX_LINES);
+    /** Returns this machine's last lines. */
+    static LogLine[] read(Map<String, String> environment, int lines) throws IOException {
+        int maxLines = Math.clamp(lines, 0, MAX_LINES);
         ControlSocketDirectory sockets = new ControlSocketDirectory(environment);
         List<List<LogLine>> all = new ArrayList<>();
         Set<Long> running = new HashSet<>();
@@ -66,12 +62,12 @@ final class MachineLog {
             }
         }
         all.add(SystemdJournal.lines(maxLines, running));
-        return PlatformJson.write(LogLine.merged(all, maxLines).toArray(LogLine[]::new));
+        return LogLine.merged(all, maxLines).toArray(LogLine[]::new);
     }
 
     /** Formats a response for display, in this machine's time zone. */
-    static List<String> lines(String response) throws IOException {
-        return Arrays.stream(PlatformJson.read(response, LogLine[].class))
+    static List<String> lines(LogLine[] response) {
+        return Arrays.stream(response)
                 .map(line -> TIME.format(Instant.ofEpochMilli(line.atMs())) + " " + line.text())
                 .toList();
     }

@@ -8,8 +8,6 @@ package io.aplomb.daemon.service;
  * @param detail why the file is not in force; empty if it is
  */
 public record ComponentStatus(String name, String file, State state, String detail) {
-    /** The name of the machine service that returns a {@link DaemonStatus}. */
-    public static final String SERVICE = "components";
 
     /** The state of a component. */
     public enum State {

@@ -3,11 +3,11 @@ package io.aplomb.daemon.status;
 import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.daemon.console.AplombPlatform;
-import io.aplomb.daemon.service.ComponentStatus;
 import io.aplomb.daemon.service.DaemonStatus;
 import io.aplomb.host.control.ParallelCalls;
 import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.process.StateDirectory;
+import io.aplomb.host.rpc.Operation;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -104,8 +104,9 @@ public final class StatusCommand {
 
     private static SystemStatus.Daemon daemon(AplombPlatform platform, String machine)
             throws IOException {
-        String response = platform.askDaemon(machine, List.of(ComponentStatus.SERVICE));
-        DaemonStatus status = PlatformJson.read(response, DaemonStatus.class);
+
+        DaemonStatus status =
+                platform.daemons().call(machine, DaemonStatus.REQUEST, Operation.EMPTY);
         return new SystemStatus.Daemon(machine, status.components(), status.internalErrors());
     }
 }

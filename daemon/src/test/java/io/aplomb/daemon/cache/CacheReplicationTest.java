@@ -7,6 +7,8 @@ import io.aplomb.api.cache.CacheInvalidation;
 import io.aplomb.api.cache.HotObject;
 import io.aplomb.api.cache.SoftPurge;
 import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.rpc.Call;
+import io.aplomb.host.rpc.Operations;
 import io.aplomb.testkit.Polling;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -220,12 +222,14 @@ class CacheReplicationTest {
     private Peers.Connection connection(String machine) {
         return new Peers.Connection() {
             @Override
-            public String call(List<String> request) throws IOException {
+            public String send(Call call) throws IOException {
                 CacheReplication peer = running.get(machine);
                 if (peer == null) {
                     throw new IOException(machine + " is down");
                 }
-                return peer.handle(request.subList(1, request.size()));
+                Operations operations = new Operations();
+                peer.addHandlers(operations);
+                return operations.handle(call);
             }
 
             @Override

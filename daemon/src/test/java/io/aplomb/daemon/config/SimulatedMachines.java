@@ -6,6 +6,7 @@ import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.cluster.document.DocumentCommand;
 import io.aplomb.cluster.document.Documents;
 import io.aplomb.cluster.document.VersionedDocument;
+import io.aplomb.host.rpc.Operations;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -143,14 +144,19 @@ final class SimulatedMachines implements Ticker {
         MachineDocuments remote() {
             return ConfigRpc.remote(
                     name,
-                    arguments -> {
-                        if (arguments.getFirst().equals("progress") && shared) {
+                    (_, call) -> {
+                        if (call.is(ConfigRpc.PROGRESS) && shared) {
                             settle();
                         }
-                        return ConfigRpc.handle(
-                                new LocalDocuments(
-                                        name, files, this::store, InstantSource.system()),
-                                arguments);
+                        return ConfigRpc.addHandlers(
+                                        new Operations(),
+                                        () ->
+                                                new LocalDocuments(
+                                                        name,
+                                                        files,
+                                                        this::store,
+                                                        InstantSource.system()))
+                                .handle(call);
                     });
         }
 

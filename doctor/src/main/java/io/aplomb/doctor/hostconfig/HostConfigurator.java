@@ -7,6 +7,8 @@ import io.aplomb.doctor.gather.FactGatherer;
 import io.aplomb.doctor.gather.RunningCluster;
 import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.process.StateDirectory;
+import io.aplomb.host.rpc.Operation;
+import io.aplomb.host.rpc.Operations;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -25,15 +27,8 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe; operations are serialized.
  */
 public final class HostConfigurator {
-    /** The name of the RPC service that other machines call. */
-    public static final String SERVICE = "system";
-
-    static final String DIFF = "diff";
-    static final String APPLY = "apply";
-    static final String UNDO = "undo";
-
-    private static final String FRENCH = "fr";
-    private static final String ENGLISH = "en";
+    static final Operation<Request, String> CONFIGURE =
+            new Operation<>("system.configure", Request.class, String.class);
 
     private static final Path OVERRIDES_FILE = Path.of("/etc/aplomb/system.conf");
 
@@ -57,25 +52,31 @@ public final class HostConfigurator {
         this.changes = new SystemChanges(items, new UndoLog(state.resolveSibling("system")));
     }
 
-    /** Returns the RPC request for a verb. */
-    static List<String> request(String verb, boolean french) {
-        return List.of(SERVICE, verb, french ? FRENCH : ENGLISH);
+    enum Verb {
+        DIFF,
+        APPLY,
+        UNDO
+    }
+
+    record Request(Verb verb, boolean french) {}
+
+    /** Adds the handler of the requests that {@link SystemCommand} sends from other machines. */
+    public void addHandlers(Operations operations) {
+        var _ = operations.on(CONFIGURE, this::handle);
     }
 
     /**
      * Handles a request from the command line or another machine.
      *
-     * @param arguments {@code diff}, {@code apply} or {@code undo}, then {@code en} or {@code fr}
      * @return the text to show; for {@code diff}, empty if nothing needs to change
      * @throws IOException with a message for the operator
      */
-    public synchronized String handle(List<String> arguments) throws IOException {
-        Messages messages = Messages.of(HostConfigurator.class, arguments.contains(FRENCH));
-        return switch (arguments.isEmpty() ? "" : arguments.getFirst()) {
+    synchronized String handle(Request request) throws IOException {
+        Messages messages = Messages.of(HostConfigurator.class, request.french());
+        return switch (request.verb()) {
             case DIFF -> diff(messages);
             case APPLY -> apply(messages);
             case UNDO -> undo(messages);
-            default -> throw new IOException("write: aplomb system diff, apply or undo");
         };
     }
 

@@ -2,6 +2,7 @@ package io.aplomb.doctor.hostconfig;
 
 import io.aplomb.base.text.Messages;
 import io.aplomb.doctor.RemoteMachines;
+import io.aplomb.doctor.hostconfig.HostConfigurator.Verb;
 import io.aplomb.host.text.CliOptions;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -11,7 +12,6 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -57,16 +57,6 @@ public final class SystemCommand {
         this.in = in;
         this.out = out;
         this.err = err;
-    }
-
-    private enum Verb {
-        DIFF,
-        APPLY,
-        UNDO;
-
-        String label() {
-            return name().toLowerCase(Locale.ROOT);
-        }
     }
 
     /** Returns the command-line syntax. */
@@ -161,12 +151,12 @@ public final class SystemCommand {
     }
 
     private int run(Verb verb, String machine, boolean named) {
-        List<String> request = HostConfigurator.request(verb.label(), french);
+        var request = new HostConfigurator.Request(verb, french);
         try {
             String answer =
                     machine.equals(self)
-                            ? system.handle(request.subList(1, request.size()))
-                            : others.ask(machine, request);
+                            ? system.handle(request)
+                            : others.call(machine, HostConfigurator.CONFIGURE, request);
             if (named) {
                 out.println("# " + machine);
             }

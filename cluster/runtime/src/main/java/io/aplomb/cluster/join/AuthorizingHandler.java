@@ -1,9 +1,9 @@
 package io.aplomb.cluster.join;
 
+import io.aplomb.host.rpc.Call;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -26,9 +26,8 @@ record AuthorizingHandler(
 
     @Override
     public EnrolReply handle(EnrolRequest request, String host) {
-        if (request instanceof EnrolRequest.Forward(List<String> arguments)
-                && arguments.indexOf(ForeignMachines.SERVICE) == 0) {
-            return handleForeign(arguments.subList(1, arguments.size()));
+        if (request instanceof EnrolRequest.Foreign(Call call)) {
+            return handleForeign(call);
         }
         try {
             if (isAllowed(request)) {
@@ -42,18 +41,17 @@ record AuthorizingHandler(
                 host + " is not a member of the cluster of the machine that it asked");
     }
 
-    private EnrolReply handleForeign(List<String> arguments) {
+    private EnrolReply handleForeign(Call call) {
         try {
-            return new EnrolReply.Output(
-                    0, handler.foreign().handle(fingerprint, provedToken, arguments), "");
+            return new EnrolReply.Result(handler.foreign().handle(fingerprint, provedToken, call));
         } catch (IOException failed) {
-            return new EnrolReply.Output(1, "", String.valueOf(failed.getMessage()));
+            return EnrolReply.Failure.of(failed);
         }
     }
 
     private boolean isAllowed(EnrolRequest request) throws IOException {
-        if (request instanceof EnrolRequest.Stream(List<String> arguments)
-                && handler.foreign().mayOpen(fingerprint, arguments)) {
+        if (request instanceof EnrolRequest.Stream(Call call)
+                && handler.foreign().mayOpen(fingerprint, call)) {
             return true;
         }
         Set<String> names = hosts.names(fingerprint);

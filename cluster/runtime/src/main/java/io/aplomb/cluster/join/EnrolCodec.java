@@ -3,6 +3,8 @@ package io.aplomb.cluster.join;
 import com.google.protobuf.ByteString;
 import io.aplomb.cluster.join.proto.EnrolProto;
 import io.aplomb.cluster.pki.AuthorityRotation.Step;
+import io.aplomb.host.rpc.Call;
+import io.aplomb.host.rpc.CallFailedException.Code;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -31,10 +33,11 @@ final class EnrolCodec {
             case EnrolRequest.Stop _ -> out.setStop(EMPTY);
             case EnrolRequest.Enable it -> out.setEnable(it.on());
             case EnrolRequest.Destroy _ -> out.setDestroy(EMPTY);
-            case EnrolRequest.Forward it ->
-                    out.setForward(EnrolProto.Forward.newBuilder().addAllArguments(it.arguments()));
-            case EnrolRequest.Stream it ->
-                    out.setStream(EnrolProto.Forward.newBuilder().addAllArguments(it.arguments()));
+            case EnrolRequest.Events _ -> out.setEvents(EMPTY);
+            case EnrolRequest.StopResources _ -> out.setStopResources(EMPTY);
+            case EnrolRequest.Invoke it -> out.setInvoke(write(it.call()));
+            case EnrolRequest.Foreign it -> out.setForeign(write(it.call()));
+            case EnrolRequest.Stream it -> out.setStream(write(it.call()));
             case EnrolRequest.Rotate it -> {
                 ByteString authority = ByteString.copyFrom(it.authority());
                 switch (it.step()) {
@@ -61,6 +64,12 @@ final class EnrolCodec {
             case EnrolReply.Done _ -> out.setDone(EMPTY);
             case EnrolReply.Refused it -> out.setRefused(it.reason());
             case EnrolReply.Output it -> out.setOutput(write(it));
+            case EnrolReply.Result it -> out.setResult(it.json());
+            case EnrolReply.Failure it ->
+                    out.setFailure(
+                            EnrolProto.Failure.newBuilder()
+                                    .setCode(it.code().name())
+                                    .setMessage(it.message()));
         }
         return out.build().toByteArray();
     }
@@ -75,8 +84,11 @@ final class EnrolCodec {
             case STOP -> new EnrolRequest.Stop();
             case ENABLE -> new EnrolRequest.Enable(it.getEnable());
             case DESTROY -> new EnrolRequest.Destroy();
-            case FORWARD -> new EnrolRequest.Forward(it.getForward().getArgumentsList());
-            case STREAM -> new EnrolRequest.Stream(it.getStream().getArgumentsList());
+            case EVENTS -> new EnrolRequest.Events();
+            case STOP_RESOURCES -> new EnrolRequest.StopResources();
+            case INVOKE -> new EnrolRequest.Invoke(read(it.getInvoke()));
+            case FOREIGN -> new EnrolRequest.Foreign(read(it.getForeign()));
+            case STREAM -> new EnrolRequest.Stream(read(it.getStream()));
             case TRUST_AUTHORITY ->
                     new EnrolRequest.Rotate(Step.TRUST, it.getTrustAuthority().toByteArray());
             case SWITCH_AUTHORITY ->
@@ -99,8 +111,20 @@ final class EnrolCodec {
             case DONE -> new EnrolReply.Done();
             case REFUSED -> new EnrolReply.Refused(it.getRefused());
             case OUTPUT -> read(it.getOutput());
+            case RESULT -> new EnrolReply.Result(it.getResult());
+            case FAILURE ->
+                    new EnrolReply.Failure(
+                            Code.named(it.getFailure().getCode()), it.getFailure().getMessage());
             case BODY_NOT_SET -> throw new IOException("unknown reply type");
         };
+    }
+
+    private static EnrolProto.Call write(Call it) {
+        return EnrolProto.Call.newBuilder().setOperation(it.operation()).setJson(it.json()).build();
+    }
+
+    private static Call read(EnrolProto.Call it) {
+        return new Call(it.getOperation(), it.getJson());
     }
 
     private static EnrolProto.Prepare write(EnrolRequest.Prepare it) {

@@ -1,5 +1,9 @@
 package io.aplomb.cluster.join;
 
+import io.aplomb.host.rpc.CallFailedException;
+import io.aplomb.host.rpc.CallFailedException.Code;
+import java.io.IOException;
+
 /** Reply to an {@link EnrolRequest}. */
 public sealed interface EnrolReply {
 
@@ -26,4 +30,31 @@ public sealed interface EnrolReply {
 
     /** Exit code and output of a command line. */
     record Output(int exit, String output, String errors) implements EnrolReply {}
+
+    /** The response of an operation, as JSON. */
+    record Result(String json) implements EnrolReply {}
+
+    /** The failure of an operation, with a message for the administrator. */
+    record Failure(Code code, String message) implements EnrolReply {
+        /** Returns the reply that reports an exception. */
+        public static Failure of(IOException failed) {
+            return new Failure(Code.of(failed), String.valueOf(failed.getMessage()));
+        }
+    }
+
+    /**
+     * Returns the response of an operation, as JSON.
+     *
+     * @throws CallFailedException unless this is a {@link Result}
+     */
+    default String response() throws CallFailedException {
+        return switch (this) {
+            case Result result -> result.json();
+            case Failure failure ->
+                    throw new CallFailedException(failure.code(), failure.message());
+            case Refused refused -> throw CallFailedException.refused(refused.reason());
+            case Status _, Key _, Done _, Output _ ->
+                    throw new CallFailedException(Code.FAILED, "unexpected reply type");
+        };
+    }
 }

@@ -1,6 +1,7 @@
 package io.aplomb.cluster.join;
 
 import io.aplomb.cluster.pki.AuthorityRotation;
+import io.aplomb.host.rpc.Call;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,24 +71,23 @@ public sealed interface EnrolRequest {
      */
     record Rotate(AuthorityRotation.Step step, byte[] authority) implements EnrolRequest {}
 
-    /** Executes a command line. The reply is {@link EnrolReply.Output}. */
-    record Forward(List<String> arguments) implements EnrolRequest {
-        /** Makes an immutable copy. */
-        public Forward {
-            arguments = List.copyOf(arguments);
-        }
-    }
+    /** Fetches the recorded events. The reply is {@link EnrolReply.Output}. */
+    record Events() implements EnrolRequest {}
+
+    /** Stops the resources of the whole cluster. The reply is {@link EnrolReply.Output}. */
+    record StopResources() implements EnrolRequest {}
+
+    /** Calls an operation. The reply is {@link EnrolReply.Result} or {@link EnrolReply.Failure}. */
+    record Invoke(Call call) implements EnrolRequest {}
+
+    /** Like {@link Invoke}, for the operations of {@link ForeignMachines}, which authorizes it. */
+    record Foreign(Call call) implements EnrolRequest {}
 
     /**
      * Opens a byte stream to a service. After the reply {@link EnrolReply.Done}, the connection
      * carries only that stream.
      */
-    record Stream(List<String> arguments) implements EnrolRequest {
-        /** Makes an immutable copy. */
-        public Stream {
-            arguments = List.copyOf(arguments);
-        }
-    }
+    record Stream(Call call) implements EnrolRequest {}
 
     /**
      * Asks to join the receiver's cluster. After the reply {@link EnrolReply.Done}, client and

@@ -1,16 +1,14 @@
 package io.aplomb.cluster.join;
 
+import io.aplomb.host.rpc.Call;
+import io.aplomb.host.rpc.CallFailedException;
 import java.io.IOException;
-import java.util.List;
 
 /**
  * The policy for the machines of another site, which are not members and may use only a few
  * requests. Thread-safe; its methods may block.
  */
 public interface ForeignMachines {
-
-    /** The first argument of the requests that {@link #handle} serves. */
-    String SERVICE = "site-link";
 
     /** The name under which a machine proves a token without becoming a known host. */
     String HOST = "aplomb-foreign-machine";
@@ -24,28 +22,28 @@ public interface ForeignMachines {
                 }
 
                 @Override
-                public boolean mayOpen(String fingerprint, List<String> stream) {
+                public boolean mayOpen(String fingerprint, Call stream) {
                     return false;
                 }
 
                 @Override
-                public String handle(String fingerprint, boolean provedToken, List<String> request)
+                public String handle(String fingerprint, boolean provedToken, Call request)
                         throws IOException {
-                    throw new IOException("this machine serves no other site");
+                    throw CallFailedException.refused("this machine serves no other site");
                 }
             };
 
     /** Returns whether the machine with a certificate may connect. */
     boolean knows(String fingerprint);
 
-    /** Returns whether that machine may open the stream with these arguments. */
-    boolean mayOpen(String fingerprint, List<String> stream);
+    /** Returns whether that machine may open a stream. */
+    boolean mayOpen(String fingerprint, Call stream);
 
     /**
-     * Authorizes and serves a request.
+     * Authorizes and serves a request, and returns the response as JSON.
      *
      * @param provedToken whether the machine has proved a token on this connection
      * @throws IOException with a message for the administrator
      */
-    String handle(String fingerprint, boolean provedToken, List<String> request) throws IOException;
+    String handle(String fingerprint, boolean provedToken, Call request) throws IOException;
 }

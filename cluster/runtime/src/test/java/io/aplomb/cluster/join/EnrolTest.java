@@ -11,6 +11,8 @@ import io.aplomb.cluster.pki.Keys;
 import io.aplomb.cluster.pki.NodeSubject;
 import io.aplomb.host.logging.LogLine;
 import io.aplomb.host.logging.RecentLines;
+import io.aplomb.host.rpc.Call;
+import io.aplomb.host.rpc.CallFailedException.Code;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -325,7 +327,7 @@ class EnrolTest {
                 };
         EnrolServer two = serve("two", tokens("two", Map.of("APLOMB_TOKEN", "a word")), handler);
         client("one").authenticate("two", two.address(), "a word").close();
-        EnrolRequest command = new EnrolRequest.Forward(List.of("cluster", "token"));
+        EnrolRequest command = new EnrolRequest.Invoke(new Call("machine.pcs", "{}"));
         EnrolRequest join = new EnrolRequest.Join("one", List.of("::1"), 1, 2);
         try (EnrolChannel open = client("one").connect("two", two.address());
                 EnrolChannel renamed =
@@ -333,13 +335,21 @@ class EnrolTest {
                                 .connect("two", two.address())) {
             assertThat(open.call(command, LIMIT)).isEqualTo(new EnrolReply.Done());
 
+            // The policy for other sites decides alone, even about a member's request.
+            assertThat(open.call(new EnrolRequest.Foreign(new Call("machine.pcs", "{}")), LIMIT))
+                    .isEqualTo(
+                            new EnrolReply.Failure(
+                                    Code.REFUSED, "this machine serves no other site"));
+
             members.remove("one");
 
             for (EnrolRequest request :
                     List.of(
                             command,
                             join,
-                            new EnrolRequest.Stream(List.of("mirrors")),
+                            new EnrolRequest.Stream(new Call("mirrors.run", "{}")),
+                            new EnrolRequest.Events(),
+                            new EnrolRequest.StopResources(),
                             new EnrolRequest.Destroy())) {
                 assertThat(open.call(request, LIMIT)).isInstanceOf(EnrolReply.Refused.class);
                 assertThat(renamed.call(request, LIMIT)).isInstanceOf(EnrolReply.Refused.class);
@@ -413,8 +423,11 @@ class EnrolTest {
                         new EnrolRequest.Stop(),
                         new EnrolRequest.Enable(true),
                         new EnrolRequest.Destroy(),
-                        new EnrolRequest.Forward(List.of("status", "", "a b")),
-                        new EnrolRequest.Stream(List.of("mirrors", "home")),
+                        new EnrolRequest.Events(),
+                        new EnrolRequest.StopResources(),
+                        new EnrolRequest.Invoke(new Call("status", "[1]")),
+                        new EnrolRequest.Foreign(new Call("link", "2")),
+                        new EnrolRequest.Stream(new Call("run", "{}")),
                         new EnrolRequest.Introduce(Map.of("n2", "ab", "n3", "cd"), List.of("n3")),
                         new EnrolRequest.Join("n", List.of("::1"), 1, 2));
         for (EnrolRequest request : requests) {
@@ -431,6 +444,8 @@ class EnrolTest {
                 List.of(
                         new EnrolReply.Done(),
                         new EnrolReply.Refused("why"),
+                        new EnrolReply.Result("{}"),
+                        new EnrolReply.Failure(Code.NOT_FOUND, "no set"),
                         new EnrolReply.Output(-1, "out", "err"))) {
             assertThat(EnrolCodec.reply(EnrolCodec.encode(reply))).isEqualTo(reply);
         }

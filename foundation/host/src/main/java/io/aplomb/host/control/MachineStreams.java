@@ -1,8 +1,8 @@
 package io.aplomb.host.control;
 
+import io.aplomb.host.rpc.Call;
 import java.io.IOException;
 import java.net.Socket;
-import java.util.List;
 
 /**
  * Byte streams between the daemons of a cluster, on their authenticated connections. Thread-safe.
@@ -12,14 +12,14 @@ public interface MachineStreams {
     /** The serving side of a stream. */
     interface Service {
         /** Serves one stream, on a virtual thread. The socket is closed afterwards. */
-        void serve(List<String> arguments, Socket socket) throws IOException;
+        void serve(Call request, Socket socket) throws IOException;
     }
 
     /**
      * Opens a stream, which the caller must close.
      *
-     * @param request the name of a service, followed by its arguments
+     * @param request its operation selects the service
      * @throws IOException with a message for the operator
      */
-    Socket open(String machine, List<String> request) throws IOException;
+    Socket open(String machine, Call request) throws IOException;
 }

@@ -64,10 +64,7 @@ public final class DaemonCluster implements Cluster {
 
     @Override
     public MachineClient machine(String name) {
-        return new MachineClient(
-                (machine, call) ->
-                        platform.askDaemon(machine, List.of(call.operation(), call.json())),
-                name);
+        return new MachineClient(platform.daemons(), name);
     }
 
     @Override

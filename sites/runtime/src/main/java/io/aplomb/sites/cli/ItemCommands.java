@@ -9,6 +9,7 @@ import io.aplomb.databases.cli.StandbySetup;
 import io.aplomb.databases.failover.Change;
 import io.aplomb.databases.model.SetSummary;
 import io.aplomb.databases.node.SetStore;
+import io.aplomb.host.rpc.Operation;
 import io.aplomb.sites.model.Item;
 import io.aplomb.sites.model.Pairing;
 import io.aplomb.sites.model.Step;
@@ -91,7 +92,7 @@ final class ItemCommands {
 
     /** Asks for a new report, because the item may have been added there just now. */
     private Report source(Item item) throws CommandFailure, IOException, InterruptedException {
-        Report report = call.sites().member().callPeer(Sites.REPORT, "", Report.class);
+        Report report = call.sites().member().callPeer(Sites.REPORT, Operation.EMPTY);
         if (!report.items().contains(item)) {
             throw CommandFailure.because(
                     "%s has not added %s".formatted(site.peerName(), item.label()),
@@ -148,7 +149,7 @@ final class ItemCommands {
                 .secrets()
                 .set(
                         secret.name(),
-                        call.sites().member().callPeer(Sites.TEXT, secret, String.class),
+                        call.sites().member().callPeer(Sites.TEXT, secret),
                         "site " + site.peerName());
         setup.start();
         commit(item);

@@ -5,7 +5,6 @@ import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.join.EnrolChannel;
 import io.aplomb.cluster.model.SafetySettings;
-import io.aplomb.host.control.PlatformJson;
 import io.aplomb.sites.model.Arbitration;
 import io.aplomb.sites.model.Configuration;
 import io.aplomb.sites.model.Item;
@@ -52,8 +51,7 @@ final class LinkCommands {
         Link main;
         try (EnrolChannel channel = call.enrolment().authenticate(call.operand(0), call.tool())) {
             main =
-                    PlatformJson.read(
-                            ForeignConnection.call(channel, Sites.LINK, local), Link.class);
+                    ForeignConnection.call(channel, Sites.LINK, local);
         }
         call.store()
                 .create(
@@ -130,7 +128,7 @@ final class LinkCommands {
                         machine.name()
                                 + " belongs to one of the sites; the arbitrator must be in a third place");
             }
-            String _ = ForeignConnection.call(channel, Arbitrator.ENROL, Arbitrator.Pair.of(site));
+            var _ = ForeignConnection.call(channel, Arbitrator.ENROL, Arbitrator.Pair.of(site));
             return machine;
         }
     }

@@ -4,6 +4,7 @@ import io.aplomb.api.platform.SiteStatus;
 import io.aplomb.api.platform.SiteStatus.SiteCopy;
 import io.aplomb.base.Suggestions;
 import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.host.rpc.Operation;
 import io.aplomb.sites.model.Item;
 import io.aplomb.sites.model.Pairing;
 import io.aplomb.sites.model.Progress;
@@ -86,7 +87,7 @@ final class MoveCommands {
         long attempt =
                 site.step().holdsTicket()
                         ? call.sites().handOver(true)
-                        : call.sites().member().callPeer(Sites.HAND_OVER, true, Long.class);
+                        : call.sites().member().callPeer(Sites.HAND_OVER, true);
         return awaitHandOver(call, site, attempt);
     }
 
@@ -142,7 +143,7 @@ final class MoveCommands {
                                     || (site.step().holdsTicket()
                                             ? call.sites()
                                                     .member()
-                                                    .callPeer(Sites.CATCH_UP, "", Boolean.class)
+                                                    .callPeer(Sites.CATCH_UP, Operation.EMPTY)
                                             : call.sites().catchUp()));
         } catch (CommandFailure late) {
             throw CommandFailure.because(
@@ -283,7 +284,7 @@ final class MoveCommands {
                             .formatted(site.peerName(), site.name()));
             call.progress("taking over from " + site.peerName());
             return awaitHandOver(
-                    call, site, call.sites().member().callPeer(Sites.HAND_OVER, false, Long.class));
+                    call, site, call.sites().member().callPeer(Sites.HAND_OVER, false));
         }
         if (off.isEmpty() && site.ticket().lease().isPresent() && !site.step().holdsTicket()) {
             claim(call, site);

@@ -2,6 +2,9 @@ package io.aplomb.sites.node;
 
 import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.file.AtomicFile;
+import io.aplomb.host.rpc.CallFailedException;
+import io.aplomb.host.rpc.Operation;
+import io.aplomb.host.rpc.Operation.Empty;
 import io.aplomb.sites.model.Pairing;
 import io.aplomb.sites.model.Site;
 import io.aplomb.sites.model.Ticket;
@@ -25,9 +28,10 @@ import org.slf4j.LoggerFactory;
 public final class Arbitrator {
 
     /** The request that makes a machine the arbitrator of a pair. It needs a token. */
-    public static final String ENROL = "enrol";
+    public static final Operation<Pair, Empty> ENROL = Operation.of("site-link.enrol", Pair.class);
 
-    static final String ARBITRATE = "arbitrate";
+    static final Operation<Message, Arbiter.Answer> ARBITRATE =
+            new Operation<>("site-link.arbitrate", Message.class, Arbiter.Answer.class);
 
     private static final Logger LOG = LoggerFactory.getLogger(Arbitrator.class);
 
@@ -99,7 +103,7 @@ public final class Arbitrator {
         Arbiter known = arbiters.get(message.identity());
         Arbiter.Request request = message.request();
         if (pair == null || known == null || !pair.has(request.site(), fingerprint)) {
-            throw new IOException("it is not the arbitrator of this site");
+            throw CallFailedException.refused("it is not the arbitrator of this site");
         }
         long nowMs = SiteMember.nowMs();
         Arbiter next = known.after(request, nowMs);

@@ -4,8 +4,11 @@ import io.aplomb.cluster.join.EnrolChannel;
 import io.aplomb.cluster.join.EnrolClient;
 import io.aplomb.cluster.join.EnrolReply;
 import io.aplomb.cluster.join.EnrolRequest;
-import io.aplomb.cluster.join.ForeignMachines;
-import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.rpc.Call;
+import io.aplomb.host.rpc.CallFailedException;
+import io.aplomb.host.rpc.CallFailedException.Code;
+import io.aplomb.host.rpc.Json;
+import io.aplomb.host.rpc.Operation;
 import io.aplomb.sites.model.Machine;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -43,37 +46,33 @@ public final class ForeignConnection implements AutoCloseable {
      *
      * @throws IOException with the other machine's message if that refuses
      */
-    public static String call(EnrolChannel open, String operation, Object argument)
+    public static <Q, R> R call(EnrolChannel open, Operation<Q, R> operation, Q request)
             throws IOException {
-        List<String> request =
-                List.of(ForeignMachines.SERVICE, operation, PlatformJson.write(argument));
-        return switch (open.call(new EnrolRequest.Forward(request), TIMEOUT)) {
-            case EnrolReply.Output output when output.exit() == 0 -> output.output();
-            case EnrolReply.Output output -> throw new IOException(output.errors());
-            case EnrolReply.Refused refused -> throw new IOException(refused.reason());
-            case EnrolReply.Status _, EnrolReply.Key _, EnrolReply.Done _ ->
-                    throw new IOException("unexpected reply type");
-        };
+        EnrolReply reply =
+                open.call(new EnrolRequest.Foreign(Call.of(operation, request)), TIMEOUT);
+        return Json.read(reply.response(), operation.response());
     }
 
     /** Sends a request to the connected machine, or else to the first one that answers. */
-    public <T> T call(List<Machine> machines, String operation, Object argument, Class<T> type)
+    public <Q, R> R call(List<Machine> machines, Operation<Q, R> operation, Q request)
             throws IOException {
         List<String> problems = new ArrayList<>();
+        Code code = Code.UNAVAILABLE;
         List<Machine> ordered =
                 machines.stream()
                         .sorted(Comparator.comparing(each -> !each.name().equals(connected)))
                         .toList();
         for (Machine machine : ordered) {
             try {
-                return PlatformJson.read(call(open(machine), operation, argument), type);
+                return call(open(machine), operation, request);
             } catch (IOException failed) {
                 close();
                 connected = "";
                 problems.add(machine.name() + ": " + failed.getMessage());
+                code = failed instanceof CallFailedException answered ? answered.code() : code;
             }
         }
-        throw new IOException(String.join("; ", problems));
+        throw new CallFailedException(code, String.join("; ", problems));
     }
 
     /** Makes the next request try the machines in their order, unless this one is connected. */

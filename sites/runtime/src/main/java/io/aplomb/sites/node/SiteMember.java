@@ -9,6 +9,7 @@ import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.NodeView;
 import io.aplomb.cluster.node.SecretStore;
 import io.aplomb.cluster.pki.HostIdentity;
+import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.time.Loop;
 import io.aplomb.sites.model.Arbitration;
 import io.aplomb.sites.model.Item;
@@ -227,7 +228,7 @@ public final class SiteMember {
             own = ownReport(site, false);
         }
         long sentAtMs = nowMs();
-        Report theirs = toPeer.call(peerMachines(site), Sites.EXCHANGE, own, Report.class);
+        Report theirs = toPeer.call(peerMachines(site), Sites.EXCHANGE, own);
         if (theirs.renewed()) {
             renewed(site.ticket(), sentAtMs);
         }
@@ -291,9 +292,9 @@ public final class SiteMember {
     }
 
     /** Sends one request to the other site, on a connection of its own. */
-    public <T> T callPeer(String operation, Object argument, Class<T> type) throws IOException {
+    public <Q, R> R callPeer(Operation<Q, R> operation, Q request) throws IOException {
         try (ForeignConnection connection = new ForeignConnection(client)) {
-            return connection.call(peerMachines(store.pairing()), operation, argument, type);
+            return connection.call(peerMachines(store.pairing()), operation, request);
         }
     }
 
@@ -309,11 +310,7 @@ public final class SiteMember {
                 new Arbitrator.Message(
                         site.link().identity(), site.link().local(), Requests.toArbitrator(site));
         Arbiter.Answer given =
-                toArbitrator.call(
-                        List.of(wanted.get().machine()),
-                        Arbitrator.ARBITRATE,
-                        message,
-                        Arbiter.Answer.class);
+                toArbitrator.call(List.of(wanted.get().machine()), Arbitrator.ARBITRATE, message);
         if (given.renewed()) {
             renewed(site.ticket(), sentAtMs);
         }
@@ -488,8 +485,7 @@ public final class SiteMember {
         Optional<Report> source =
                 recentReport().filter(each -> each.state().progress().step().holdsTicket());
         if (source.isPresent() && isCoordinator() && !site.step().holdsTicket()) {
-            texts.update(
-                    items(site), source.get(), item -> callPeer(Sites.TEXT, item, String.class));
+            texts.update(items(site), source.get(), item -> callPeer(Sites.TEXT, item));
         }
     }
 

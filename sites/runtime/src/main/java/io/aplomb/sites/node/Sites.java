@@ -11,7 +11,7 @@ import io.aplomb.cluster.join.ForeignMachines;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.pki.HostIdentity;
 import io.aplomb.host.control.MachineStreams;
-import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.rpc.Call;
 import io.aplomb.host.rpc.CallFailedException;
 import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.rpc.Operation.Empty;
@@ -43,23 +43,29 @@ import org.slf4j.LoggerFactory;
 public final class Sites implements ForeignMachines, AutoCloseable {
 
     /** The request of a cluster to become the recovery site of this one. It needs a token. */
-    public static final String LINK = "link";
+    public static final Operation<Site, Link> LINK =
+            new Operation<>("site-link.link", Site.class, Link.class);
 
     /**
      * The other site's request for the ticket. The argument says whether the move must be lossless.
      */
-    public static final String HAND_OVER = "hand-over";
+    public static final Operation<Boolean, Long> HAND_OVER =
+            new Operation<>("site-link.hand-over", Boolean.class, Long.class);
 
     /** The other site's request for the text of a file or a secret. */
-    public static final String TEXT = "text";
+    public static final Operation<Item, String> TEXT =
+            new Operation<>("site-link.text", Item.class, String.class);
 
     /** The other site's request for a {@link Report}. */
-    public static final String REPORT = "report";
+    public static final Operation<Empty, Report> REPORT =
+            new Operation<>("site-link.report", Empty.class, Report.class);
 
     /** The other site's request to {@link #catchUp}. */
-    public static final String CATCH_UP = "catch-up";
+    public static final Operation<Empty, Boolean> CATCH_UP =
+            new Operation<>("site-link.catch-up", Empty.class, Boolean.class);
 
-    static final String EXCHANGE = "exchange";
+    static final Operation<Report, Report> EXCHANGE =
+            new Operation<>("site-link.exchange", Report.class, Report.class);
     static final Operation<Long, Long> LEASE =
             new Operation<>("sites.lease", Long.class, Long.class);
     static final Operation<Empty, Boolean> CONFIRMED =
@@ -220,58 +226,49 @@ public final class Sites implements ForeignMachines, AutoCloseable {
     }
 
     @Override
-    public boolean mayOpen(String fingerprint, List<String> stream) {
-        return stream.size() > 1
-                && stream.getFirst().equals(Mirrors.SERVICE)
-                && isPeer(fingerprint)
-                && pairing()
-                        .filter(
-                                site ->
-                                        site.configuration()
-                                                .names(Item.Kind.DIRECTORY)
-                                                .contains(stream.get(1)))
-                        .isPresent();
+    public boolean mayOpen(String fingerprint, Call stream) {
+        try {
+            return isPeer(fingerprint) && isShared(stream.request(Mirrors.RUN).mirror());
+        } catch (IOException invalid) {
+            return false;
+        }
+    }
+
+    private boolean isShared(String directory) {
+        return pairing().stream()
+                .flatMap(site -> site.configuration().names(Item.Kind.DIRECTORY).stream())
+                .anyMatch(name -> name.equals(directory));
     }
 
     @Override
-    public String handle(String fingerprint, boolean provedToken, List<String> request)
-            throws IOException {
-        String operation = request.size() == 2 ? request.getFirst() : "";
-        boolean allowed =
-                switch (operation) {
-                    case LINK, Arbitrator.ENROL -> provedToken;
-                    case Arbitrator.ARBITRATE -> true;
-                    default -> isPeer(fingerprint);
-                };
-        if (!allowed) {
-            throw new IOException("it does not know this machine as part of its other site");
+    public String handle(String fingerprint, boolean provedToken, Call request) throws IOException {
+        if (!isAllowed(fingerprint, provedToken, request)) {
+            throw CallFailedException.refused(
+                    "it does not know this machine as part of its other site");
         }
-        try {
-            return PlatformJson.write(serve(fingerprint, operation, request.getLast()));
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new IOException("its daemon is shutting down", interrupted);
-        }
+        return new Operations()
+                .on(LINK, this::link)
+                .onVoid(Arbitrator.ENROL, arbitrator::enrol)
+                .on(Arbitrator.ARBITRATE, message -> arbitrator.arbitrate(fingerprint, message))
+                .on(EXCHANGE, theirs -> member().answer(theirs))
+                .on(
+                        REPORT,
+                        _ ->
+                                member().ownReport(
+                                                new SiteStore(attachment().node()).current(),
+                                                false))
+                .on(HAND_OVER, this::handOver)
+                .on(CATCH_UP, _ -> catchUp())
+                .on(TEXT, this::text)
+                .handle(request);
     }
 
-    private Object serve(String fingerprint, String operation, String argument)
-            throws IOException, InterruptedException {
-        return switch (operation) {
-            case LINK -> link(PlatformJson.read(argument, Site.class));
-            case Arbitrator.ENROL -> {
-                arbitrator.enrol(PlatformJson.read(argument, Arbitrator.Pair.class));
-                yield true;
-            }
-            case Arbitrator.ARBITRATE ->
-                    arbitrator.arbitrate(
-                            fingerprint, PlatformJson.read(argument, Arbitrator.Message.class));
-            case EXCHANGE -> member().answer(PlatformJson.read(argument, Report.class));
-            case REPORT -> member().ownReport(new SiteStore(attachment().node()).current(), false);
-            case HAND_OVER -> handOver(PlatformJson.read(argument, Boolean.class));
-            case CATCH_UP -> catchUp();
-            case TEXT -> text(PlatformJson.read(argument, Item.class));
-            default -> throw new IOException("unknown request: " + operation);
-        };
+    /** Authorizes a request. The arbitrator itself checks who asks it for an arbitration. */
+    private boolean isAllowed(String fingerprint, boolean provedToken, Call request) {
+        if (request.is(LINK) || request.is(Arbitrator.ENROL)) {
+            return provedToken;
+        }
+        return request.is(Arbitrator.ARBITRATE) || isPeer(fingerprint);
     }
 
     /**
@@ -345,7 +342,7 @@ public final class Sites implements ForeignMachines, AutoCloseable {
         };
     }
 
-    private Socket open(Machine machine, List<String> request) throws IOException {
+    private Socket open(Machine machine, Call request) throws IOException {
         EnrolChannel channel =
                 member().client()
                         .connectForeign(

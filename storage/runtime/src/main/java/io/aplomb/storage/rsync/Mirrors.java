@@ -7,7 +7,10 @@ import io.aplomb.cluster.agent.ResourceAgent;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.host.control.MachineStreams;
+import io.aplomb.host.rpc.Call;
 import io.aplomb.host.rpc.CallFailedException;
+import io.aplomb.host.rpc.Operation;
+import io.aplomb.host.rpc.Operation.Empty;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.host.time.Loop;
 import io.aplomb.storage.mirror.Mirror;
@@ -18,7 +21,6 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,8 +37,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class Mirrors implements AutoCloseable {
 
-    /** The name under which other machines call {@link #serve}. */
-    public static final String SERVICE = "mirrors";
+    /** The request that opens the stream of a run, which {@link #serve} serves. */
+    public static final Operation<RunRequest, Empty> RUN =
+            Operation.of("mirrors.run", RunRequest.class);
 
     private static final Logger LOG = LoggerFactory.getLogger(Mirrors.class);
 
@@ -58,6 +61,14 @@ public final class Mirrors implements AutoCloseable {
             return permissions.apply(name) == WritePermission.GRANTED;
         }
     }
+
+    /**
+     * The request of a target to its source.
+     *
+     * @param attempt that of the switchover for which it is the final run, or 0
+     * @param base if present, only the changes since then are copied
+     */
+    public record RunRequest(String mirror, long attempt, Optional<String> base) {}
 
     /** Creates the object for a state directory, without touching it. */
     public Mirrors(Path state) {
@@ -292,20 +303,15 @@ public final class Mirrors implements AutoCloseable {
                                                 .listKept(request.part()));
     }
 
-    /**
-     * Serves the stream of a run. The arguments are the mirror's name, the run's attempt and,
-     * optionally, its base.
-     */
-    public void serve(List<String> arguments, Socket socket) throws IOException {
-        MirrorMember member = members.get(arguments.getFirst());
+    /** Serves the stream of a run. */
+    public void serve(Call call, Socket socket) throws IOException {
+        RunRequest request = call.request(RUN);
+        MirrorMember member = members.get(request.mirror());
         try {
             if (member == null) {
                 new RsyncServer.Greeting(0, "the resource is not started").send(socket);
             } else {
-                member.serve(
-                        socket,
-                        !arguments.get(1).equals("0"),
-                        arguments.stream().skip(2).findFirst());
+                member.serve(socket, request.attempt() != 0, request.base());
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

@@ -3,6 +3,7 @@ package io.aplomb.storage.rsync;
 import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.host.control.MachineStreams;
 import io.aplomb.host.process.ProcessRunner;
+import io.aplomb.host.rpc.Call;
 import io.aplomb.storage.mirror.MirrorOption;
 import io.aplomb.storage.mirror.MirrorSettings;
 import io.aplomb.storage.mirror.Run;
@@ -196,14 +197,10 @@ final class RsyncClient {
         if (!view.sessions().containsKey(node)) {
             throw new IOException("the node is offline");
         }
-        List<String> request =
-                new ArrayList<>(
-                        List.of(
-                                Mirrors.SERVICE,
-                                view.mirror().name(),
-                                Long.toString(run.attempt())));
-        since.ifPresent(each -> request.add(each.base()));
-        Socket socket = streams.open(node, request);
+        var request =
+                new Mirrors.RunRequest(
+                        view.mirror().name(), run.attempt(), since.map(each -> each.base()));
+        Socket socket = streams.open(node, Call.of(Mirrors.RUN, request));
         try {
             socket.setSoTimeout(GREETING_TIMEOUT_MS);
             RsyncServer.Greeting greeting = RsyncServer.Greeting.receive(socket);
