@@ -61,10 +61,6 @@
             <artifactId>aplomb-monitoring-runtime</artifactId>
         </dependency>
         <dependency>
-            <groupId>io.aplomb</groupId>
-            <artifactId>aplomb-platform-core</artifactId>
-        </dependency>
-        <dependency>
             <groupId>com.google.code.gson</groupId>
             <artifactId>gson</artifactId>
         </dependency>

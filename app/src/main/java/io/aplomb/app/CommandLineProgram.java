@@ -1,5 +1,6 @@
 package io.aplomb.app;
 
+import io.aplomb.daemon.capability.Capabilities;
 import static java.util.Map.entry;
 
 import io.aplomb.balancer.service.cli.ProxyUsage;
@@ -278,9 +279,7 @@ final class CommandLineProgram {
         return new DoctorCommand(
                 environment,
                 new LocalDiagnostics(
-                        environment, EventJournal.nodeName(environment), ProgramVersion.number()),
-                new AplombPlatform(environment).others(),
-                operatingSystem()::offer,
+                        environment, EventJournal.nodeName(environment), ProgramVersion.number()), Capabilities.fileChecks(), new AplombPlatform(environment).others(), operatingSystem()::offer,
                 out,
                 err);
     }

@@ -1,5 +1,17 @@
 package io.aplomb.daemon;
 
+import io.aplomb.cluster.node.ClusterNode;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.nio.file.Path;
+import java.util.Optional;
+import io.aplomb.base.Bytes;
+import io.aplomb.host.rpc.Operation.Empty;
+import io.aplomb.host.rpc.CallFailedException;
+import io.aplomb.host.rpc.Operation;
+import io.aplomb.daemon.capability.Capabilities;
+import io.aplomb.daemon.capability.LocalStatus;
+import io.aplomb.daemon.capability.DaemonContext;
+import io.aplomb.daemon.capability.DaemonService;
 import io.aplomb.cluster.cli.LiveCluster;
 import io.aplomb.cluster.cli.Tool;
 import io.aplomb.cluster.cli.ToolCall;
@@ -13,8 +25,6 @@ import io.aplomb.cluster.pcs.AgentCatalog;
 import io.aplomb.daemon.cache.Peers;
 import io.aplomb.daemon.config.ClusterDocuments;
 import io.aplomb.daemon.console.AplombPlatform;
-import io.aplomb.databases.cli.DatabaseTool;
-import io.aplomb.databases.node.MemberClient;
 import io.aplomb.host.control.MachineStreams;
 import io.aplomb.host.process.StateDirectory;
 import io.aplomb.host.rpc.AdminRequest;
@@ -23,16 +33,6 @@ import io.aplomb.host.rpc.Call;
 import io.aplomb.host.rpc.Caller;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.host.rpc.Transport;
-import io.aplomb.sites.cli.SiteTool;
-import io.aplomb.sites.node.Sites;
-import io.aplomb.storage.backup.cli.BackupTool;
-import io.aplomb.storage.backup.node.BackupClient;
-import io.aplomb.storage.backup.node.Backups;
-import io.aplomb.storage.rsync.MirrorClient;
-import io.aplomb.storage.rsync.MirrorTool;
-import io.aplomb.storage.volume.cli.StopGuard;
-import io.aplomb.storage.volume.cli.VolumeTool;
-import io.aplomb.storage.volume.node.ServerClient;
 import java.io.IOException;
 import java.net.BindException;
 import java.nio.file.Files;
@@ -59,7 +59,7 @@ final class ClusterDaemon implements AutoCloseable {
     private final ClusterPrograms programs;
     private final NodeRpcRouter platform;
     private final Map<String, String> environment;
-    private final ClusterDocuments documents;
+    private final ClusterDocuments documents; private final List<DaemonService> capabilities; private final DaemonContext context;
 
     private final EnrolServer enrolment;
     private final AdminServer server;
@@ -67,13 +67,9 @@ final class ClusterDaemon implements AutoCloseable {
     /**
      * The parts of the machine that the daemon serves besides its node.
      *
-     * @param services serves local and remote requests about this machine
-     */
-    record Extensions(
-            Operations services,
-            Map<String, MachineStreams.Service> streams,
-            Backups backups,
-            Sites sites) {}
+     * @param services the handlers of the daemon's own requests, to which the others are added
+*/
+record Extensions(Operations services, List<DaemonService> capabilities) {}
 
     private ClusterDaemon(
             DaemonSettings settings,
@@ -83,10 +79,10 @@ final class ClusterDaemon implements AutoCloseable {
             InstantSource clock)
             throws IOException {
         StateDirectory state = settings.state();
-        Sites sites = extensions.sites();
+        this.capabilities = extensions.capabilities();
         this.clock = clock;
         this.lifecycle = new NodeLifecycle(state, nodes);
-        Operations services = withPlugins(extensions, state, lifecycle);
+        Operations services = extensions.services();
         this.saved = new SavedConfiguration(state.path());
 
         EnrolTokens tokens =
@@ -109,27 +105,17 @@ final class ClusterDaemon implements AutoCloseable {
                                 new EventsCommand(settings.environment(), others, lifecycle)));
         ClusterMachines machines =
                 new ClusterMachines(machine, others, state, lifecycle, commands, clock);
-        ClusterPrograms own = ClusterPrograms.of(machines, agents, clock);
-        MemberClient peers = new MemberClient(this::forward);
-        Tool db = new DatabaseTool(peers, own.find("pcs"), state.path());
-        this.programs =
-                own.with("db", db)
-                        .with("backup", new BackupTool(extensions.backups(), own.find("pcs"), db))
-                        .with("volume", new VolumeTool(volumeServers(), own.find("pcs")))
-                        .with(
-                                "mirror",
-                                new MirrorTool(new MirrorClient(this::forward), own.find("pcs")))
-                        .with(
-                                "site",
-                                new SiteTool(sites, others::authenticatedForeign, own.find("pcs")))
-                        .with("pcs", new StopGuard(volumeServers(), own.find("pcs")));
         this.documents =
                 new ClusterDocuments(
                         settings.name(), state, settings.environment(), lifecycle::node);
         documents.addHandlers(services);
         this.platform =
                 new NodeRpcRouter(
-                        settings, lifecycle, others, services, sites, this::execute, clock);
+                        settings, lifecycle, others, services, capabilities, this::execute, clock);
+this.context = new DaemonContext(state.path(), lifecycle::node, platform, new PooledTransport(settings.name(), platform, platform), platform, documents, others::authenticatedForeign);
+ClusterPrograms all = ClusterPrograms.of(machines, agents, clock);
+for (DaemonService each : capabilities) { each.addHandlers(services, context); all = each.addCommands(all, context); }
+this.programs = all;
         this.environment = settings.environment();
         // Started first, so that other machines can reach this one by the time the admin socket
         // exists.
@@ -138,7 +124,7 @@ final class ClusterDaemon implements AutoCloseable {
                         settings,
                         tokens,
                         new RemoteRequestHandler(
-                                machine, machines, platform, extensions.streams(), sites));
+                                machine, machines, platform, capabilities));
         try {
             this.server =
                     AdminServer.open(state.socket(), this::execute, platform.adminOperations());
@@ -148,14 +134,7 @@ final class ClusterDaemon implements AutoCloseable {
         }
     }
 
-    private static Operations withPlugins(
-            Extensions own, StateDirectory state, NodeLifecycle lifecycle) {
-
-        for (DaemonService each : ServiceLoader.load(DaemonService.class)) {
-            each.addHandlers(own.services(), state.path(), lifecycle::node);
-        }
-        return own.services();
-    }
+    
 
     private static EnrolServer enrolment(
             DaemonSettings settings, EnrolTokens tokens, EnrolHandler handler) throws IOException {
@@ -193,8 +172,7 @@ final class ClusterDaemon implements AutoCloseable {
                             PosixFilePermissions.fromString("rwx------")));
         }
         ClusterDaemon daemon = new ClusterDaemon(settings, nodes, agents, extensions, clock);
-        daemon.documents.start();
-        try {
+        daemon.documents.start(); try { daemon.startCapabilities();
             if (daemon.lifecycle.isEnabled() || nodes.isDetached(state.path())) {
                 daemon.lifecycle.startOrRetry();
             }
@@ -205,29 +183,21 @@ final class ClusterDaemon implements AutoCloseable {
         }
     }
 
-    MachineStreams streams() {
-        return platform;
-    }
+    private void startCapabilities() {
+capabilities.forEach(each -> each.start(context));
+lifecycle.followNodes(this::attach);
+}
+
+private void attach(ClusterNode node) {
+capabilities.forEach(each -> each.nodeStarted(node, context));
+AtomicBoolean caughtUp = new AtomicBoolean();
+var _ = node.subscribeState(_ -> {
+if (!caughtUp.getAndSet(true) && lifecycle.node().equals(Optional.of(node))) { capabilities.forEach(each -> each.caughtUp(node)); }
+});
+}
 
     Peers peers() {
         return platform;
-    }
-
-    /** Returns a channel to the machines that keeps its connections. */
-    Transport pooledTransport(String self) {
-        return new PooledTransport(self, this::forward, platform);
-    }
-
-    ServerClient volumeServers() {
-        return new ServerClient(this::forward);
-    }
-
-    BackupClient backupPeers() {
-        return new BackupClient(this::forward);
-    }
-
-    private String forward(String machine, Call call) throws IOException {
-        return platform.send(machine, call);
     }
 
     ClusterDocuments documents() {
@@ -244,7 +214,13 @@ final class ClusterDaemon implements AutoCloseable {
         return new AplombPlatform(environment, new LocalNodeClient(platform));
     }
 
-    /** Leaves the cluster gracefully. The sockets stay open. */
+    /** Tells the capabilities that the resources are about to stop. */
+void announceStop() { capabilities.forEach(DaemonService::stopping); }
+
+/** Ends the capabilities and the node, and leaves the resources running for the next daemon. */
+void detach() { capabilities.forEach(DaemonService::close); lifecycle.detach(); }
+
+/** Leaves the cluster gracefully. The sockets stay open. */
     void leave() {
         boolean _ = lifecycle.stop(LEAVE_TIMEOUT);
     }
@@ -275,8 +251,7 @@ final class ClusterDaemon implements AutoCloseable {
     public void close() throws IOException {
         try {
             leave();
-        } finally {
-            documents.close();
+        } finally { capabilities.forEach(DaemonService::close); documents.close();
             server.close();
             enrolment.close();
             platform.close();

@@ -1,5 +1,16 @@
 package io.aplomb.daemon;
 
+import java.util.List;
+import java.util.Optional;
+import io.aplomb.base.Bytes;
+import io.aplomb.host.rpc.Operation.Empty;
+import io.aplomb.host.rpc.CallFailedException;
+import io.aplomb.host.rpc.Transport;
+import io.aplomb.host.rpc.Operation;
+import io.aplomb.daemon.capability.Capabilities;
+import io.aplomb.daemon.capability.LocalStatus;
+import io.aplomb.daemon.capability.DaemonContext;
+import io.aplomb.daemon.capability.DaemonService;
 import io.aplomb.api.event.EventSink;
 import io.aplomb.cluster.node.LiveNodeFactory;
 import io.aplomb.cluster.node.NodeSettings;
@@ -11,22 +22,12 @@ import io.aplomb.daemon.service.ComponentStatus;
 import io.aplomb.daemon.service.Components;
 import io.aplomb.daemon.service.DaemonStatus;
 import io.aplomb.daemon.watchdog.VrrpSupervisor;
-import io.aplomb.databases.node.Databases;
 import io.aplomb.host.control.ControlSocket;
 import io.aplomb.host.control.RuntimeDirectory;
 import io.aplomb.host.process.ChildEnvironment;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.host.time.InternalErrors;
 import io.aplomb.monitoring.node.NodeAttributes;
-import io.aplomb.sites.node.Services;
-import io.aplomb.sites.node.SiteGate;
-import io.aplomb.sites.node.Sites;
-import io.aplomb.storage.backup.node.BackupClient;
-import io.aplomb.storage.backup.node.Backups;
-import io.aplomb.storage.backup.node.Site;
-import io.aplomb.storage.drbd.node.DrbdVolumes;
-import io.aplomb.storage.rsync.Mirrors;
-import io.aplomb.storage.volume.node.Volumes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -45,12 +46,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
 
     private final Components components;
     private final CacheReplication caches;
-    private final Databases databases;
-    private final Volumes volumes;
-    private final DrbdVolumes drbd = new DrbdVolumes();
-    private final Mirrors mirrors;
-    private final Backups backups = new Backups();
-    private final Sites sites;
+    
     private final ClusterDaemon cluster;
     private final ControlSocket socket;
     private final AcmeSharing acme;
@@ -81,46 +77,23 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
                         this);
         // Agents call this executable to reach the cluster.
         Path launcher = Path.of(System.getProperty("aplomb.program", "aplomb"));
-        this.databases = new Databases(state);
-        this.volumes = new Volumes(state);
-        this.mirrors = new Mirrors(state);
-        mirrors.protectSiteDirectories(this::hasNode);
-        this.sites = new Sites(state);
+        List<DaemonService> capabilities = Capabilities.of(state, configuration);
         NodeSettings node =
                 NodeSettings.defaults(launcher)
                         .withEventSink(events)
                         .withWatchdog(vrrp.program())
                         .withAgents(
-                                Stream.concat(
-                                                Stream.of(
-                                                        databases.agent(),
-                                                        drbd.agent(),
-                                                        mirrors.agent(),
-                                                        sites.agent()),
-                                                volumes.agents().stream())
-                                        .toList());
+                                capabilities.stream().flatMap(each -> each.agents().stream()).toList());
         this.cluster =
                 ClusterDaemon.start(
                         settings,
                         new LiveNodeFactory(node),
                         LocalAgents.of(settings.state()),
                         new ClusterDaemon.Extensions(
-                                operations(environment),
-                                Map.of(Mirrors.RUN.name(), mirrors::serve),
-                                backups,
-                                sites),
+                                operations(environment), capabilities),
                         InstantSource.system());
         cluster.lifecycle().followRoutes(components::routes);
         caches.start(cluster.peers());
-        cluster.lifecycle()
-                .followNodes(
-                        started ->
-                                databases.attach(started, new SiteGate(started, state)::database));
-        cluster.lifecycle().followNodes(drbd::attach);
-        cluster.lifecycle().followNodes(_ -> volumes.refreshCertificates());
-        volumes.start(cluster.lifecycle()::node, cluster.volumeServers());
-        followSites(state, settings.name());
-        followBackups(state, configuration);
         cluster.documents().host(components);
         this.socket = ControlSocket.openHosted(environment, "cluster", new ClusterDaemonService());
         this.acme = new AcmeSharing(state, cluster.lifecycle()::node, components::acmeBalancer);
@@ -135,44 +108,8 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
                                 DaemonStatus.REQUEST,
                                 _ -> new DaemonStatus(components.statuses(), InternalErrors.all()));
         caches.addHandlers(operations);
-        databases.addHandlers(operations);
-        volumes.addHandlers(operations);
-        backups.addHandlers(operations);
-        drbd.addHandlers(operations);
-        mirrors.addHandlers(operations);
-        sites.addHandlers(operations);
+        
         return operations;
-    }
-
-    private void followSites(Path state, String machine) {
-        cluster.lifecycle()
-                .followNodes(
-                        started ->
-                                mirrors.attach(
-                                        started,
-                                        sites.streams(cluster.streams()),
-                                        new SiteGate(started, state)::directory));
-        Services forSites =
-                new Services(
-                        state,
-                        cluster.pooledTransport(machine),
-                        databases,
-                        cluster.documents()::replace);
-        cluster.lifecycle().followNodes(started -> sites.attach(started, forSites));
-    }
-
-    private void followBackups(Path state, Path configuration) {
-        BackupClient peers = cluster.backupPeers();
-        cluster.lifecycle()
-                .followNodes(
-                        node ->
-                                backups.attach(
-                                        new Site(
-                                                node,
-                                                state,
-                                                configuration,
-                                                databases.catalog(node),
-                                                peers)));
     }
 
     /** Reads the configuration directory, and starts, reloads and stops components accordingly. */
@@ -218,14 +155,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
     /** Makes {@link #close} leave the balancers, addresses and resources running. */
     void detach() {
         acme.close();
-        components.detach();
-        databases.close();
-        volumes.close();
-        drbd.close();
-        mirrors.close();
-        backups.close();
-        sites.close();
-        cluster.lifecycle().detach();
+        components.detach(); cluster.detach();
     }
 
     /**
@@ -236,13 +166,9 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
     public void close() throws IOException {
         try (socket;
                 cluster;
-                caches;
-                sites;
-                drbd;
-                databases) {
+                caches) {
             acme.close();
-            volumes.close();
-            backups.close();
+            cluster.announceStop();
             components.releaseAddresses();
             try {
                 cluster.leave();

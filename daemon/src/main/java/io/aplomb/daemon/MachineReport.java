@@ -1,5 +1,16 @@
 package io.aplomb.daemon;
 
+import java.nio.file.Path;
+import java.util.Optional;
+import io.aplomb.base.Bytes;
+import io.aplomb.host.rpc.Operation.Empty;
+import io.aplomb.host.rpc.CallFailedException;
+import io.aplomb.host.rpc.Transport;
+import io.aplomb.host.rpc.Operations;
+import io.aplomb.daemon.capability.Capabilities;
+import io.aplomb.daemon.capability.LocalStatus;
+import io.aplomb.daemon.capability.DaemonContext;
+import io.aplomb.daemon.capability.DaemonService;
 import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.ClusterOverview.LinkStatus;
 import io.aplomb.api.platform.DatabaseStatus;
@@ -17,45 +28,33 @@ import org.jspecify.annotations.Nullable;
  * @param links its node's links to the other nodes
  * @param cluster the cluster as its node sees it, or null if no node is running or it was not
  *     requested
- * @param databases the replica sets as its node sees them, with the live state of its own servers
- *     only
- * @param mirrors likewise, with the live state of its own members only
- * @param site null unless its node is the coordinator of a linked site
+ * @param capabilities what only it knows about the capabilities
  */
 record MachineReport(
         MachineStatus machine,
         List<LinkStatus> links,
         @Nullable ClusterOverview cluster,
-        List<DatabaseStatus> databases,
-        List<MirrorStatus> mirrors,
-        @Nullable SiteStatus site) {
+        LocalStatus capabilities) {
     /** The request for a report. Its value says whether to include the cluster. */
     static final Operation<Boolean, MachineReport> REQUEST =
             new Operation<>("machine.report", Boolean.class, MachineReport.class);
 
-    /** Makes an immutable copy of the lists. */
+    /** Makes an immutable copy of the links. */
     MachineReport {
         links = List.copyOf(links);
-        // A machine with an earlier version sends no databases or mirrors.
-        databases = List.copyOf(Objects.requireNonNullElse(databases, List.of()));
-        mirrors = List.copyOf(Objects.requireNonNullElse(mirrors, List.of()));
+        
     }
 
     /** Returns the status of a machine that has never responded. */
     static MachineReport unknown(String name) {
         return new MachineReport(
                 new MachineStatus(
-                        name, false, "", 0, 0, 0, 0, List.of(), List.of(), List.of(), List.of()),
-                List.of(),
-                null,
-                List.of(),
-                List.of(),
-                null);
+                        name, false, "", 0, 0, 0, 0, List.of(), List.of(), List.of(), List.of()), List.of(), null, LocalStatus.NONE);
     }
 
     /** Returns this status marked as unreachable. */
     MachineReport asUnreachable() {
         return new MachineReport(
-                machine.asUnreachable(), List.of(), null, List.of(), List.of(), null);
+                machine.asUnreachable(), List.of(), null, LocalStatus.NONE);
     }
 }

@@ -1,5 +1,13 @@
 package io.aplomb.daemon;
 
+import java.nio.file.Path;
+import io.aplomb.base.Bytes;
+import io.aplomb.host.rpc.Operation.Empty;
+import io.aplomb.host.rpc.Operation;
+import io.aplomb.daemon.capability.Capabilities;
+import io.aplomb.daemon.capability.LocalStatus;
+import io.aplomb.daemon.capability.DaemonContext;
+import io.aplomb.daemon.capability.DaemonService;
 import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.ClusterOverview.LinkStatus;
 import io.aplomb.api.platform.ClusterOverview.NodeState;
@@ -19,8 +27,6 @@ import io.aplomb.cluster.node.NodeFiles;
 import io.aplomb.daemon.cache.Peers;
 import io.aplomb.daemon.console.ConsoleRpcServices;
 import io.aplomb.daemon.console.NodeClient;
-import io.aplomb.databases.cli.SetStatus;
-import io.aplomb.databases.node.MemberClient;
 import io.aplomb.host.control.BufferingCaller;
 import io.aplomb.host.control.LocalStatusCache;
 import io.aplomb.host.control.MachineStreams;
@@ -31,12 +37,6 @@ import io.aplomb.host.rpc.CallFailedException.Code;
 import io.aplomb.host.rpc.Json;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.host.rpc.Transport;
-import io.aplomb.sites.node.Sites;
-import io.aplomb.storage.backup.node.CatalogStore;
-import io.aplomb.storage.drbd.node.DrbdStore;
-import io.aplomb.storage.rsync.MirrorClient;
-import io.aplomb.storage.rsync.MirrorStatuses;
-import io.aplomb.storage.volume.node.VolumeStore;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
@@ -78,7 +78,7 @@ final class NodeRpcRouter implements Transport, Peers, MachineStreams, AutoClose
     private final NodeLifecycle lifecycle;
     private final RemoteMachineClient others;
     private final Operations services;
-    private final Sites sites;
+    private final List<DaemonService> capabilities;
     private final LocalStatusCache machine;
     private final InstantSource clock;
     private final Map<String, RemoteMachineStatus> remotes = new ConcurrentHashMap<>();
@@ -90,7 +90,7 @@ final class NodeRpcRouter implements Transport, Peers, MachineStreams, AutoClose
             NodeLifecycle lifecycle,
             RemoteMachineClient others,
             Operations services,
-            Sites sites,
+            List<DaemonService> capabilities,
             AdminHandler commands,
             InstantSource clock) {
         this.self = settings.name();
@@ -99,7 +99,7 @@ final class NodeRpcRouter implements Transport, Peers, MachineStreams, AutoClose
         this.lifecycle = lifecycle;
         this.others = others;
         this.services = services;
-        this.sites = sites;
+        this.capabilities = capabilities;
         this.machine = new LocalStatusCache(self, settings.environment());
         this.clock = clock;
         var _ =
@@ -207,34 +207,22 @@ final class NodeRpcRouter implements Transport, Peers, MachineStreams, AutoClose
                 machine.status(),
                 links,
                 withCluster ? node.map(this::cluster).orElse(null) : null,
-                node.map(this::databases).orElse(List.of()),
-                node.map(this::mirrors).orElse(List.of()),
-                site());
-    }
+                node.map(this::localStatus).orElse(LocalStatus.NONE));
+}
 
-    private @Nullable SiteStatus site() throws IOException {
-        return sites.ownStatus().orElse(null);
-    }
+private LocalStatus localStatus(ClusterNode node) {
+LocalStatus status = LocalStatus.NONE;
+for (DaemonService each : capabilities) { status = each.addLocalStatus(status, node, services.local()); }
+return status;
+}
 
-    private List<MirrorStatus> mirrors(ClusterNode node) {
-        return MirrorStatuses.ofNode(node, new MirrorClient(services.local()));
-    }
+private ClusterOverview cluster(ClusterNode node) {
+ClusterOverview overview = ClusterStatusMapper.of(node.state(), node.view(), clock.instant());
+for (DaemonService each : capabilities) { overview = each.addClusterStatus(overview, node); }
+return overview;
+}
 
-    private List<DatabaseStatus> databases(ClusterNode node) {
-        return SetStatus.ofNode(node, new MemberClient(services.local()));
-    }
-
-    private ClusterOverview cluster(ClusterNode node) {
-        return ClusterStatusMapper.of(node.state(), node.view(), clock.instant())
-                .withBackups(new CatalogStore(node).statuses())
-                .withVolumes(
-                        Stream.concat(
-                                        new VolumeStore(node).statuses().stream(),
-                                        new DrbdStore(node).statuses().stream())
-                                .toList());
-    }
-
-    synchronized PlatformSnapshot snapshot() throws IOException {
+synchronized PlatformSnapshot snapshot() throws IOException {
         PlatformSnapshot known = snapshot;
         if (known != null && System.nanoTime() - snapshotNs < FRESH_NS) {
             return known;

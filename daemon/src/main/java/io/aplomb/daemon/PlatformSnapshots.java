@@ -102,8 +102,7 @@ final class PlatformSnapshots {
 
     private static @Nullable SiteStatus site(List<MachineReport> reports) {
         return reports.stream()
-                .map(MachineReport::site)
-                .filter(Objects::nonNull)
+                .flatMap(report -> report.capabilities().site().stream())
                 .findFirst()
                 .orElse(null);
     }
@@ -111,7 +110,7 @@ final class PlatformSnapshots {
     private static List<MirrorStatus> mirrors(List<MachineReport> reports) {
         Map<String, MirrorStatus> byName = new TreeMap<>();
         reports.stream()
-                .flatMap(report -> report.mirrors().stream())
+                .flatMap(report -> report.capabilities().mirrors().stream())
                 .forEach(each -> byName.merge(each.name(), each, MirrorStatus::merge));
         return List.copyOf(byName.values());
     }
@@ -122,7 +121,7 @@ final class PlatformSnapshots {
      */
     private static List<DatabaseStatus> databases(List<MachineReport> reports) {
         return reports.stream()
-                .map(MachineReport::databases)
+                .map(report -> report.capabilities().databases())
                 .filter(each -> !each.isEmpty())
                 .findFirst()
                 .orElse(List.of())
@@ -140,7 +139,7 @@ final class PlatformSnapshots {
             String set, DatabaseMember known, List<MachineReport> reports) {
         return reports.stream()
                 .filter(report -> report.machine().name().equals(known.node()))
-                .flatMap(report -> report.databases().stream())
+                .flatMap(report -> report.capabilities().databases().stream())
                 .filter(each -> each.name().equals(set))
                 .flatMap(each -> each.members().stream())
                 .filter(each -> each.node().equals(known.node()))

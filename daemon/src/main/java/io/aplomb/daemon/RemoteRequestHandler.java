@@ -1,5 +1,19 @@
 package io.aplomb.daemon;
 
+import java.util.stream.Collectors;
+import io.aplomb.base.Check;
+import java.nio.file.Path;
+import java.util.List;
+import io.aplomb.base.Bytes;
+import io.aplomb.host.rpc.Operation.Empty;
+import io.aplomb.host.rpc.CallFailedException;
+import io.aplomb.host.rpc.Transport;
+import io.aplomb.host.rpc.Operations;
+import io.aplomb.host.rpc.Operation;
+import io.aplomb.daemon.capability.Capabilities;
+import io.aplomb.daemon.capability.LocalStatus;
+import io.aplomb.daemon.capability.DaemonContext;
+import io.aplomb.daemon.capability.DaemonService;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.join.EnrolChannel;
 import io.aplomb.cluster.join.EnrolHandler;
@@ -34,10 +48,11 @@ final class RemoteRequestHandler implements EnrolHandler {
             LocalMachine machine,
             ClusterMachines cluster,
             NodeRpcRouter platform,
-            Map<String, MachineStreams.Service> streams,
-            ForeignMachines foreign) {
-        this.foreign = foreign;
-        this.streams = streams;
+            List<DaemonService> capabilities) {
+List<ForeignMachines> policies = capabilities.stream().flatMap(each -> each.foreignMachines().stream()).toList();
+Check.argument(policies.size() <= 1, "several capabilities admit foreign machines");
+this.foreign = policies.isEmpty() ? ForeignMachines.NONE : policies.getFirst();
+this.streams = capabilities.stream().flatMap(each -> each.streams().entrySet().stream()).collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         this.platform = platform;
         this.machine = machine;
         this.cluster = cluster;

@@ -1,5 +1,18 @@
 package io.aplomb.daemon;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import io.aplomb.cluster.cli.command.ClusterPrograms;
+import io.aplomb.daemon.console.AplombPlatform;
+import java.util.concurrent.CopyOnWriteArrayList;
+import io.aplomb.base.Bytes;
+import io.aplomb.host.rpc.Operation.Empty;
+import io.aplomb.host.rpc.CallFailedException;
+import io.aplomb.host.rpc.Transport;
+import io.aplomb.host.rpc.Operation;
+import io.aplomb.daemon.capability.Capabilities;
+import io.aplomb.daemon.capability.LocalStatus;
+import io.aplomb.daemon.capability.DaemonContext;
+import io.aplomb.daemon.capability.DaemonService;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.cluster.cib.CibWriter;
@@ -557,7 +570,40 @@ class ClusterCommandsTest {
         Polling.await("the second attempt", () -> lifecycle.node().isPresent(), () -> "");
     }
 
-    private ClusterDaemon daemon() throws Exception {
+    @Test
+void capability_isServedAndToldOfEachStage_inOrder() throws Exception {
+Operation<String, String> greet = new Operation<>("test.greet", String.class, String.class);
+List<String> stages = new CopyOnWriteArrayList<>();
+DaemonService capability = new DaemonService() {
+@Override public void addHandlers(Operations operations, DaemonContext daemon) { var _ = operations.on(greet, name -> { if (name.isEmpty()) { throw CallFailedException.notFound("no name"); } return "hello " + name; }); }
+
+@Override public ClusterPrograms addCommands(ClusterPrograms programs, DaemonContext daemon) { return programs.with("db", _ -> 7); }
+
+@Override public void start(DaemonContext daemon) { stages.add("start"); }
+
+@Override public void nodeStarted(ClusterNode started, DaemonContext daemon) { stages.add("node"); }
+
+@Override public void caughtUp(ClusterNode started) { stages.add("caught up"); }
+
+@Override public void stopping() { stages.add("stopping"); }
+
+@Override public void close() { stages.add("close"); }
+};
+try (ClusterDaemon daemon = daemon(List.of(capability))) {
+Transport daemons = new AplombPlatform(Map.of("APLOMB_STATE", directory.toString())).daemons();
+assertThat(daemons.call("node1", greet, "anna")).isEqualTo("hello anna");
+assertThatThrownBy(() -> daemons.call("node1", greet, "")).hasMessage("no name").hasFieldOrPropertyWithValue("code", CallFailedException.Code.NOT_FOUND);
+assertThatThrownBy(() -> daemons.call("unknown", greet, "anna")).hasFieldOrPropertyWithValue("code", CallFailedException.Code.UNAVAILABLE);
+assertThat(run("db", "status")).isEqualTo(7);
+assertThat(pcs("property", "set", "stonith-enabled=false")).isZero();
+daemon.announceStop();
+}
+assertThat(stages).containsExactly("start", "node", "caught up", "stopping", "close");
+}
+
+private ClusterDaemon daemon() throws Exception { return daemon(List.of()); }
+
+private ClusterDaemon daemon(List<DaemonService> capabilities) throws Exception {
         StateDirectory state = new StateDirectory(directory);
         Files.writeString(state.enabled(), "");
         return ClusterDaemon.start(
@@ -565,7 +611,7 @@ class ClusterCommandsTest {
                 new OneNode(node),
                 AgentCatalog.none(),
                 new ClusterDaemon.Extensions(
-                        new Operations(), Map.of(), new Backups(), new Sites(directory)),
+                        new Operations(), capabilities),
                 InstantSource.system());
     }
 

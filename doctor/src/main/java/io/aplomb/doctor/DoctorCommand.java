@@ -1,5 +1,6 @@
 package io.aplomb.doctor;
 
+import io.aplomb.doctor.facts.FileCheck;
 import io.aplomb.doctor.check.Problem.Severity;
 import io.aplomb.doctor.gather.ConfigurationReader.UnknownFileException;
 import io.aplomb.host.text.CliOptions;
@@ -28,24 +29,24 @@ public final class DoctorCommand {
 
     private final Map<String, String> environment;
     private final LocalDiagnostics doctor;
-    private final RemoteMachines others;
+    private final List<FileCheck> checks; private final RemoteMachines others;
     private final HostFixer remedy;
     private final PrintStream out;
     private final PrintStream err;
 
     /**
-     * @param remedy implements {@code --fix}
+     * @param checks those that the capabilities supply
+* @param remedy implements {@code --fix}
      */
     public DoctorCommand(
             Map<String, String> environment,
-            LocalDiagnostics doctor,
-            RemoteMachines others,
+            LocalDiagnostics doctor, List<FileCheck> checks, RemoteMachines others,
             HostFixer remedy,
             PrintStream out,
             PrintStream err) {
         this.environment = environment;
         this.doctor = doctor;
-        this.others = others;
+        this.checks = List.copyOf(checks); this.others = others;
         this.remedy = remedy;
         this.out = out;
         this.err = err;
@@ -101,7 +102,7 @@ public final class DoctorCommand {
         boolean french = MessageLanguage.isFrench(language, environment);
         try {
             List<Finding> findings =
-                    files.isEmpty() ? doctor.findings(others, french) : doctor.files(files, french);
+                    files.isEmpty() ? doctor.findings(others, french) : doctor.files(files, checks, french);
             out.print(
                     command.hasMatchedOption(JSON)
                             ? LocalDiagnostics.json(findings) + "\n"

@@ -1,5 +1,6 @@
 package io.aplomb.doctor;
 
+import io.aplomb.doctor.facts.FileCheck;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import io.aplomb.doctor.facts.Configurations;
@@ -79,10 +80,10 @@ public final class LocalDiagnostics {
     }
 
     /** Checks configuration files alone, independently of the machine they are meant for. */
-    List<Finding> files(List<Path> files, boolean french) throws IOException, UnknownFileException {
+    List<Finding> files(List<Path> files, List<FileCheck> checks, boolean french) throws IOException, UnknownFileException {
         Configurations read =
                 ConfigurationReader.ofMachine(machine, false)
-                        .read(files, OffsetDateTime.now(ZoneId.systemDefault()));
+                        .read(files, OffsetDateTime.now(ZoneId.systemDefault()), checks);
         return new Doctor(gatherer, french).files(read);
     }
 }

@@ -1,5 +1,6 @@
 package io.aplomb.doctor;
 
+import io.aplomb.doctor.facts.FileCheck;
 import io.aplomb.api.platform.BackupStatus;
 import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.MirrorStatus;
@@ -142,13 +143,21 @@ final class ProblemCases {
         }
     }
 
-    private Configurations read(String... texts) {
+    /** The check of a capability whose file gives a number of machines. */
+private static final class MachineCount implements FileCheck {
+@Override public boolean recognizes(String text) { return text.startsWith("machines: "); }
+
+@Override public AuxiliaryFile.Checked check(Path file) throws IOException {
+return new AuxiliaryFile.Checked(file.toString(), List.of(), Files.readString(file).endsWith(" 1") ? List.of("one machine") : List.of()); }
+}
+
+private Configurations read(String... texts) {
         try {
             List<Path> paths = new ArrayList<>();
             for (String text : texts) {
                 paths.add(Files.writeString(directory.resolve("file" + files++), text));
             }
-            return ConfigurationReader.ofMachine("lb1", false).read(paths, NOW);
+            return ConfigurationReader.ofMachine("lb1", false).read(paths, NOW, List.of(new MachineCount()));
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         } catch (ConfigurationReader.UnknownFileException unknown) {
@@ -370,24 +379,7 @@ final class ProblemCases {
                 Problem.NO_ALERT,
                 files(watch),
                 files(watch + " period wd {Sun-Sat}\n alert mail.alert ops\n"));
-        String platform =
-                """
-                name: shop
-                machines: {a: 10.0.0.1, b: 10.0.0.2, c: 10.0.0.3}
-                entry: {address: 10.0.0.100}
-                applications:
-                  web: {on: [a, b], command: web}
-                alerts: {mail: ops@example.org}
-                """;
-        String recovery =
-                """
-                recovery-site:
-                  name: far
-                  machines: {d: 10.1.0.1, e: 10.1.0.2, f: 10.1.0.3}
-                  address: 10.1.0.100
-                  applications: [d, e]
-                """;
-        add(Problem.SINGLE_POINT, files(platform), files(platform + recovery));
+        add(Problem.SINGLE_POINT, files("machines: 1"), files("machines: 2"));
         String hosts = "192.168.1.1 lb1\n192.168.2.2 lb2\n192.0.2.3 www # public\n";
         add(Problem.HOSTS_INVALID, files(hosts.replace("1.1", "1.1/24")), files(hosts));
         add(Problem.HOSTS_STRAY, files(hosts.replace("168.2", "169.1")), files(hosts));

@@ -41,7 +41,7 @@ public final class AuxiliaryChecks {
                                     Stream.ofNullable(config)
                                             .flatMap(AuxiliaryChecks::silentServices))
                             .toList();
-            case AuxiliaryFile.Platform(String name, var diagnostics, var singlePoints) ->
+            case AuxiliaryFile.Checked(String name, var diagnostics, var singlePoints) ->
                     Stream.concat(
                                     ConfigurationChecks.diagnostics(diagnostics).stream(),
                                     singlePoints.stream()

@@ -21,13 +21,13 @@ public sealed interface AuxiliaryFile {
     }
 
     /**
-     * A parsed platform file.
+     * A file that a {@link FileCheck} has read.
      *
-     * @param singlePoints the single points of failure of each of its sites, each with its remedy
+     * @param singlePoints the single points of failure that it describes, each with its remedy
      */
-    record Platform(String name, List<Diagnostic> diagnostics, List<String> singlePoints)
+    record Checked(String name, List<Diagnostic> diagnostics, List<String> singlePoints)
             implements AuxiliaryFile {
-        public Platform {
+        public Checked {
             diagnostics = List.copyOf(diagnostics);
             singlePoints = List.copyOf(singlePoints);
         }

@@ -7,8 +7,6 @@ import io.aplomb.host.control.ProcessRegistry;
 import io.aplomb.host.file.NamedFiles;
 import io.aplomb.monitoring.mon.MonFile;
 import io.aplomb.monitoring.node.MonitorNode;
-import io.aplomb.platform.file.PlatformReader;
-import io.aplomb.platform.plan.SinglePoints;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -25,7 +23,7 @@ import java.util.regex.Pattern;
 final class AuxiliaryReader {
     private static final Pattern MONITORING = Pattern.compile("(?m)^\\s*(hostgroup|watch)\\s+\\S");
     private static final Pattern HOSTS = Pattern.compile("(?m)^\\s*\\d+(\\.\\d+){3}\\S*[ \\t]+\\w");
-    private static final Pattern PLATFORM = Pattern.compile("(?m)^(applications|entry)\\s*:");
+    
     private static final Pattern PRIVILEGED_CONTEXT =
             Pattern.compile("<Context\\b[^>]*\\bprivileged\\s*=\\s*[\"']true");
     private static final Pattern CONFIGURATION_NAME =
@@ -65,27 +63,7 @@ final class AuxiliaryReader {
                 : Optional.empty();
     }
 
-    /** Returns whether a text is a platform file, whose commands may resemble other languages. */
-    static boolean isPlatform(String text) {
-        return PLATFORM.matcher(text).find();
-    }
-
-    /** Reads a platform file. The files that it names must exist beside it. */
-    static AuxiliaryFile platform(Path file) throws IOException {
-        Diagnostics diagnostics = new Diagnostics();
-        List<String> singlePoints =
-                PlatformReader.read(
-                                file.toString(),
-                                Files.readString(file),
-                                name -> Files.exists(file.resolveSibling(name)),
-                                diagnostics)
-                        .stream()
-                        .flatMap(read -> read.sites().stream())
-                        .flatMap(site -> SinglePoints.of(site).stream())
-                        .distinct()
-                        .toList();
-        return new AuxiliaryFile.Platform(file.toString(), diagnostics.all(), singlePoints);
-    }
+    
 
     /** Returns the file as misnamed if only its extension differs from a default name. */
     static Optional<AuxiliaryFile.Misnamed> misnamed(Path file) {

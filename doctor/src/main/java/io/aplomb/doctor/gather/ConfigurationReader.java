@@ -1,5 +1,6 @@
 package io.aplomb.doctor.gather;
 
+import io.aplomb.doctor.facts.FileCheck;
 import io.aplomb.balancer.haproxy.compile.FileResolver;
 import io.aplomb.balancer.haproxy.compile.HaproxyConfig;
 import io.aplomb.balancer.haproxy.syntax.ConfigSource;
@@ -157,7 +158,10 @@ public final class ConfigurationReader {
      * @throws UnknownFileException if a file is of no known type
      */
     public Configurations read(List<Path> paths, OffsetDateTime now)
-            throws IOException, UnknownFileException {
+            throws IOException, UnknownFileException { return read(paths, now, List.of()); }
+
+/** Like {@link #read(List, OffsetDateTime)}, with the kinds of files of other capabilities. */
+public Configurations read(List<Path> paths, OffsetDateTime now, List<FileCheck> checks) throws IOException, UnknownFileException {
         List<ProxyFile> proxies = new ArrayList<>();
         List<RouterFile> routers = new ArrayList<>();
         List<ClusterFile> clusters = new ArrayList<>();
@@ -165,8 +169,8 @@ public final class ConfigurationReader {
         for (Path path : paths) {
             String name = path.toString();
             String text = Files.readString(path, StandardCharsets.ISO_8859_1);
-            if (AuxiliaryReader.isPlatform(text)) {
-                auxiliary.add(AuxiliaryReader.platform(path));
+            Optional<FileCheck> check = checks.stream().filter(each -> each.recognizes(text)).findFirst();
+if (check.isPresent()) { auxiliary.add(check.get().check(path));
             } else if (text.contains("<cib")) {
                 Diagnostics diagnostics = new Diagnostics();
                 Optional<Element> cib = CibReader.read(Files.readString(path), name, diagnostics);

@@ -22,27 +22,7 @@ final class AuxiliaryReaderTest {
         return Files.writeString(root.resolve(name), text);
     }
 
-    @Test
-    void platformFile_hasItsErrorsReportedWithTheirPositions() throws Exception {
-        Path file =
-                write(
-                        "site.yaml",
-                        """
-                name: shop
-                machines: {a: 10.0.0.1, b: 10.0.0.2}
-                entry: {adress: 10.0.0.100}
-                applications:
-                  web: {on: [a, b], files: absent, command: web}
-                """);
-
-        assertThat(
-                        ConfigurationReader.ofMachine("a", false)
-                                .read(List.of(file), OffsetDateTime.MIN)
-                                .auxiliary())
-                .flatMap(AuxiliaryChecks::of)
-                .map(found -> found.problem().id() + " " + found.values().get("place"))
-                .contains("configuration " + file + ":3:9", "configuration " + file + ":5:28");
-    }
+    
 
     @Test
     void machine_hasItsHostsManagersMonitorsAndMisnamedFilesChecked() throws IOException {

@@ -70,11 +70,10 @@ class ArchitectureTest {
                                     "virtual-ip/runtime",
                                     "databases/runtime",
                                     "storage/runtime",
-                                    "monitoring/runtime",
-                                    "platform/core")),
+                                    "monitoring/runtime")),
                     entry("daemon", List.of("doctor", "sites/runtime", "console")),
                     entry("platform/core", List.of("cluster/core", "databases/core")),
-                    entry("platform/runtime", List.of("daemon")),
+                    entry("platform/runtime", List.of("daemon", "platform/core")),
                     entry("lab/core", List.of(HOST)),
                     entry("lab/runtime", List.of("lab/core", "platform/runtime")),
                     entry("app", List.of("lab/runtime", "cache/runtime")));

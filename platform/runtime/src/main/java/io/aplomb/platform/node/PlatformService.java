@@ -1,8 +1,17 @@
 package io.aplomb.platform.node;
 
+import io.aplomb.doctor.facts.FileCheck;
+import io.aplomb.base.Bytes;
+import io.aplomb.host.rpc.Operation.Empty;
+import io.aplomb.host.rpc.CallFailedException;
+import io.aplomb.host.rpc.Transport;
+import io.aplomb.host.rpc.Operation;
+import io.aplomb.daemon.capability.Capabilities;
+import io.aplomb.daemon.capability.LocalStatus;
+import io.aplomb.daemon.capability.DaemonContext;
 import io.aplomb.api.event.EventKind;
 import io.aplomb.cluster.node.ClusterNode;
-import io.aplomb.daemon.DaemonService;
+import io.aplomb.daemon.capability.DaemonService;
 import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.platform.compile.Artifact;
@@ -18,8 +27,8 @@ import java.util.function.Supplier;
 public final class PlatformService implements DaemonService {
     @Override
     public void addHandlers(
-            Operations operations, Path state, Supplier<Optional<ClusterNode>> node) {
-        Journal journal = new Journal(state, node);
+            Operations operations, DaemonContext daemon) { Path state = daemon.state();
+        Journal journal = new Journal(state, daemon.node());
         Releases releases = new Releases(Path.of(Artifact.RELEASES));
         DrillLogs logs = new DrillLogs();
         var _ =
@@ -78,7 +87,10 @@ public final class PlatformService implements DaemonService {
                                                 request.delete()));
     }
 
-    /** The timeline shows the event as the cause of what follows. */
+    @Override
+public List<FileCheck> fileChecks() { return List.of(new PlatformFileCheck()); }
+
+/** The timeline shows the event as the cause of what follows. */
     private static void kill(int port) throws IOException {
         try (EventJournal events = EventJournal.open(System.getenv(), "drill")) {
             String title =

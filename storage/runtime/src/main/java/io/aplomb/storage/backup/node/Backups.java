@@ -39,10 +39,11 @@ public final class Backups implements AutoCloseable {
     public synchronized void attach(Site started) {
         close();
         site = started;
-        Loop loop = new Scheduler(started, runs, tasks).loop();
-        scheduler = loop;
-        started.node().subscribeState(_ -> loop.start()); // once the node has caught up
-    }
+        scheduler = new Scheduler(started, runs, tasks).loop();
+}
+
+/** Starts the schedule. Call it once the attached node has caught up. Does not block. */
+public void startSchedule() { Optional.ofNullable(scheduler).ifPresent(Loop::start); }
 
     /** Returns the node that was last attached. */
     public Site site() throws IOException {

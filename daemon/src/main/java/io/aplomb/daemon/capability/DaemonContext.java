@@ -1,0 +1,29 @@
+package io.aplomb.daemon.capability;
+
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.cli.ToolCall;
+import io.aplomb.cluster.join.EnrolChannel;
+import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.daemon.config.ClusterDocuments;
+import io.aplomb.host.control.MachineStreams;
+import io.aplomb.host.rpc.Transport;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * The parts of the daemon that a {@link DaemonService} may use. Thread-safe.
+ *
+ * @param state the state directory
+ * @param node supplies this machine's node while it runs
+ * @param transport opens a connection for each request, and waits long enough for slow work
+ * @param pooled keeps its connections, for frequent short requests; one may be delivered twice
+ * @param documents the cluster's configuration files
+ */
+public record DaemonContext(Path state, Supplier<Optional<ClusterNode>> node, Transport transport, Transport pooled, MachineStreams streams, ClusterDocuments documents, ForeignEnrolment enrolment) {
+/** The way to a machine that is to stay outside the cluster. */
+public interface ForeignEnrolment {
+/** Proves the token that is configured, or that the user enters. The caller closes the channel. */
+EnrolChannel authenticate(String host, ToolCall call) throws CommandFailure;
+}
+}

@@ -1,0 +1,48 @@
+package io.aplomb.daemon.capability;
+
+import io.aplomb.cluster.agent.ResourceAgent;
+import io.aplomb.cluster.cli.command.ClusterPrograms;
+import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.databases.cli.DatabaseTool;
+import io.aplomb.databases.cli.SetStatus;
+import io.aplomb.databases.node.Databases;
+import io.aplomb.databases.node.MemberClient;
+import io.aplomb.host.rpc.Operations;
+import io.aplomb.host.rpc.Transport;
+import io.aplomb.sites.node.SiteGate;
+import java.util.List;
+
+/** The replica sets, and {@code aplomb db}. */
+record DatabaseService(Databases databases) implements DaemonService {
+@Override
+public List<ResourceAgent> agents() {
+return List.of(databases.agent());
+}
+
+@Override
+public void addHandlers(Operations operations, DaemonContext daemon) {
+databases.addHandlers(operations);
+}
+
+@Override
+public ClusterPrograms addCommands(ClusterPrograms programs, DaemonContext daemon) {
+return programs.with("db", tool(programs, daemon));
+}
+
+static DatabaseTool tool(ClusterPrograms programs, DaemonContext daemon) { return new DatabaseTool(new MemberClient(daemon.transport()), programs.find("pcs"), daemon.state()); }
+
+@Override
+public LocalStatus addLocalStatus(LocalStatus status, ClusterNode node, Transport local) {
+return status.withDatabases(SetStatus.ofNode(node, new MemberClient(local)));
+}
+
+@Override
+public void nodeStarted(ClusterNode node, DaemonContext daemon) {
+databases.attach(node, new SiteGate(node, daemon.state())::database);
+}
+
+@Override
+public void close() {
+databases.close();
+}
+}

@@ -1,0 +1,52 @@
+package io.aplomb.daemon.capability;
+
+import io.aplomb.cluster.agent.ResourceAgent;
+import io.aplomb.cluster.cli.command.ClusterPrograms;
+import io.aplomb.cluster.join.ForeignMachines;
+import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.databases.node.Databases;
+import io.aplomb.host.rpc.Operations;
+import io.aplomb.host.rpc.Transport;
+import io.aplomb.sites.cli.SiteTool;
+import io.aplomb.sites.node.Services;
+import io.aplomb.sites.node.Sites;
+import java.util.List;
+import java.util.Optional;
+
+/** The link to another site, the arbitrator, and {@code aplomb site}. */
+record SiteService(Sites sites, Databases databases) implements DaemonService {
+@Override
+public List<ResourceAgent> agents() {
+return List.of(sites.agent());
+}
+
+@Override
+public void addHandlers(Operations operations, DaemonContext daemon) {
+sites.addHandlers(operations);
+}
+
+@Override
+public Optional<ForeignMachines> foreignMachines() {
+return Optional.of(sites);
+}
+
+@Override
+public ClusterPrograms addCommands(ClusterPrograms programs, DaemonContext daemon) {
+return programs.with("site", new SiteTool(sites, daemon.enrolment()::authenticate, programs.find("pcs")));
+}
+
+@Override
+public LocalStatus addLocalStatus(LocalStatus status, ClusterNode node, Transport local) {
+return status.withSite(sites.ownStatus());
+}
+
+@Override
+public void nodeStarted(ClusterNode node, DaemonContext daemon) {
+sites.attach(node, new Services(daemon.state(), daemon.pooled(), databases, daemon.documents()::replace));
+}
+
+@Override
+public void close() {
+sites.close();
+}
+}

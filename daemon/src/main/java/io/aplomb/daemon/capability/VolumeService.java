@@ -1,0 +1,60 @@
+package io.aplomb.daemon.capability;
+
+import io.aplomb.api.platform.ClusterOverview;
+import io.aplomb.cluster.agent.ResourceAgent;
+import io.aplomb.cluster.cli.Tool;
+import io.aplomb.cluster.cli.command.ClusterPrograms;
+import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.host.rpc.Operations;
+import io.aplomb.storage.drbd.node.DrbdStore;
+import io.aplomb.storage.drbd.node.DrbdVolumes;
+import io.aplomb.storage.volume.cli.StopGuard;
+import io.aplomb.storage.volume.cli.VolumeTool;
+import io.aplomb.storage.volume.node.ServerClient;
+import io.aplomb.storage.volume.node.VolumeStore;
+import io.aplomb.storage.volume.node.Volumes;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The GlusterFS and DRBD volumes, and {@code aplomb volume}. */
+record VolumeService(Volumes volumes, DrbdVolumes drbd) implements DaemonService {
+@Override
+public List<ResourceAgent> agents() {
+return Stream.concat(Stream.of(drbd.agent()), volumes.agents().stream()).toList();
+}
+
+@Override
+public void addHandlers(Operations operations, DaemonContext daemon) {
+volumes.addHandlers(operations); drbd.addHandlers(operations);
+}
+
+@Override
+public ClusterPrograms addCommands(ClusterPrograms programs, DaemonContext daemon) {
+ServerClient servers = new ServerClient(daemon.transport()); Tool pcs = programs.find("pcs"); return programs.with("volume", new VolumeTool(servers, pcs)).with("pcs", new StopGuard(servers, pcs));
+}
+
+@Override
+public ClusterOverview addClusterStatus(ClusterOverview overview, ClusterNode node) {
+return overview.withVolumes(Stream.concat(new VolumeStore(node).statuses().stream(), new DrbdStore(node).statuses().stream()).toList());
+}
+
+@Override
+public void start(DaemonContext daemon) {
+volumes.start(daemon.node(), new ServerClient(daemon.transport()));
+}
+
+@Override
+public void nodeStarted(ClusterNode node, DaemonContext daemon) {
+drbd.attach(node); volumes.refreshCertificates();
+}
+
+@Override
+public void stopping() {
+volumes.close();
+}
+
+@Override
+public void close() {
+volumes.close(); drbd.close();
+}
+}
