@@ -61,5 +61,10 @@
             <groupId>org.slf4j</groupId>
             <artifactId>slf4j-api</artifactId>
         </dependency>
+        <dependency>
+            <groupId>io.aplomb</groupId>
+            <artifactId>aplomb-testkit</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 </project>

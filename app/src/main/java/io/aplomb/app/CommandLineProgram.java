@@ -1,6 +1,5 @@
 package io.aplomb.app;
 
-import io.aplomb.daemon.capability.Capabilities;
 import static java.util.Map.entry;
 
 import io.aplomb.balancer.service.cli.ProxyUsage;
@@ -10,6 +9,7 @@ import io.aplomb.cluster.cli.command.LinksCommand;
 import io.aplomb.cluster.cli.simulate.ExplainCommand;
 import io.aplomb.cluster.cli.simulate.SimulateUsage;
 import io.aplomb.daemon.DaemonRun;
+import io.aplomb.daemon.capability.Capabilities;
 import io.aplomb.daemon.config.ConfigurationCommand;
 import io.aplomb.daemon.console.AplombPlatform;
 import io.aplomb.daemon.console.ConsoleCommand;
@@ -279,7 +279,10 @@ final class CommandLineProgram {
         return new DoctorCommand(
                 environment,
                 new LocalDiagnostics(
-                        environment, EventJournal.nodeName(environment), ProgramVersion.number()), Capabilities.fileChecks(), new AplombPlatform(environment).others(), operatingSystem()::offer,
+                        environment, EventJournal.nodeName(environment), ProgramVersion.number()),
+                Capabilities.fileChecks(),
+                new AplombPlatform(environment).others(),
+                operatingSystem()::offer,
                 out,
                 err);
     }

@@ -1,17 +1,5 @@
 package io.aplomb.daemon;
 
-import io.aplomb.cluster.node.ClusterNode;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.nio.file.Path;
-import java.util.Optional;
-import io.aplomb.base.Bytes;
-import io.aplomb.host.rpc.Operation.Empty;
-import io.aplomb.host.rpc.CallFailedException;
-import io.aplomb.host.rpc.Operation;
-import io.aplomb.daemon.capability.Capabilities;
-import io.aplomb.daemon.capability.LocalStatus;
-import io.aplomb.daemon.capability.DaemonContext;
-import io.aplomb.daemon.capability.DaemonService;
 import io.aplomb.cluster.cli.LiveCluster;
 import io.aplomb.cluster.cli.Tool;
 import io.aplomb.cluster.cli.ToolCall;
@@ -19,20 +7,20 @@ import io.aplomb.cluster.cli.command.ClusterPrograms;
 import io.aplomb.cluster.join.EnrolHandler;
 import io.aplomb.cluster.join.EnrolServer;
 import io.aplomb.cluster.join.EnrolTokens;
+import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.ClusterNodeFactory;
 import io.aplomb.cluster.node.SavedConfiguration;
 import io.aplomb.cluster.pcs.AgentCatalog;
 import io.aplomb.daemon.cache.Peers;
+import io.aplomb.daemon.capability.DaemonContext;
+import io.aplomb.daemon.capability.DaemonService;
 import io.aplomb.daemon.config.ClusterDocuments;
 import io.aplomb.daemon.console.AplombPlatform;
-import io.aplomb.host.control.MachineStreams;
 import io.aplomb.host.process.StateDirectory;
 import io.aplomb.host.rpc.AdminRequest;
 import io.aplomb.host.rpc.AdminServer;
-import io.aplomb.host.rpc.Call;
 import io.aplomb.host.rpc.Caller;
 import io.aplomb.host.rpc.Operations;
-import io.aplomb.host.rpc.Transport;
 import java.io.IOException;
 import java.net.BindException;
 import java.nio.file.Files;
@@ -41,7 +29,8 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.util.ServiceLoader;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * The cluster daemon of one state directory, which owns the node, the admin socket and the
@@ -59,7 +48,9 @@ final class ClusterDaemon implements AutoCloseable {
     private final ClusterPrograms programs;
     private final NodeRpcRouter platform;
     private final Map<String, String> environment;
-    private final ClusterDocuments documents; private final List<DaemonService> capabilities; private final DaemonContext context;
+    private final ClusterDocuments documents;
+    private final List<DaemonService> capabilities;
+    private final DaemonContext context;
 
     private final EnrolServer enrolment;
     private final AdminServer server;
@@ -68,8 +59,8 @@ final class ClusterDaemon implements AutoCloseable {
      * The parts of the machine that the daemon serves besides its node.
      *
      * @param services the handlers of the daemon's own requests, to which the others are added
-*/
-record Extensions(Operations services, List<DaemonService> capabilities) {}
+     */
+    record Extensions(Operations services, List<DaemonService> capabilities) {}
 
     private ClusterDaemon(
             DaemonSettings settings,
@@ -112,10 +103,21 @@ record Extensions(Operations services, List<DaemonService> capabilities) {}
         this.platform =
                 new NodeRpcRouter(
                         settings, lifecycle, others, services, capabilities, this::execute, clock);
-this.context = new DaemonContext(state.path(), lifecycle::node, platform, new PooledTransport(settings.name(), platform, platform), platform, documents, others::authenticatedForeign);
-ClusterPrograms all = ClusterPrograms.of(machines, agents, clock);
-for (DaemonService each : capabilities) { each.addHandlers(services, context); all = each.addCommands(all, context); }
-this.programs = all;
+        this.context =
+                new DaemonContext(
+                        state.path(),
+                        lifecycle::node,
+                        platform,
+                        new PooledTransport(settings.name(), platform, platform),
+                        platform,
+                        documents,
+                        others::authenticatedForeign);
+        ClusterPrograms all = ClusterPrograms.of(machines, agents, clock);
+        for (DaemonService each : capabilities) {
+            each.addHandlers(services, context);
+            all = each.addCommands(all, context);
+        }
+        this.programs = all;
         this.environment = settings.environment();
         // Started first, so that other machines can reach this one by the time the admin socket
         // exists.
@@ -123,8 +125,7 @@ this.programs = all;
                 enrolment(
                         settings,
                         tokens,
-                        new RemoteRequestHandler(
-                                machine, machines, platform, capabilities));
+                        new RemoteRequestHandler(machine, machines, platform, capabilities));
         try {
             this.server =
                     AdminServer.open(state.socket(), this::execute, platform.adminOperations());
@@ -133,8 +134,6 @@ this.programs = all;
             throw refused;
         }
     }
-
-    
 
     private static EnrolServer enrolment(
             DaemonSettings settings, EnrolTokens tokens, EnrolHandler handler) throws IOException {
@@ -172,7 +171,9 @@ this.programs = all;
                             PosixFilePermissions.fromString("rwx------")));
         }
         ClusterDaemon daemon = new ClusterDaemon(settings, nodes, agents, extensions, clock);
-        daemon.documents.start(); try { daemon.startCapabilities();
+        daemon.documents.start();
+        try {
+            daemon.startCapabilities();
             if (daemon.lifecycle.isEnabled() || nodes.isDetached(state.path())) {
                 daemon.lifecycle.startOrRetry();
             }
@@ -184,17 +185,22 @@ this.programs = all;
     }
 
     private void startCapabilities() {
-capabilities.forEach(each -> each.start(context));
-lifecycle.followNodes(this::attach);
-}
+        capabilities.forEach(each -> each.start(context));
+        lifecycle.followNodes(this::attach);
+    }
 
-private void attach(ClusterNode node) {
-capabilities.forEach(each -> each.nodeStarted(node, context));
-AtomicBoolean caughtUp = new AtomicBoolean();
-var _ = node.subscribeState(_ -> {
-if (!caughtUp.getAndSet(true) && lifecycle.node().equals(Optional.of(node))) { capabilities.forEach(each -> each.caughtUp(node)); }
-});
-}
+    private void attach(ClusterNode node) {
+        capabilities.forEach(each -> each.nodeStarted(node, context));
+        AtomicBoolean caughtUp = new AtomicBoolean();
+        var _ =
+                node.subscribeState(
+                        _ -> {
+                            if (!caughtUp.getAndSet(true)
+                                    && lifecycle.node().equals(Optional.of(node))) {
+                                capabilities.forEach(each -> each.caughtUp(node));
+                            }
+                        });
+    }
 
     Peers peers() {
         return platform;
@@ -215,12 +221,17 @@ if (!caughtUp.getAndSet(true) && lifecycle.node().equals(Optional.of(node))) { c
     }
 
     /** Tells the capabilities that the resources are about to stop. */
-void announceStop() { capabilities.forEach(DaemonService::stopping); }
+    void announceStop() {
+        capabilities.forEach(DaemonService::stopping);
+    }
 
-/** Ends the capabilities and the node, and leaves the resources running for the next daemon. */
-void detach() { capabilities.forEach(DaemonService::close); lifecycle.detach(); }
+    /** Ends the capabilities and the node, and leaves the resources running for the next daemon. */
+    void detach() {
+        capabilities.forEach(DaemonService::close);
+        lifecycle.detach();
+    }
 
-/** Leaves the cluster gracefully. The sockets stay open. */
+    /** Leaves the cluster gracefully. The sockets stay open. */
     void leave() {
         boolean _ = lifecycle.stop(LEAVE_TIMEOUT);
     }
@@ -251,7 +262,9 @@ void detach() { capabilities.forEach(DaemonService::close); lifecycle.detach(); 
     public void close() throws IOException {
         try {
             leave();
-        } finally { capabilities.forEach(DaemonService::close); documents.close();
+        } finally {
+            capabilities.forEach(DaemonService::close);
+            documents.close();
             server.close();
             enrolment.close();
             platform.close();

@@ -1,21 +1,12 @@
 package io.aplomb.daemon;
 
-import java.util.List;
-import java.util.Optional;
-import io.aplomb.base.Bytes;
-import io.aplomb.host.rpc.Operation.Empty;
-import io.aplomb.host.rpc.CallFailedException;
-import io.aplomb.host.rpc.Transport;
-import io.aplomb.host.rpc.Operation;
-import io.aplomb.daemon.capability.Capabilities;
-import io.aplomb.daemon.capability.LocalStatus;
-import io.aplomb.daemon.capability.DaemonContext;
-import io.aplomb.daemon.capability.DaemonService;
 import io.aplomb.api.event.EventSink;
 import io.aplomb.cluster.node.LiveNodeFactory;
 import io.aplomb.cluster.node.NodeSettings;
 import io.aplomb.daemon.acme.AcmeSharing;
 import io.aplomb.daemon.cache.CacheReplication;
+import io.aplomb.daemon.capability.Capabilities;
+import io.aplomb.daemon.capability.DaemonService;
 import io.aplomb.daemon.console.AplombPlatform;
 import io.aplomb.daemon.console.ConsoleRpcServices;
 import io.aplomb.daemon.service.ComponentStatus;
@@ -31,6 +22,7 @@ import io.aplomb.monitoring.node.NodeAttributes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -46,7 +38,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
 
     private final Components components;
     private final CacheReplication caches;
-    
+
     private final ClusterDaemon cluster;
     private final ControlSocket socket;
     private final AcmeSharing acme;
@@ -83,14 +75,15 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
                         .withEventSink(events)
                         .withWatchdog(vrrp.program())
                         .withAgents(
-                                capabilities.stream().flatMap(each -> each.agents().stream()).toList());
+                                capabilities.stream()
+                                        .flatMap(each -> each.agents().stream())
+                                        .toList());
         this.cluster =
                 ClusterDaemon.start(
                         settings,
                         new LiveNodeFactory(node),
                         LocalAgents.of(settings.state()),
-                        new ClusterDaemon.Extensions(
-                                operations(environment), capabilities),
+                        new ClusterDaemon.Extensions(operations(environment), capabilities),
                         InstantSource.system());
         cluster.lifecycle().followRoutes(components::routes);
         caches.start(cluster.peers());
@@ -108,7 +101,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
                                 DaemonStatus.REQUEST,
                                 _ -> new DaemonStatus(components.statuses(), InternalErrors.all()));
         caches.addHandlers(operations);
-        
+
         return operations;
     }
 
@@ -155,7 +148,8 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
     /** Makes {@link #close} leave the balancers, addresses and resources running. */
     void detach() {
         acme.close();
-        components.detach(); cluster.detach();
+        components.detach();
+        cluster.detach();
     }
 
     /**

@@ -1,25 +1,11 @@
 package io.aplomb.daemon;
 
-import java.nio.file.Path;
-import java.util.Optional;
-import io.aplomb.base.Bytes;
-import io.aplomb.host.rpc.Operation.Empty;
-import io.aplomb.host.rpc.CallFailedException;
-import io.aplomb.host.rpc.Transport;
-import io.aplomb.host.rpc.Operations;
-import io.aplomb.daemon.capability.Capabilities;
-import io.aplomb.daemon.capability.LocalStatus;
-import io.aplomb.daemon.capability.DaemonContext;
-import io.aplomb.daemon.capability.DaemonService;
 import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.ClusterOverview.LinkStatus;
-import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.MachineStatus;
-import io.aplomb.api.platform.MirrorStatus;
-import io.aplomb.api.platform.SiteStatus;
+import io.aplomb.daemon.capability.LocalStatus;
 import io.aplomb.host.rpc.Operation;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,19 +28,20 @@ record MachineReport(
     /** Makes an immutable copy of the links. */
     MachineReport {
         links = List.copyOf(links);
-        
     }
 
     /** Returns the status of a machine that has never responded. */
     static MachineReport unknown(String name) {
         return new MachineReport(
                 new MachineStatus(
-                        name, false, "", 0, 0, 0, 0, List.of(), List.of(), List.of(), List.of()), List.of(), null, LocalStatus.NONE);
+                        name, false, "", 0, 0, 0, 0, List.of(), List.of(), List.of(), List.of()),
+                List.of(),
+                null,
+                LocalStatus.NONE);
     }
 
     /** Returns this status marked as unreachable. */
     MachineReport asUnreachable() {
-        return new MachineReport(
-                machine.asUnreachable(), List.of(), null, LocalStatus.NONE);
+        return new MachineReport(machine.asUnreachable(), List.of(), null, LocalStatus.NONE);
     }
 }

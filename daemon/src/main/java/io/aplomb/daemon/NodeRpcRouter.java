@@ -1,21 +1,10 @@
 package io.aplomb.daemon;
 
-import java.nio.file.Path;
-import io.aplomb.base.Bytes;
-import io.aplomb.host.rpc.Operation.Empty;
-import io.aplomb.host.rpc.Operation;
-import io.aplomb.daemon.capability.Capabilities;
-import io.aplomb.daemon.capability.LocalStatus;
-import io.aplomb.daemon.capability.DaemonContext;
-import io.aplomb.daemon.capability.DaemonService;
 import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.ClusterOverview.LinkStatus;
 import io.aplomb.api.platform.ClusterOverview.NodeState;
 import io.aplomb.api.platform.ClusterOverview.NodeStatus;
-import io.aplomb.api.platform.DatabaseStatus;
-import io.aplomb.api.platform.MirrorStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
-import io.aplomb.api.platform.SiteStatus;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.status.ClusterStatusMapper;
 import io.aplomb.cluster.controller.Member;
@@ -25,6 +14,8 @@ import io.aplomb.cluster.join.EnrolReply;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.NodeFiles;
 import io.aplomb.daemon.cache.Peers;
+import io.aplomb.daemon.capability.DaemonService;
+import io.aplomb.daemon.capability.LocalStatus;
 import io.aplomb.daemon.console.ConsoleRpcServices;
 import io.aplomb.daemon.console.NodeClient;
 import io.aplomb.host.control.BufferingCaller;
@@ -50,7 +41,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -208,21 +198,26 @@ final class NodeRpcRouter implements Transport, Peers, MachineStreams, AutoClose
                 links,
                 withCluster ? node.map(this::cluster).orElse(null) : null,
                 node.map(this::localStatus).orElse(LocalStatus.NONE));
-}
+    }
 
-private LocalStatus localStatus(ClusterNode node) {
-LocalStatus status = LocalStatus.NONE;
-for (DaemonService each : capabilities) { status = each.addLocalStatus(status, node, services.local()); }
-return status;
-}
+    private LocalStatus localStatus(ClusterNode node) {
+        LocalStatus status = LocalStatus.NONE;
+        for (DaemonService each : capabilities) {
+            status = each.addLocalStatus(status, node, services.local());
+        }
+        return status;
+    }
 
-private ClusterOverview cluster(ClusterNode node) {
-ClusterOverview overview = ClusterStatusMapper.of(node.state(), node.view(), clock.instant());
-for (DaemonService each : capabilities) { overview = each.addClusterStatus(overview, node); }
-return overview;
-}
+    private ClusterOverview cluster(ClusterNode node) {
+        ClusterOverview overview =
+                ClusterStatusMapper.of(node.state(), node.view(), clock.instant());
+        for (DaemonService each : capabilities) {
+            overview = each.addClusterStatus(overview, node);
+        }
+        return overview;
+    }
 
-synchronized PlatformSnapshot snapshot() throws IOException {
+    synchronized PlatformSnapshot snapshot() throws IOException {
         PlatformSnapshot known = snapshot;
         if (known != null && System.nanoTime() - snapshotNs < FRESH_NS) {
             return known;

@@ -1,33 +1,23 @@
 package io.aplomb.daemon;
 
-import java.util.stream.Collectors;
 import io.aplomb.base.Check;
-import java.nio.file.Path;
-import java.util.List;
-import io.aplomb.base.Bytes;
-import io.aplomb.host.rpc.Operation.Empty;
-import io.aplomb.host.rpc.CallFailedException;
-import io.aplomb.host.rpc.Transport;
-import io.aplomb.host.rpc.Operations;
-import io.aplomb.host.rpc.Operation;
-import io.aplomb.daemon.capability.Capabilities;
-import io.aplomb.daemon.capability.LocalStatus;
-import io.aplomb.daemon.capability.DaemonContext;
-import io.aplomb.daemon.capability.DaemonService;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.join.EnrolChannel;
 import io.aplomb.cluster.join.EnrolHandler;
 import io.aplomb.cluster.join.EnrolReply;
 import io.aplomb.cluster.join.EnrolRequest;
 import io.aplomb.cluster.join.ForeignMachines;
+import io.aplomb.daemon.capability.DaemonService;
 import io.aplomb.host.control.MachineStreams;
 import io.aplomb.host.rpc.Call;
 import java.io.IOException;
 import java.net.Socket;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,10 +39,14 @@ final class RemoteRequestHandler implements EnrolHandler {
             ClusterMachines cluster,
             NodeRpcRouter platform,
             List<DaemonService> capabilities) {
-List<ForeignMachines> policies = capabilities.stream().flatMap(each -> each.foreignMachines().stream()).toList();
-Check.argument(policies.size() <= 1, "several capabilities admit foreign machines");
-this.foreign = policies.isEmpty() ? ForeignMachines.NONE : policies.getFirst();
-this.streams = capabilities.stream().flatMap(each -> each.streams().entrySet().stream()).collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        List<ForeignMachines> policies =
+                capabilities.stream().flatMap(each -> each.foreignMachines().stream()).toList();
+        Check.argument(policies.size() <= 1, "several capabilities admit foreign machines");
+        this.foreign = policies.isEmpty() ? ForeignMachines.NONE : policies.getFirst();
+        this.streams =
+                capabilities.stream()
+                        .flatMap(each -> each.streams().entrySet().stream())
+                        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         this.platform = platform;
         this.machine = machine;
         this.cluster = cluster;

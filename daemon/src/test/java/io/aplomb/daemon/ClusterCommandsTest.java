@@ -1,22 +1,11 @@
 package io.aplomb.daemon;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import io.aplomb.cluster.cli.command.ClusterPrograms;
-import io.aplomb.daemon.console.AplombPlatform;
-import java.util.concurrent.CopyOnWriteArrayList;
-import io.aplomb.base.Bytes;
-import io.aplomb.host.rpc.Operation.Empty;
-import io.aplomb.host.rpc.CallFailedException;
-import io.aplomb.host.rpc.Transport;
-import io.aplomb.host.rpc.Operation;
-import io.aplomb.daemon.capability.Capabilities;
-import io.aplomb.daemon.capability.LocalStatus;
-import io.aplomb.daemon.capability.DaemonContext;
-import io.aplomb.daemon.capability.DaemonService;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.cluster.cib.CibWriter;
 import io.aplomb.cluster.cli.client.ClusterRun;
+import io.aplomb.cluster.cli.command.ClusterPrograms;
 import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.controller.LeaseTerms;
 import io.aplomb.cluster.controller.Membership;
@@ -29,12 +18,16 @@ import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.ClusterNodeFactory;
 import io.aplomb.cluster.node.SavedConfiguration;
 import io.aplomb.cluster.pcs.AgentCatalog;
+import io.aplomb.daemon.capability.DaemonContext;
+import io.aplomb.daemon.capability.DaemonService;
+import io.aplomb.daemon.console.AplombPlatform;
 import io.aplomb.doctor.facts.HeartbeatStatus;
 import io.aplomb.doctor.gather.RunningCluster;
 import io.aplomb.host.process.StateDirectory;
+import io.aplomb.host.rpc.CallFailedException;
+import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.rpc.Operations;
-import io.aplomb.sites.node.Sites;
-import io.aplomb.storage.backup.node.Backups;
+import io.aplomb.host.rpc.Transport;
 import io.aplomb.testkit.Polling;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -51,6 +44,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -571,47 +565,83 @@ class ClusterCommandsTest {
     }
 
     @Test
-void capability_isServedAndToldOfEachStage_inOrder() throws Exception {
-Operation<String, String> greet = new Operation<>("test.greet", String.class, String.class);
-List<String> stages = new CopyOnWriteArrayList<>();
-DaemonService capability = new DaemonService() {
-@Override public void addHandlers(Operations operations, DaemonContext daemon) { var _ = operations.on(greet, name -> { if (name.isEmpty()) { throw CallFailedException.notFound("no name"); } return "hello " + name; }); }
+    void capability_isServedAndToldOfEachStage_inOrder() throws Exception {
+        Operation<String, String> greet = new Operation<>("test.greet", String.class, String.class);
+        List<String> stages = new CopyOnWriteArrayList<>();
+        DaemonService capability =
+                new DaemonService() {
+                    @Override
+                    public void addHandlers(Operations operations, DaemonContext daemon) {
+                        var _ =
+                                operations.on(
+                                        greet,
+                                        name -> {
+                                            if (name.isEmpty()) {
+                                                throw CallFailedException.notFound("no name");
+                                            }
+                                            return "hello " + name;
+                                        });
+                    }
 
-@Override public ClusterPrograms addCommands(ClusterPrograms programs, DaemonContext daemon) { return programs.with("db", _ -> 7); }
+                    @Override
+                    public ClusterPrograms addCommands(
+                            ClusterPrograms programs, DaemonContext daemon) {
+                        return programs.with("db", _ -> 7);
+                    }
 
-@Override public void start(DaemonContext daemon) { stages.add("start"); }
+                    @Override
+                    public void start(DaemonContext daemon) {
+                        stages.add("start");
+                    }
 
-@Override public void nodeStarted(ClusterNode started, DaemonContext daemon) { stages.add("node"); }
+                    @Override
+                    public void nodeStarted(ClusterNode started, DaemonContext daemon) {
+                        stages.add("node");
+                    }
 
-@Override public void caughtUp(ClusterNode started) { stages.add("caught up"); }
+                    @Override
+                    public void caughtUp(ClusterNode started) {
+                        stages.add("caught up");
+                    }
 
-@Override public void stopping() { stages.add("stopping"); }
+                    @Override
+                    public void stopping() {
+                        stages.add("stopping");
+                    }
 
-@Override public void close() { stages.add("close"); }
-};
-try (ClusterDaemon daemon = daemon(List.of(capability))) {
-Transport daemons = new AplombPlatform(Map.of("APLOMB_STATE", directory.toString())).daemons();
-assertThat(daemons.call("node1", greet, "anna")).isEqualTo("hello anna");
-assertThatThrownBy(() -> daemons.call("node1", greet, "")).hasMessage("no name").hasFieldOrPropertyWithValue("code", CallFailedException.Code.NOT_FOUND);
-assertThatThrownBy(() -> daemons.call("unknown", greet, "anna")).hasFieldOrPropertyWithValue("code", CallFailedException.Code.UNAVAILABLE);
-assertThat(run("db", "status")).isEqualTo(7);
-assertThat(pcs("property", "set", "stonith-enabled=false")).isZero();
-daemon.announceStop();
-}
-assertThat(stages).containsExactly("start", "node", "caught up", "stopping", "close");
-}
+                    @Override
+                    public void close() {
+                        stages.add("close");
+                    }
+                };
+        try (ClusterDaemon daemon = daemon(List.of(capability))) {
+            Transport daemons =
+                    new AplombPlatform(Map.of("APLOMB_STATE", directory.toString())).daemons();
+            assertThat(daemons.call("node1", greet, "anna")).isEqualTo("hello anna");
+            assertThatThrownBy(() -> daemons.call("node1", greet, ""))
+                    .hasMessage("no name")
+                    .hasFieldOrPropertyWithValue("code", CallFailedException.Code.NOT_FOUND);
+            assertThatThrownBy(() -> daemons.call("unknown", greet, "anna"))
+                    .hasFieldOrPropertyWithValue("code", CallFailedException.Code.UNAVAILABLE);
+            assertThat(run("db", "status")).isEqualTo(7);
+            assertThat(pcs("property", "set", "stonith-enabled=false")).isZero();
+            daemon.announceStop();
+        }
+        assertThat(stages).containsExactly("start", "node", "caught up", "stopping", "close");
+    }
 
-private ClusterDaemon daemon() throws Exception { return daemon(List.of()); }
+    private ClusterDaemon daemon() throws Exception {
+        return daemon(List.of());
+    }
 
-private ClusterDaemon daemon(List<DaemonService> capabilities) throws Exception {
+    private ClusterDaemon daemon(List<DaemonService> capabilities) throws Exception {
         StateDirectory state = new StateDirectory(directory);
         Files.writeString(state.enabled(), "");
         return ClusterDaemon.start(
                 settings(),
                 new OneNode(node),
                 AgentCatalog.none(),
-                new ClusterDaemon.Extensions(
-                        new Operations(), capabilities),
+                new ClusterDaemon.Extensions(new Operations(), capabilities),
                 InstantSource.system());
     }
 

@@ -1,7 +1,7 @@
 package io.aplomb.doctor;
 
-import io.aplomb.doctor.facts.FileCheck;
 import io.aplomb.doctor.check.Problem.Severity;
+import io.aplomb.doctor.facts.FileCheck;
 import io.aplomb.doctor.gather.ConfigurationReader.UnknownFileException;
 import io.aplomb.host.text.CliOptions;
 import io.aplomb.host.text.MessageLanguage;
@@ -29,24 +29,28 @@ public final class DoctorCommand {
 
     private final Map<String, String> environment;
     private final LocalDiagnostics doctor;
-    private final List<FileCheck> checks; private final RemoteMachines others;
+    private final List<FileCheck> checks;
+    private final RemoteMachines others;
     private final HostFixer remedy;
     private final PrintStream out;
     private final PrintStream err;
 
     /**
      * @param checks those that the capabilities supply
-* @param remedy implements {@code --fix}
+     * @param remedy implements {@code --fix}
      */
     public DoctorCommand(
             Map<String, String> environment,
-            LocalDiagnostics doctor, List<FileCheck> checks, RemoteMachines others,
+            LocalDiagnostics doctor,
+            List<FileCheck> checks,
+            RemoteMachines others,
             HostFixer remedy,
             PrintStream out,
             PrintStream err) {
         this.environment = environment;
         this.doctor = doctor;
-        this.checks = List.copyOf(checks); this.others = others;
+        this.checks = List.copyOf(checks);
+        this.others = others;
         this.remedy = remedy;
         this.out = out;
         this.err = err;
@@ -102,7 +106,9 @@ public final class DoctorCommand {
         boolean french = MessageLanguage.isFrench(language, environment);
         try {
             List<Finding> findings =
-                    files.isEmpty() ? doctor.findings(others, french) : doctor.files(files, checks, french);
+                    files.isEmpty()
+                            ? doctor.findings(others, french)
+                            : doctor.files(files, checks, french);
             out.print(
                     command.hasMatchedOption(JSON)
                             ? LocalDiagnostics.json(findings) + "\n"

@@ -1,9 +1,9 @@
 package io.aplomb.doctor;
 
-import io.aplomb.doctor.facts.FileCheck;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import io.aplomb.doctor.facts.Configurations;
+import io.aplomb.doctor.facts.FileCheck;
 import io.aplomb.doctor.gather.ConfigurationReader;
 import io.aplomb.doctor.gather.ConfigurationReader.UnknownFileException;
 import io.aplomb.doctor.gather.FactGatherer;
@@ -80,7 +80,8 @@ public final class LocalDiagnostics {
     }
 
     /** Checks configuration files alone, independently of the machine they are meant for. */
-    List<Finding> files(List<Path> files, List<FileCheck> checks, boolean french) throws IOException, UnknownFileException {
+    List<Finding> files(List<Path> files, List<FileCheck> checks, boolean french)
+            throws IOException, UnknownFileException {
         Configurations read =
                 ConfigurationReader.ofMachine(machine, false)
                         .read(files, OffsetDateTime.now(ZoneId.systemDefault()), checks);

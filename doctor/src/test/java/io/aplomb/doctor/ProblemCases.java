@@ -1,6 +1,5 @@
 package io.aplomb.doctor;
 
-import io.aplomb.doctor.facts.FileCheck;
 import io.aplomb.api.platform.BackupStatus;
 import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.MirrorStatus;
@@ -32,6 +31,7 @@ import io.aplomb.doctor.facts.CertificateFile;
 import io.aplomb.doctor.facts.ClockStatus;
 import io.aplomb.doctor.facts.Configurations;
 import io.aplomb.doctor.facts.Disk;
+import io.aplomb.doctor.facts.FileCheck;
 import io.aplomb.doctor.facts.Firewall;
 import io.aplomb.doctor.facts.Firewall.Chain;
 import io.aplomb.doctor.facts.Firewall.Verdict;
@@ -144,20 +144,29 @@ final class ProblemCases {
     }
 
     /** The check of a capability whose file gives a number of machines. */
-private static final class MachineCount implements FileCheck {
-@Override public boolean recognizes(String text) { return text.startsWith("machines: "); }
+    private static final class MachineCount implements FileCheck {
+        @Override
+        public boolean recognizes(String text) {
+            return text.startsWith("machines: ");
+        }
 
-@Override public AuxiliaryFile.Checked check(Path file) throws IOException {
-return new AuxiliaryFile.Checked(file.toString(), List.of(), Files.readString(file).endsWith(" 1") ? List.of("one machine") : List.of()); }
-}
+        @Override
+        public AuxiliaryFile.Checked check(Path file) throws IOException {
+            return new AuxiliaryFile.Checked(
+                    file.toString(),
+                    List.of(),
+                    Files.readString(file).endsWith(" 1") ? List.of("one machine") : List.of());
+        }
+    }
 
-private Configurations read(String... texts) {
+    private Configurations read(String... texts) {
         try {
             List<Path> paths = new ArrayList<>();
             for (String text : texts) {
                 paths.add(Files.writeString(directory.resolve("file" + files++), text));
             }
-            return ConfigurationReader.ofMachine("lb1", false).read(paths, NOW, List.of(new MachineCount()));
+            return ConfigurationReader.ofMachine("lb1", false)
+                    .read(paths, NOW, List.of(new MachineCount()));
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         } catch (ConfigurationReader.UnknownFileException unknown) {

@@ -13,39 +13,49 @@ import io.aplomb.storage.backup.node.Site;
 import java.nio.file.Path;
 
 /** The backups, and {@code aplomb backup}. */
-record BackupService(Backups backups, Databases databases, Path configuration) implements DaemonService {
-@Override
-public void addHandlers(Operations operations, DaemonContext daemon) {
-backups.addHandlers(operations);
-}
+record BackupService(Backups backups, Databases databases, Path configuration)
+        implements DaemonService {
+    @Override
+    public void addHandlers(Operations operations, DaemonContext daemon) {
+        backups.addHandlers(operations);
+    }
 
-@Override
-public ClusterPrograms addCommands(ClusterPrograms programs, DaemonContext daemon) {
-return programs.with("backup", new BackupTool(backups, programs.find("pcs"), DatabaseService.tool(programs, daemon)));
-}
+    @Override
+    public ClusterPrograms addCommands(ClusterPrograms programs, DaemonContext daemon) {
+        return programs.with(
+                "backup",
+                new BackupTool(
+                        backups, programs.find("pcs"), DatabaseService.tool(programs, daemon)));
+    }
 
-@Override
-public ClusterOverview addClusterStatus(ClusterOverview overview, ClusterNode node) {
-return overview.withBackups(new CatalogStore(node).statuses());
-}
+    @Override
+    public ClusterOverview addClusterStatus(ClusterOverview overview, ClusterNode node) {
+        return overview.withBackups(new CatalogStore(node).statuses());
+    }
 
-@Override
-public void nodeStarted(ClusterNode node, DaemonContext daemon) {
-backups.attach(new Site(node, daemon.state(), configuration, databases.catalog(node), new BackupClient(daemon.transport())));
-}
+    @Override
+    public void nodeStarted(ClusterNode node, DaemonContext daemon) {
+        backups.attach(
+                new Site(
+                        node,
+                        daemon.state(),
+                        configuration,
+                        databases.catalog(node),
+                        new BackupClient(daemon.transport())));
+    }
 
-@Override
-public void caughtUp(ClusterNode node) {
-backups.startSchedule();
-}
+    @Override
+    public void caughtUp(ClusterNode node) {
+        backups.startSchedule();
+    }
 
-@Override
-public void stopping() {
-backups.close();
-}
+    @Override
+    public void stopping() {
+        backups.close();
+    }
 
-@Override
-public void close() {
-backups.close();
-}
+    @Override
+    public void close() {
+        backups.close();
+    }
 }

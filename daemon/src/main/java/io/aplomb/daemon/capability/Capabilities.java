@@ -15,29 +15,34 @@ import java.util.stream.Stream;
 
 /** The list of the capabilities that run in the daemon. */
 public final class Capabilities {
-private Capabilities() {}
+    private Capabilities() {}
 
-/**
- * Creates the services of all capabilities, in the order in which the daemon calls them.
- *
- * @param state the state directory
- * @param configuration the configuration directory
- */
-public static List<DaemonService> of(Path state, Path configuration) throws IOException {
-Databases databases = new Databases(state);
-Sites sites = new Sites(state);
-List<DaemonService> below = List.of(
-new DatabaseService(databases),
-new VolumeService(new Volumes(state), new DrbdVolumes()),
-new MirrorService(new Mirrors(state), sites),
-new SiteService(sites, databases),
-new BackupService(new Backups(), databases, configuration));
-return Stream.concat(below.stream(), above()).toList();
-}
+    /**
+     * Creates the services of all capabilities, in the order in which the daemon calls them.
+     *
+     * @param state the state directory
+     * @param configuration the configuration directory
+     */
+    public static List<DaemonService> of(Path state, Path configuration) throws IOException {
+        Databases databases = new Databases(state);
+        Sites sites = new Sites(state);
+        List<DaemonService> below =
+                List.of(
+                        new DatabaseService(databases),
+                        new VolumeService(new Volumes(state), new DrbdVolumes()),
+                        new MirrorService(new Mirrors(state), sites),
+                        new SiteService(sites, databases),
+                        new BackupService(new Backups(), databases, configuration));
+        return Stream.concat(below.stream(), above()).toList();
+    }
 
-/** Returns the {@linkplain DaemonService#fileChecks checks of files} for the doctor. */
-public static List<FileCheck> fileChecks() { return above().flatMap(each -> each.fileChecks().stream()).toList(); }
+    /** Returns the {@linkplain DaemonService#fileChecks checks of files} for the doctor. */
+    public static List<FileCheck> fileChecks() {
+        return above().flatMap(each -> each.fileChecks().stream()).toList();
+    }
 
-/** Returns the services of the modules that depend on the daemon, which it cannot name. */
-private static Stream<DaemonService> above() { return ServiceLoader.load(DaemonService.class).stream().map(ServiceLoader.Provider::get); }
+    /** Returns the services of the modules that depend on the daemon, which it cannot name. */
+    private static Stream<DaemonService> above() {
+        return ServiceLoader.load(DaemonService.class).stream().map(ServiceLoader.Provider::get);
+    }
 }

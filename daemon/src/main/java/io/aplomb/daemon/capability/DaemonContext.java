@@ -20,10 +20,20 @@ import java.util.function.Supplier;
  * @param pooled keeps its connections, for frequent short requests; one may be delivered twice
  * @param documents the cluster's configuration files
  */
-public record DaemonContext(Path state, Supplier<Optional<ClusterNode>> node, Transport transport, Transport pooled, MachineStreams streams, ClusterDocuments documents, ForeignEnrolment enrolment) {
-/** The way to a machine that is to stay outside the cluster. */
-public interface ForeignEnrolment {
-/** Proves the token that is configured, or that the user enters. The caller closes the channel. */
-EnrolChannel authenticate(String host, ToolCall call) throws CommandFailure;
-}
+public record DaemonContext(
+        Path state,
+        Supplier<Optional<ClusterNode>> node,
+        Transport transport,
+        Transport pooled,
+        MachineStreams streams,
+        ClusterDocuments documents,
+        ForeignEnrolment enrolment) {
+    /** The way to a machine that is to stay outside the cluster. */
+    public interface ForeignEnrolment {
+        /**
+         * Proves the token that is configured, or that the user enters. The caller closes the
+         * channel.
+         */
+        EnrolChannel authenticate(String host, ToolCall call) throws CommandFailure;
+    }
 }

@@ -14,35 +14,38 @@ import java.util.List;
 
 /** The replica sets, and {@code aplomb db}. */
 record DatabaseService(Databases databases) implements DaemonService {
-@Override
-public List<ResourceAgent> agents() {
-return List.of(databases.agent());
-}
+    @Override
+    public List<ResourceAgent> agents() {
+        return List.of(databases.agent());
+    }
 
-@Override
-public void addHandlers(Operations operations, DaemonContext daemon) {
-databases.addHandlers(operations);
-}
+    @Override
+    public void addHandlers(Operations operations, DaemonContext daemon) {
+        databases.addHandlers(operations);
+    }
 
-@Override
-public ClusterPrograms addCommands(ClusterPrograms programs, DaemonContext daemon) {
-return programs.with("db", tool(programs, daemon));
-}
+    @Override
+    public ClusterPrograms addCommands(ClusterPrograms programs, DaemonContext daemon) {
+        return programs.with("db", tool(programs, daemon));
+    }
 
-static DatabaseTool tool(ClusterPrograms programs, DaemonContext daemon) { return new DatabaseTool(new MemberClient(daemon.transport()), programs.find("pcs"), daemon.state()); }
+    static DatabaseTool tool(ClusterPrograms programs, DaemonContext daemon) {
+        return new DatabaseTool(
+                new MemberClient(daemon.transport()), programs.find("pcs"), daemon.state());
+    }
 
-@Override
-public LocalStatus addLocalStatus(LocalStatus status, ClusterNode node, Transport local) {
-return status.withDatabases(SetStatus.ofNode(node, new MemberClient(local)));
-}
+    @Override
+    public LocalStatus addLocalStatus(LocalStatus status, ClusterNode node, Transport local) {
+        return status.withDatabases(SetStatus.ofNode(node, new MemberClient(local)));
+    }
 
-@Override
-public void nodeStarted(ClusterNode node, DaemonContext daemon) {
-databases.attach(node, new SiteGate(node, daemon.state())::database);
-}
+    @Override
+    public void nodeStarted(ClusterNode node, DaemonContext daemon) {
+        databases.attach(node, new SiteGate(node, daemon.state())::database);
+    }
 
-@Override
-public void close() {
-databases.close();
-}
+    @Override
+    public void close() {
+        databases.close();
+    }
 }

@@ -13,16 +13,26 @@ import java.util.Optional;
  * @param mirrors likewise, with the live state of its own members only
  * @param site empty unless its node is the coordinator of a linked site
  */
-public record LocalStatus(List<DatabaseStatus> databases, List<MirrorStatus> mirrors, Optional<SiteStatus> site) {
-/** The status of a machine on which no node is running. */
-public static final LocalStatus NONE = new LocalStatus(List.of(), List.of(), Optional.empty());
+public record LocalStatus(
+        List<DatabaseStatus> databases, List<MirrorStatus> mirrors, Optional<SiteStatus> site) {
+    /** The status of a machine on which no node is running. */
+    public static final LocalStatus NONE = new LocalStatus(List.of(), List.of(), Optional.empty());
 
-/** Makes an immutable copy of the lists. */
-public LocalStatus { databases = List.copyOf(databases); mirrors = List.copyOf(mirrors); }
+    /** Makes an immutable copy of the lists. */
+    public LocalStatus {
+        databases = List.copyOf(databases);
+        mirrors = List.copyOf(mirrors);
+    }
 
-LocalStatus withDatabases(List<DatabaseStatus> all) { return new LocalStatus(all, mirrors, site); }
+    LocalStatus withDatabases(List<DatabaseStatus> all) {
+        return new LocalStatus(all, mirrors, site);
+    }
 
-LocalStatus withMirrors(List<MirrorStatus> all) { return new LocalStatus(databases, all, site); }
+    LocalStatus withMirrors(List<MirrorStatus> all) {
+        return new LocalStatus(databases, all, site);
+    }
 
-LocalStatus withSite(Optional<SiteStatus> own) { return new LocalStatus(databases, mirrors, own); }
+    LocalStatus withSite(Optional<SiteStatus> own) {
+        return new LocalStatus(databases, mirrors, own);
+    }
 }

@@ -17,43 +17,48 @@ import java.util.Map;
 
 /** The mirrored directories, and {@code aplomb mirror}. */
 record MirrorService(Mirrors mirrors, Sites sites) implements DaemonService {
-@Override
-public List<ResourceAgent> agents() {
-return List.of(mirrors.agent());
-}
+    @Override
+    public List<ResourceAgent> agents() {
+        return List.of(mirrors.agent());
+    }
 
-@Override
-public void addHandlers(Operations operations, DaemonContext daemon) {
-mirrors.addHandlers(operations);
-}
+    @Override
+    public void addHandlers(Operations operations, DaemonContext daemon) {
+        mirrors.addHandlers(operations);
+    }
 
-@Override
-public Map<String, MachineStreams.Service> streams() {
-return Map.of(Mirrors.RUN.name(), mirrors::serve);
-}
+    @Override
+    public Map<String, MachineStreams.Service> streams() {
+        return Map.of(Mirrors.RUN.name(), mirrors::serve);
+    }
 
-@Override
-public ClusterPrograms addCommands(ClusterPrograms programs, DaemonContext daemon) {
-return programs.with("mirror", new MirrorTool(new MirrorClient(daemon.transport()), programs.find("pcs")));
-}
+    @Override
+    public ClusterPrograms addCommands(ClusterPrograms programs, DaemonContext daemon) {
+        return programs.with(
+                "mirror",
+                new MirrorTool(new MirrorClient(daemon.transport()), programs.find("pcs")));
+    }
 
-@Override
-public LocalStatus addLocalStatus(LocalStatus status, ClusterNode node, Transport local) {
-return status.withMirrors(MirrorStatuses.ofNode(node, new MirrorClient(local)));
-}
+    @Override
+    public LocalStatus addLocalStatus(LocalStatus status, ClusterNode node, Transport local) {
+        return status.withMirrors(MirrorStatuses.ofNode(node, new MirrorClient(local)));
+    }
 
-@Override
-public void start(DaemonContext daemon) {
-mirrors.protectSiteDirectories(() -> daemon.node().get().isPresent());
-}
+    @Override
+    public void start(DaemonContext daemon) {
+        mirrors.protectSiteDirectories(() -> daemon.node().get().isPresent());
+    }
 
-@Override
-public void nodeStarted(ClusterNode node, DaemonContext daemon) {
-mirrors.attach(node, sites.streams(daemon.streams()), new SiteGate(node, daemon.state())::directory);
-}
+    @Override
+    public void nodeStarted(ClusterNode node, DaemonContext daemon) {
+        mirrors.attach(
+                node,
+                sites.streams(daemon.streams()),
+                new SiteGate(node, daemon.state())::directory);
+    }
 
-@Override
-public void close() {
-mirrors.close();
-}
+    @Override
+    public void close() {
+        mirrors.close();
+    }
 }

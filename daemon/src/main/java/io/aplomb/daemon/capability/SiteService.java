@@ -15,38 +15,43 @@ import java.util.Optional;
 
 /** The link to another site, the arbitrator, and {@code aplomb site}. */
 record SiteService(Sites sites, Databases databases) implements DaemonService {
-@Override
-public List<ResourceAgent> agents() {
-return List.of(sites.agent());
-}
+    @Override
+    public List<ResourceAgent> agents() {
+        return List.of(sites.agent());
+    }
 
-@Override
-public void addHandlers(Operations operations, DaemonContext daemon) {
-sites.addHandlers(operations);
-}
+    @Override
+    public void addHandlers(Operations operations, DaemonContext daemon) {
+        sites.addHandlers(operations);
+    }
 
-@Override
-public Optional<ForeignMachines> foreignMachines() {
-return Optional.of(sites);
-}
+    @Override
+    public Optional<ForeignMachines> foreignMachines() {
+        return Optional.of(sites);
+    }
 
-@Override
-public ClusterPrograms addCommands(ClusterPrograms programs, DaemonContext daemon) {
-return programs.with("site", new SiteTool(sites, daemon.enrolment()::authenticate, programs.find("pcs")));
-}
+    @Override
+    public ClusterPrograms addCommands(ClusterPrograms programs, DaemonContext daemon) {
+        return programs.with(
+                "site",
+                new SiteTool(sites, daemon.enrolment()::authenticate, programs.find("pcs")));
+    }
 
-@Override
-public LocalStatus addLocalStatus(LocalStatus status, ClusterNode node, Transport local) {
-return status.withSite(sites.ownStatus());
-}
+    @Override
+    public LocalStatus addLocalStatus(LocalStatus status, ClusterNode node, Transport local) {
+        return status.withSite(sites.ownStatus());
+    }
 
-@Override
-public void nodeStarted(ClusterNode node, DaemonContext daemon) {
-sites.attach(node, new Services(daemon.state(), daemon.pooled(), databases, daemon.documents()::replace));
-}
+    @Override
+    public void nodeStarted(ClusterNode node, DaemonContext daemon) {
+        sites.attach(
+                node,
+                new Services(
+                        daemon.state(), daemon.pooled(), databases, daemon.documents()::replace));
+    }
 
-@Override
-public void close() {
-sites.close();
-}
+    @Override
+    public void close() {
+        sites.close();
+    }
 }

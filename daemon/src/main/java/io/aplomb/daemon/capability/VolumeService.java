@@ -18,43 +18,53 @@ import java.util.stream.Stream;
 
 /** The GlusterFS and DRBD volumes, and {@code aplomb volume}. */
 record VolumeService(Volumes volumes, DrbdVolumes drbd) implements DaemonService {
-@Override
-public List<ResourceAgent> agents() {
-return Stream.concat(Stream.of(drbd.agent()), volumes.agents().stream()).toList();
-}
+    @Override
+    public List<ResourceAgent> agents() {
+        return Stream.concat(Stream.of(drbd.agent()), volumes.agents().stream()).toList();
+    }
 
-@Override
-public void addHandlers(Operations operations, DaemonContext daemon) {
-volumes.addHandlers(operations); drbd.addHandlers(operations);
-}
+    @Override
+    public void addHandlers(Operations operations, DaemonContext daemon) {
+        volumes.addHandlers(operations);
+        drbd.addHandlers(operations);
+    }
 
-@Override
-public ClusterPrograms addCommands(ClusterPrograms programs, DaemonContext daemon) {
-ServerClient servers = new ServerClient(daemon.transport()); Tool pcs = programs.find("pcs"); return programs.with("volume", new VolumeTool(servers, pcs)).with("pcs", new StopGuard(servers, pcs));
-}
+    @Override
+    public ClusterPrograms addCommands(ClusterPrograms programs, DaemonContext daemon) {
+        ServerClient servers = new ServerClient(daemon.transport());
+        Tool pcs = programs.find("pcs");
+        return programs.with("volume", new VolumeTool(servers, pcs))
+                .with("pcs", new StopGuard(servers, pcs));
+    }
 
-@Override
-public ClusterOverview addClusterStatus(ClusterOverview overview, ClusterNode node) {
-return overview.withVolumes(Stream.concat(new VolumeStore(node).statuses().stream(), new DrbdStore(node).statuses().stream()).toList());
-}
+    @Override
+    public ClusterOverview addClusterStatus(ClusterOverview overview, ClusterNode node) {
+        return overview.withVolumes(
+                Stream.concat(
+                                new VolumeStore(node).statuses().stream(),
+                                new DrbdStore(node).statuses().stream())
+                        .toList());
+    }
 
-@Override
-public void start(DaemonContext daemon) {
-volumes.start(daemon.node(), new ServerClient(daemon.transport()));
-}
+    @Override
+    public void start(DaemonContext daemon) {
+        volumes.start(daemon.node(), new ServerClient(daemon.transport()));
+    }
 
-@Override
-public void nodeStarted(ClusterNode node, DaemonContext daemon) {
-drbd.attach(node); volumes.refreshCertificates();
-}
+    @Override
+    public void nodeStarted(ClusterNode node, DaemonContext daemon) {
+        drbd.attach(node);
+        volumes.refreshCertificates();
+    }
 
-@Override
-public void stopping() {
-volumes.close();
-}
+    @Override
+    public void stopping() {
+        volumes.close();
+    }
 
-@Override
-public void close() {
-volumes.close(); drbd.close();
-}
+    @Override
+    public void close() {
+        volumes.close();
+        drbd.close();
+    }
 }

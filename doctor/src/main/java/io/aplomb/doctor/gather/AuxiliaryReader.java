@@ -1,7 +1,6 @@
 package io.aplomb.doctor.gather;
 
 import io.aplomb.base.Diagnostic;
-import io.aplomb.base.Diagnostics;
 import io.aplomb.doctor.facts.AuxiliaryFile;
 import io.aplomb.host.control.ProcessRegistry;
 import io.aplomb.host.file.NamedFiles;
@@ -23,7 +22,7 @@ import java.util.regex.Pattern;
 final class AuxiliaryReader {
     private static final Pattern MONITORING = Pattern.compile("(?m)^\\s*(hostgroup|watch)\\s+\\S");
     private static final Pattern HOSTS = Pattern.compile("(?m)^\\s*\\d+(\\.\\d+){3}\\S*[ \\t]+\\w");
-    
+
     private static final Pattern PRIVILEGED_CONTEXT =
             Pattern.compile("<Context\\b[^>]*\\bprivileged\\s*=\\s*[\"']true");
     private static final Pattern CONFIGURATION_NAME =
@@ -62,8 +61,6 @@ final class AuxiliaryReader {
                 ? Optional.of(new AuxiliaryFile.Hosts(name, text))
                 : Optional.empty();
     }
-
-    
 
     /** Returns the file as misnamed if only its extension differs from a default name. */
     static Optional<AuxiliaryFile.Misnamed> misnamed(Path file) {

@@ -1,6 +1,5 @@
 package io.aplomb.doctor.gather;
 
-import io.aplomb.doctor.facts.FileCheck;
 import io.aplomb.balancer.haproxy.compile.FileResolver;
 import io.aplomb.balancer.haproxy.compile.HaproxyConfig;
 import io.aplomb.balancer.haproxy.syntax.ConfigSource;
@@ -16,6 +15,7 @@ import io.aplomb.cluster.model.Element;
 import io.aplomb.doctor.facts.AuxiliaryFile;
 import io.aplomb.doctor.facts.ClusterFile;
 import io.aplomb.doctor.facts.Configurations;
+import io.aplomb.doctor.facts.FileCheck;
 import io.aplomb.doctor.facts.ProcessInfo;
 import io.aplomb.doctor.facts.ProcessInfo.Part;
 import io.aplomb.doctor.facts.ProxyFile;
@@ -158,10 +158,13 @@ public final class ConfigurationReader {
      * @throws UnknownFileException if a file is of no known type
      */
     public Configurations read(List<Path> paths, OffsetDateTime now)
-            throws IOException, UnknownFileException { return read(paths, now, List.of()); }
+            throws IOException, UnknownFileException {
+        return read(paths, now, List.of());
+    }
 
-/** Like {@link #read(List, OffsetDateTime)}, with the kinds of files of other capabilities. */
-public Configurations read(List<Path> paths, OffsetDateTime now, List<FileCheck> checks) throws IOException, UnknownFileException {
+    /** Like {@link #read(List, OffsetDateTime)}, with the kinds of files of other capabilities. */
+    public Configurations read(List<Path> paths, OffsetDateTime now, List<FileCheck> checks)
+            throws IOException, UnknownFileException {
         List<ProxyFile> proxies = new ArrayList<>();
         List<RouterFile> routers = new ArrayList<>();
         List<ClusterFile> clusters = new ArrayList<>();
@@ -169,8 +172,10 @@ public Configurations read(List<Path> paths, OffsetDateTime now, List<FileCheck>
         for (Path path : paths) {
             String name = path.toString();
             String text = Files.readString(path, StandardCharsets.ISO_8859_1);
-            Optional<FileCheck> check = checks.stream().filter(each -> each.recognizes(text)).findFirst();
-if (check.isPresent()) { auxiliary.add(check.get().check(path));
+            Optional<FileCheck> check =
+                    checks.stream().filter(each -> each.recognizes(text)).findFirst();
+            if (check.isPresent()) {
+                auxiliary.add(check.get().check(path));
             } else if (text.contains("<cib")) {
                 Diagnostics diagnostics = new Diagnostics();
                 Optional<Element> cib = CibReader.read(Files.readString(path), name, diagnostics);

@@ -7,7 +7,6 @@ import io.aplomb.host.control.ProcessRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -21,8 +20,6 @@ final class AuxiliaryReaderTest {
         Files.createDirectories(Objects.requireNonNull(root.resolve(name).getParent()));
         return Files.writeString(root.resolve(name), text);
     }
-
-    
 
     @Test
     void machine_hasItsHostsManagersMonitorsAndMisnamedFilesChecked() throws IOException {

@@ -13,11 +13,15 @@ import java.util.regex.Pattern;
 
 /** The doctor's check of a platform file. The files that it names must exist beside it. */
 final class PlatformFileCheck implements FileCheck {
-private static final Pattern PLATFORM = Pattern.compile("(?m)^(applications|entry)\\s*:");
+    private static final Pattern PLATFORM = Pattern.compile("(?m)^(applications|entry)\\s*:");
 
-@Override public boolean recognizes(String text) { return PLATFORM.matcher(text).find(); }
+    @Override
+    public boolean recognizes(String text) {
+        return PLATFORM.matcher(text).find();
+    }
 
-@Override public AuxiliaryFile.Checked check(Path file) throws IOException {
+    @Override
+    public AuxiliaryFile.Checked check(Path file) throws IOException {
 
         Diagnostics diagnostics = new Diagnostics();
         List<String> singlePoints =
@@ -31,5 +35,6 @@ private static final Pattern PLATFORM = Pattern.compile("(?m)^(applications|entr
                         .flatMap(site -> SinglePoints.of(site).stream())
                         .distinct()
                         .toList();
-        return new AuxiliaryFile.Checked(file.toString(), diagnostics.all(), singlePoints);}
+        return new AuxiliaryFile.Checked(file.toString(), diagnostics.all(), singlePoints);
+    }
 }

@@ -1,17 +1,9 @@
 package io.aplomb.platform.node;
 
-import io.aplomb.doctor.facts.FileCheck;
-import io.aplomb.base.Bytes;
-import io.aplomb.host.rpc.Operation.Empty;
-import io.aplomb.host.rpc.CallFailedException;
-import io.aplomb.host.rpc.Transport;
-import io.aplomb.host.rpc.Operation;
-import io.aplomb.daemon.capability.Capabilities;
-import io.aplomb.daemon.capability.LocalStatus;
-import io.aplomb.daemon.capability.DaemonContext;
 import io.aplomb.api.event.EventKind;
-import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.daemon.capability.DaemonContext;
 import io.aplomb.daemon.capability.DaemonService;
+import io.aplomb.doctor.facts.FileCheck;
 import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.platform.compile.Artifact;
@@ -19,15 +11,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 
 /** The service that answers a {@link MachineClient}. Thread-safe. */
 public final class PlatformService implements DaemonService {
     @Override
-    public void addHandlers(
-            Operations operations, DaemonContext daemon) { Path state = daemon.state();
+    public void addHandlers(Operations operations, DaemonContext daemon) {
+        Path state = daemon.state();
         Journal journal = new Journal(state, daemon.node());
         Releases releases = new Releases(Path.of(Artifact.RELEASES));
         DrillLogs logs = new DrillLogs();
@@ -88,9 +78,11 @@ public final class PlatformService implements DaemonService {
     }
 
     @Override
-public List<FileCheck> fileChecks() { return List.of(new PlatformFileCheck()); }
+    public List<FileCheck> fileChecks() {
+        return List.of(new PlatformFileCheck());
+    }
 
-/** The timeline shows the event as the cause of what follows. */
+    /** The timeline shows the event as the cause of what follows. */
     private static void kill(int port) throws IOException {
         try (EventJournal events = EventJournal.open(System.getenv(), "drill")) {
             String title =

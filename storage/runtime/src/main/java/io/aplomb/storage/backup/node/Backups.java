@@ -40,10 +40,12 @@ public final class Backups implements AutoCloseable {
         close();
         site = started;
         scheduler = new Scheduler(started, runs, tasks).loop();
-}
+    }
 
-/** Starts the schedule. Call it once the attached node has caught up. Does not block. */
-public void startSchedule() { Optional.ofNullable(scheduler).ifPresent(Loop::start); }
+    /** Starts the schedule. Call it once the attached node has caught up. Does not block. */
+    public void startSchedule() {
+        Optional.ofNullable(scheduler).ifPresent(Loop::start);
+    }
 
     /** Returns the node that was last attached. */
     public Site site() throws IOException {
