@@ -5,6 +5,7 @@ import io.aplomb.api.platform.SiteStatus.SiteCopy;
 import io.aplomb.base.Suggestions;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.host.rpc.Operation;
+import io.aplomb.host.time.Poll;
 import io.aplomb.sites.model.Item;
 import io.aplomb.sites.model.Pairing;
 import io.aplomb.sites.model.Progress;
@@ -24,7 +25,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -307,12 +307,12 @@ final class MoveCommands {
 
     /** The last report may be from just before the loss, so this waits a moment for the next. */
     private static boolean answers(SiteMember member) throws InterruptedException {
-        long startNs = System.nanoTime();
+        Poll poll = new Poll(Poll.UNTIL_INTERRUPTED, ANSWER_POLL_MS);
         while (member.silentMs() < ANSWER_LIMIT_MS) {
-            if (member.silentMs() < TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs)) {
+            if (member.silentMs() < poll.elapsed().toMillis()) {
                 return true;
             }
-            Thread.sleep(ANSWER_POLL_MS);
+            poll.pause();
         }
         return false;
     }
