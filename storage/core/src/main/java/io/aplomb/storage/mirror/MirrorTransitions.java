@@ -124,6 +124,10 @@ public final class MirrorTransitions {
                             siteEpoch,
                             lossless ? new Following() : new Rejoining(),
                             lossless ? Kind.SWITCHOVER : Kind.FAILOVER);
+            // The takeover may have interrupted a rejoin, so the end may still have files of its
+            // own.
+            case Direction.Target _, Direction.Draining _ when phase instanceof FailingOver ->
+                    phase = new Rejoining();
             case Direction.Target _ -> phase = state().isReversing() ? new Following() : phase;
             case Direction.Draining(long attempt) -> {
                 if (!isSource

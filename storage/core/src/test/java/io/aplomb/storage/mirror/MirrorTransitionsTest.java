@@ -155,6 +155,20 @@ class MirrorTransitionsTest {
         assertThat(End.parse(1, text)).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void direct_whenTheTicketIsLostBeforeTheReversal_stillSetsFilesAside(boolean drains)
+            throws RefusedException {
+        mirror = created().withRemoteEnd(1);
+        apply(new Claim(new Mirror.Receiver("b1", 1)));
+        apply(new MirrorChange.Direct(2, new Direction.Source(false)));
+        assertThat(mirror.phase()).isEqualTo(new MirrorPhase.FailingOver());
+        apply(
+                new MirrorChange.Direct(
+                        3, drains ? new Direction.Draining(7) : new Direction.Target(false)));
+        assertThat(due().setsAside()).isTrue();
+    }
+
     @Test
     void mark_ofAnotherMirrorEndOrALaterEpoch_isRefused() {
         assertThat(Mark.of(mirror, mirror.target()).problem(mirror, mirror.target())).isEmpty();
