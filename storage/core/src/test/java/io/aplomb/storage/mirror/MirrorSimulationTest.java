@@ -1,8 +1,10 @@
 package io.aplomb.storage.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.base.RefusedException;
+import io.aplomb.storage.mirror.SiteMirrorSimulation.PlantedFault;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,23 +14,72 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Runs the transitions with nodes that see the state late, and whose reports are delayed and
  * reordered. A directory is modelled by the number of writes that it has.
  */
 class MirrorSimulationTest {
-    private static final int SEEDS = 500;
+    private static final int SEEDS = Integer.getInteger("aplomb.seeds", 500);
     private static final int STEPS = 400;
+
+    /** A search for a planted fault ends with the first seed that finds it. */
+    private static final int MAX_SEEDS_TO_FIND = 500;
 
     @Test
     void switchover_neverLosesAWrite() {
-        int switchovers = IntStream.range(0, SEEDS).map(seed -> new Simulation(seed).run()).sum();
+        int switchovers =
+                IntStream.range(0, SEEDS).map(seed -> new Simulation(seed, false).run()).sum();
         assertThat(switchovers).isGreaterThan(SEEDS / 4);
+    }
+
+    @Test
+    void freezeWithoutWriteProtection_isDetected() {
+        assertThatThrownBy(
+                        () ->
+                                IntStream.range(0, MAX_SEEDS_TO_FIND)
+                                        .forEach(seed -> new Simulation(seed, true).run()))
+                .hasMessageContaining("the writes that the switchover has copied");
+    }
+
+    @Test
+    void betweenSites_noWriteIsLostWithoutBeingSetAside_andTheCopyCatchesUp() {
+        int switchovers = 0;
+        int setAside = 0;
+        for (int seed = 0; seed < SEEDS / 2; seed++) {
+            SiteMirrorSimulation simulation = new SiteMirrorSimulation(seed, PlantedFault.NONE);
+            simulation.run();
+            switchovers += simulation.switchovers();
+            setAside += simulation.filesSetAside();
+        }
+        assertThat(switchovers).isGreaterThan(SEEDS / 10);
+        assertThat(setAside).isGreaterThan(SEEDS / 10);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "DRAIN_BEFORE_THE_FREEZE, a switchover has lost files",
+        "EVERY_MOVE_IS_LOSSLESS, a run has deleted files"
+    })
+    void plantedFaultBetweenSites_isDetected(PlantedFault fault, String violation) {
+        assertThatThrownBy(
+                        () ->
+                                IntStream.range(0, MAX_SEEDS_TO_FIND)
+                                        .forEach(
+                                                seed ->
+                                                        new SiteMirrorSimulation(seed, fault)
+                                                                .run()))
+                .hasMessageContaining(violation);
     }
 
     private static final class Simulation {
         private final int seed;
+
+        /** The planted fault: a node reports that it is frozen, but still accepts writes. */
+        private final boolean freezesWithoutProtection;
+
         private final Random random;
         private final Map<String, Long> sessions = new HashMap<>();
         private final Map<String, Mirror> views = new HashMap<>();
@@ -41,7 +92,8 @@ class MirrorSimulationTest {
         /** A change on its way to the store, and the writes that its run had seen. */
         private record Report(MirrorChange change, long copied) {}
 
-        Simulation(int seed) {
+        Simulation(int seed, boolean freezesWithoutProtection) {
+            this.freezesWithoutProtection = freezesWithoutProtection;
             this.seed = seed;
             this.random = new Random(seed);
             mirror.nodes().forEach(node -> sessions.put(node, 1L));
@@ -78,7 +130,8 @@ class MirrorSimulationTest {
         }
 
         private void write(String node) {
-            if (!readOnly.contains(node)) {
+            if (!readOnly.contains(node)
+                    && (!freezesWithoutProtection || mirror.source().nodes().contains(node))) {
                 assertThat(mirror.source().nodes()).as("seed %d", seed).contains(node);
                 writes[mirror.source().number()]++;
             }
@@ -106,7 +159,9 @@ class MirrorSimulationTest {
                                                                 sessions.getOrDefault(node, 0L))),
                                                 0)));
             } else if (view.phase() instanceof MirrorPhase.SwitchingOver it) {
-                readOnly.add(node);
+                if (!freezesWithoutProtection) {
+                    readOnly.add(node);
+                }
                 delayed.add(new Report(new MirrorChange.Frozen(node, it.attempt()), 0));
             } else {
                 readOnly.remove(node);
@@ -125,7 +180,7 @@ class MirrorSimulationTest {
             }
             if (mirror.epoch() != before.epoch()) {
                 assertThat(report.copied())
-                        .as("seed %d", seed)
+                        .as("seed %d: the writes that the switchover has copied", seed)
                         .isEqualTo(writes[before.source().number()]);
                 writes[mirror.source().number()] = report.copied();
                 switchovers++;
