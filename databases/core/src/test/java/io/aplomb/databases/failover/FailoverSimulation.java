@@ -1,9 +1,11 @@
 package io.aplomb.databases.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import io.aplomb.base.RefusedException;
 import io.aplomb.databases.model.Engine;
+import io.aplomb.databases.model.HistoryEntry;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Option;
 import io.aplomb.databases.model.Phase;
@@ -11,6 +13,7 @@ import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.ReplicaSetCodec;
 import io.aplomb.databases.model.Settings;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * A replica set on the real planners and transitions, with modelled servers, a modelled store and a
@@ -34,6 +36,21 @@ final class FailoverSimulation {
     /** A command that succeeds only if the store still has the version that it was based on. */
     private record Delayed(int version, ReplicaSet next) {}
 
+    /** A mistake that the simulation makes on purpose, to show that its checks find it. */
+    enum PlantedFault {
+        NONE,
+        /** A replica reports its position, but goes on receiving and acknowledging. */
+        FREEZE_WITHOUT_DETACHING,
+        /** An administrator's failover is forced, although no loss was accepted. */
+        FORCE_WITHOUT_CONSENT,
+        /** A switchover from the other site does not wait until a member has the whole log. */
+        ACTIVATE_WITHOUT_DRAINING
+    }
+
+    private final boolean administered;
+    private final PlantedFault planted;
+    private final SimulatedRemoteSite remote;
+    private final Set<HistoryEntry.Kind> events = EnumSet.noneOf(HistoryEntry.Kind.class);
     private final Random random;
     private final List<SimulatedNode> nodes = new ArrayList<>();
     private final List<ReplicaSet> versions = new ArrayList<>();
@@ -44,8 +61,19 @@ final class FailoverSimulation {
     private long counter;
     private boolean faults = true;
 
-    FailoverSimulation(long seed) {
+    /** The first epoch after the last accepted loss. Writes to an earlier primary may be lost. */
+    private long protectedEpoch;
+
+    /**
+     * Creates the set.
+     *
+     * @param administered whether there are also manual failovers, and moves between two sites
+     */
+    FailoverSimulation(long seed, boolean administered, PlantedFault planted) {
+        this.administered = administered;
+        this.planted = planted;
         random = new Random(seed);
+        remote = new SimulatedRemoteSite(this, random, planted);
         List<Member> members = new ArrayList<>();
         for (int i = 2 + random.nextInt(3); i > 0; i--) {
             SimulatedNode node = new SimulatedNode("n" + i);
@@ -70,11 +98,42 @@ final class FailoverSimulation {
         return versions.getLast();
     }
 
+    List<SimulatedNode> nodes() {
+        return nodes;
+    }
+
+    SimulatedRemoteSite remote() {
+        return remote;
+    }
+
+    /** Returns the kinds of event that the history has had. */
+    Set<HistoryEntry.Kind> events() {
+        return events;
+    }
+
+    long nextWrite() {
+        return ++counter;
+    }
+
+    /** Requires that no later primary lacks these writes. */
+    void protect(List<Long> writes) {
+        acknowledged.addAll(writes);
+    }
+
+    /** Accepts that the next epoch has only the writes of one server. */
+    void acceptLoss(SimulatedNode successor) {
+        acknowledged.retainAll(new HashSet<>(successor.log));
+        protectedEpoch = set().epoch() + 1;
+    }
+
     /** Runs with faults and then without, and checks that the set recovers completely. */
     void run() {
         for (int tick = 0; tick < FAULT_TICKS; tick++) {
             if (random.nextInt(40) == 0) {
                 injectFault(nodes.get(random.nextInt(nodes.size())));
+            }
+            if (administered && random.nextInt(40) == 0) {
+                failOver(nodes.get(random.nextInt(nodes.size())), random.nextBoolean());
             }
             tick();
         }
@@ -84,12 +143,13 @@ final class FailoverSimulation {
             tick();
         }
         assertThat(isHealthy()).as("recovered: %s", set()).isTrue();
-        assertThat(node(set().primary()).log).containsAll(acknowledged);
+        requireAcknowledgedWrites();
     }
 
     private boolean isHealthy() {
         SimulatedNode primary = node(set().primary());
         return set().phase() instanceof Phase.Serving
+                && remote.isStandby()
                 && primary.writable
                 && set().voters().synchronous()
                 && set().voters().nodes().size() == nodes.size() - 1
@@ -128,7 +188,16 @@ final class FailoverSimulation {
         }
     }
 
-    private void request(Change change) {
+    private void failOver(SimulatedNode target, boolean force) {
+        request(
+                new Change.Failover(
+                        set().epoch(),
+                        target.name,
+                        force || planted == PlantedFault.FORCE_WITHOUT_CONSENT));
+    }
+
+    /** Commits a change at once, unless it is refused. */
+    void request(Change change) {
         try {
             append(Transitions.apply(set(), change, facts()));
         } catch (RefusedException _) {
@@ -154,6 +223,9 @@ final class FailoverSimulation {
             if (command.version() == versions.size()) {
                 append(command.next());
             }
+        }
+        if (administered) {
+            remote.tick(faults);
         }
         request(new Change.Advance());
     }
@@ -187,10 +259,12 @@ final class FailoverSimulation {
                         || isReplicated(node, node.log.lastIndexOf(node.waiting.getFirst()) + 1))) {
             long id = node.waiting.removeFirst();
             node.waitingSinceMs = nowMs;
-            acknowledged.add(id);
-            assertThat(node(set().primary()).log.contains(id))
-                    .as("%s acknowledges a write that the primary of %s lacks", node.name, set())
-                    .isTrue();
+            if (node.promotedEpoch >= protectedEpoch) {
+                acknowledged.add(id);
+                if (node(set().primary()).log.lastIndexOf(id) < 0) {
+                    fail("%s acknowledges a write that the primary of %s lacks", node.name, set());
+                }
+            }
         }
     }
 
@@ -229,11 +303,12 @@ final class FailoverSimulation {
             return new Observation.Replica(
                     node.position(), source != null && node.streamsFrom(source), 0, "");
         }
-        Set<String> attached =
-                nodes.stream()
-                        .filter(each -> each.streamsFrom(node))
-                        .map(each -> each.name)
-                        .collect(Collectors.toSet());
+        Set<String> attached = new HashSet<>();
+        for (SimulatedNode each : nodes) {
+            if (each.streamsFrom(node)) {
+                attached.add(each.name);
+            }
+        }
         return new Observation.Primary(node.position(), node.quorum, attached, "");
     }
 
@@ -254,7 +329,10 @@ final class FailoverSimulation {
             case Step.Follow it ->
                     node(it.primary()).writable
                             && node.reaches(node(it.primary()))
-                            && it.epoch() == set().epoch();
+                            && it.epoch()
+                                    == (node(it.primary()) == remote.primary
+                                            ? remote.epoch()
+                                            : set().epoch());
             case Step.SetQuorum _, Step.CommitWhenReplicated _, Step.HandOver _ -> node.writable;
             default -> true;
         };
@@ -273,13 +351,16 @@ final class FailoverSimulation {
                 node.waitingSinceMs = nowMs;
             }
             case Step.Freeze(long epoch) -> {
-                node.kill();
+                if (planted != PlantedFault.FREEZE_WITHOUT_DETACHING) {
+                    node.kill();
+                }
                 node.running = true;
                 result = new Change.Frozen(node.name, epoch, node.position());
             }
             case Step.Promote it -> {
                 node.upstream = null;
                 node.quorum = it.quorum();
+                node.promotedEpoch = it.epoch();
                 node.running = true;
                 node.writable = true;
             }
@@ -330,26 +411,49 @@ final class FailoverSimulation {
         if (next.equals(before)) {
             return;
         }
+        for (HistoryEntry event : next.history().reversed()) {
+            if (!before.history().isEmpty()
+                    && event.number() <= before.history().getLast().number()) {
+                break;
+            }
+            events.add(event.kind());
+            if (event.kind() == HistoryEntry.Kind.FORCED_FAILOVER
+                    && planted != PlantedFault.FORCE_WITHOUT_CONSENT) {
+                acceptLoss(node(next.primary()));
+            }
+        }
         versions.add(next);
         if (next.epoch() != before.epoch()
                 || next.phase().getClass() != before.phase().getClass()) {
             phaseSinceMs = nowMs;
             assertThat(ReplicaSetCodec.decode(ReplicaSetCodec.encode(next))).isEqualTo(next);
-            assertThat(new HashSet<>(node(next.primary()).log).containsAll(acknowledged))
-                    .as("the primary has every acknowledged write in %s", next)
-                    .isTrue();
+            requireAcknowledgedWrites();
+        }
+    }
+
+    private void requireAcknowledgedWrites() {
+        if (!new HashSet<>(node(set().primary()).log).containsAll(acknowledged)) {
+            fail("an acknowledged write is one that the primary of %s lacks", set());
         }
     }
 
     private Facts facts() {
         Map<String, Long> sessions = new HashMap<>();
-        nodes.stream()
-                .filter(each -> each.session != 0)
-                .forEach(each -> sessions.put(each.name, each.session));
+        for (SimulatedNode each : nodes) {
+            if (each.session != 0) {
+                sessions.put(each.name, each.session);
+            }
+        }
         return new Facts(sessions, false, nowMs, nowMs - phaseSinceMs);
     }
 
-    private SimulatedNode node(String name) {
-        return nodes.stream().filter(each -> each.name.equals(name)).findFirst().orElseThrow();
+    SimulatedNode node(String name) {
+        for (SimulatedNode each : nodes) {
+            if (each.name.equals(name)) {
+                return each;
+            }
+        }
+        assertThat(name).isEqualTo(remote.primary.name);
+        return remote.primary;
     }
 }

@@ -41,6 +41,9 @@ final class SimulatedNode {
 
     long waitingSinceMs;
 
+    /** The epoch in which the server was last promoted. */
+    long promotedEpoch;
+
     SimulatedNode(String name) {
         this.name = name;
         this.planner = new NodePlanner(name);
@@ -73,8 +76,11 @@ final class SimulatedNode {
                 && isPrefixOf(source);
     }
 
+    /** Compares only the last write, because each is made once and is copied with all before it. */
     boolean isPrefixOf(SimulatedNode other) {
-        return log.size() <= other.log.size() && other.log.subList(0, log.size()).equals(log);
+        return log.isEmpty()
+                || (log.size() <= other.log.size()
+                        && other.log.get(log.size() - 1).equals(log.getLast()));
     }
 
     Position position() {
