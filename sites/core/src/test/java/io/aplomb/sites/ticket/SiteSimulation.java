@@ -14,9 +14,11 @@ import io.aplomb.sites.model.Step;
 import io.aplomb.sites.model.Ticket;
 import io.aplomb.sites.model.Writes;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -40,20 +42,36 @@ final class SiteSimulation {
     /** The error of a reported period: a daemon may be away just before the power is lost. */
     private static final long TOLERANCE_MS = LATE_MS + Divergences.MAX_INTERVAL_MS + 2 * TICK_MS;
 
+    /** A mistake that the simulation makes on purpose, to show that its checks find it. */
+    enum PlantedFault {
+        NONE,
+        /** A renewal is taken to last beyond the lease's margin. */
+        LEASE_TOO_LONG,
+        /** A site that boots acts on its committed step at once. */
+        NO_CHECK_AFTER_A_BOOT,
+        /** The standby site takes a log that is one write short for the whole. */
+        DRAINED_TOO_EARLY
+    }
+
+    private final PlantedFault planted;
     private final boolean reckless;
     private final List<Overlap> overlaps = new ArrayList<>();
     private final Random random;
     private final List<Node> nodes;
     private final Set<String> cuts = new HashSet<>();
-    private final List<Delivery> network = new ArrayList<>();
+
+    /** The messages on their way, by the tick in which they arrive. */
+    private final Map<Long, List<Delivery>> network = new HashMap<>();
+
     private final List<String> violations = new ArrayList<>();
     private Arbiter arbiter;
     private long nowMs;
     private long writes;
     private boolean calm;
     private int takeovers;
+    private int forcedTakeovers;
 
-    private record Delivery(long dueMs, String link, Runnable action) {}
+    private record Delivery(String link, Runnable action) {}
 
     /** A period in which a site wrote although the other had a later ticket. */
     private record Overlap(long epoch, long fromMs, long untilMs) {}
@@ -83,7 +101,7 @@ final class SiteSimulation {
         }
 
         Node other() {
-            return nodes.get(1 - nodes.indexOf(this));
+            return nodes.getFirst() == this ? nodes.getLast() : nodes.getFirst();
         }
 
         boolean isSuperseded() {
@@ -96,29 +114,40 @@ final class SiteSimulation {
             commit(Decisions.learned(state, ticket, running, nowMs));
         }
 
+        /** Most commits only advance the time of the last write, which the first has encoded. */
+        boolean isAnotherTimeOnly(Pairing next) {
+            Writes known = state.writes();
+            return known.untilMs() != 0
+                    && state.with(known.withPeriod(known.epoch(), known.sinceMs(), nowMs))
+                            .equals(next);
+        }
+
         void commit(Pairing next) {
-            if (next.equals(state) || nowMs < offUntilMs) {
+            if (next == state || next.equals(state) || nowMs < offUntilMs) {
                 return;
             }
-            Pairing decoded = PairingCodec.decode(PairingCodec.encode(next));
-            if (!decoded.progress().equals(state.progress())
-                    || !decoded.ticket().equals(state.ticket())) {
+            if (!isAnotherTimeOnly(next)
+                    && !PairingCodec.decode(PairingCodec.encode(next)).equals(next)) {
+                violations.add("the codec has changed the state");
+            }
+            if (!next.progress().equals(state.progress())
+                    || !next.ticket().equals(state.ticket())) {
                 stepAtMs = nowMs;
             }
-            if (!state.step().holdsTicket() && decoded.step().holdsTicket()) {
+            if (!state.step().holdsTicket() && next.step().holdsTicket()) {
                 takeovers++;
-                if (!reckless && decoded.ticket().lossless() && log != other().log) {
+                if (!reckless && next.ticket().lossless() && log != other().log) {
                     violations.add("a switchover has lost writes");
                 }
             }
-            if (decoded.ticket().epoch() != state.ticket().epoch()) {
-                if (!decoded.step().holdsTicket() && staleUntilMs - staleFromMs > TOLERANCE_MS) {
+            if (next.ticket().epoch() != state.ticket().epoch()) {
+                if (!next.step().holdsTicket() && staleUntilMs - staleFromMs > TOLERANCE_MS) {
                     overlaps.add(new Overlap(state.ticket().epoch(), staleFromMs, staleUntilMs));
                 }
                 staleFromMs = 0;
                 staleUntilMs = 0;
             }
-            state = decoded;
+            state = next;
         }
     }
 
@@ -127,7 +156,8 @@ final class SiteSimulation {
      *
      * @param reckless whether administrators also confirm that the other site is off when it is not
      */
-    SiteSimulation(long seed, boolean reckless) {
+    SiteSimulation(long seed, boolean reckless, PlantedFault planted) {
+        this.planted = planted;
         this.reckless = reckless;
         this.random = new Random(seed);
         Site main = new Site("mesrs", List.of());
@@ -186,6 +216,10 @@ final class SiteSimulation {
         return takeovers;
     }
 
+    int forcedTakeovers() {
+        return forcedTakeovers;
+    }
+
     private void disturb() {
         Node node = nodes.get(random.nextInt(2));
         try {
@@ -219,11 +253,29 @@ final class SiteSimulation {
         node.commit(begun);
     }
 
-    private void powerOff(Node node) {
+    /**
+     * Takes the ticket by hand from a site that is off. One that has a lease must stay off until
+     * the arbitrator knows, and one whose last ticket is unknown here may supersede the new one, so
+     * only a reckless administrator does this to them.
+     */
+    private void forceTakeoverFrom(Node off) throws RefusedException {
+        Node node = off.other();
+        if (nowMs >= node.pausedUntilMs
+                && off.state.ticket().lease().isEmpty()
+                && off.state.ticket().epoch() <= node.state.ticket().epoch()) {
+            node.commit(Requests.force(node.state, node.state.ticket().epoch(), nowMs));
+            forcedTakeovers++;
+        }
+    }
+
+    private void powerOff(Node node) throws RefusedException {
         node.offUntilMs = nowMs + 10_000 + random.nextLong(60_000);
         node.pausedUntilMs = node.offUntilMs;
         node.writing = false;
-        node.confirmed = false;
+        node.confirmed = planted == PlantedFault.NO_CHECK_AFTER_A_BOOT;
+        if (!reckless && random.nextInt(3) == 0) {
+            forceTakeoverFrom(node);
+        }
     }
 
     /** Returns whether a site that has been off may act on its step, and suspends it in time. */
@@ -281,11 +333,12 @@ final class SiteSimulation {
 
     private void advance() {
         nowMs += TICK_MS;
-        List<Delivery> due = network.stream().filter(each -> each.dueMs() <= nowMs).toList();
-        network.removeIf(each -> each.dueMs() <= nowMs);
-        due.stream()
-                .filter(each -> !cuts.contains(each.link()))
-                .forEach(each -> each.action().run());
+        for (Delivery each :
+                Objects.requireNonNullElse(network.remove(nowMs / TICK_MS), List.<Delivery>of())) {
+            if (!cuts.contains(each.link())) {
+                each.action().run();
+            }
+        }
         for (Node node : nodes) {
             if (nowMs < node.offUntilMs) {
                 node.clock = new LeaseClock();
@@ -299,7 +352,7 @@ final class SiteSimulation {
                 noteWrite(node);
             }
         }
-        if (!reckless && nodes.stream().allMatch(each -> each.writing)) {
+        if (!reckless && nodes.getFirst().writing && nodes.getLast().writing) {
             violations.add("both sites write");
         }
     }
@@ -307,7 +360,8 @@ final class SiteSimulation {
     private void send(String link, Runnable action) {
         long delayMs = !calm && random.nextInt(30) == 0 ? random.nextLong(200_000) : 0;
         if (!cuts.contains(link)) {
-            network.add(new Delivery(nowMs + delayMs, link, action));
+            long tick = nowMs / TICK_MS + Math.max(1, Math.ceilDiv(delayMs, TICK_MS));
+            network.computeIfAbsent(tick, _ -> new ArrayList<>()).add(new Delivery(link, action));
         }
     }
 
@@ -338,7 +392,7 @@ final class SiteSimulation {
                         && peer.filter(each -> each.ticket().equals(node.state.ticket()))
                                 .isPresent();
         if (follows && random.nextBoolean()) {
-            node.log = node.peerLog;
+            node.log = node.peerLog - (planted == PlantedFault.DRAINED_TOO_EARLY ? 1 : 0);
         }
         return new Situation(
                 lease,
@@ -348,7 +402,7 @@ final class SiteSimulation {
                         _ -> nowMs - node.answerAtMs < 5_000 && node.answerAtMs >= node.stepAtMs),
                 nowMs - node.stepAtMs,
                 random.nextBoolean(),
-                follows && node.log == node.peerLog
+                follows && (node.log == node.peerLog || planted == PlantedFault.DRAINED_TOO_EARLY)
                         ? Optional.of(Map.of("db", node.log))
                         : Optional.empty(),
                 true);
@@ -409,9 +463,11 @@ final class SiteSimulation {
                 });
     }
 
-    private static void renew(Node node, boolean renewed, Ticket ticket, long sentAtMs) {
+    private void renew(Node node, boolean renewed, Ticket ticket, long sentAtMs) {
         if (renewed && ticket.lease().isPresent()) {
-            node.clock.renewed(ticket.epoch(), sentAtMs + ticket.lease().get().seconds() * 1000);
+            long extraMs = planted == PlantedFault.LEASE_TOO_LONG ? LEASE.takeoverMs() : 0;
+            node.clock.renewed(
+                    ticket.epoch(), sentAtMs + extraMs + ticket.lease().get().seconds() * 1000);
         }
     }
 }
