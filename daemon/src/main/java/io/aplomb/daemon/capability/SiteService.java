@@ -47,7 +47,10 @@ record SiteService(Sites sites, Databases databases) implements DaemonService {
         sites.attach(
                 node,
                 new Services(
-                        daemon.state(), daemon.pooled(), databases, daemon.documents()::replace));
+                        daemon.state(),
+                        daemon.pooled(),
+                        databases::killIfWritable,
+                        daemon.documents()::replace));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.aplomb.sites.node;
 
+import io.aplomb.base.Clock;
 import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.rpc.CallFailedException;
@@ -36,6 +37,7 @@ public final class Arbitrator {
     private static final Logger LOG = LoggerFactory.getLogger(Arbitrator.class);
 
     private final Path directory;
+    private final Clock clock;
     private final Map<String, Pair> pairs = new HashMap<>();
     private final Map<String, Arbiter> arbiters = new HashMap<>();
 
@@ -61,7 +63,8 @@ public final class Arbitrator {
     record Message(String identity, Site sender, Arbiter.Request request) {}
 
     /** Reads the pairs from a state directory. Each counts as just renewed. */
-    Arbitrator(Path state) throws IOException {
+    Arbitrator(Path state, Clock clock) throws IOException {
+        this.clock = clock;
         this.directory = state.resolve("arbitration");
         if (Files.isDirectory(directory)) {
             try (Stream<Path> files = Files.list(directory)) {
@@ -76,7 +79,7 @@ public final class Arbitrator {
         pairs.put(pair.identity(), pair);
         arbiters.put(
                 pair.identity(),
-                new Arbiter(pair.ticket(), SiteMember.nowMs(), new SecureRandom().nextLong()));
+                new Arbiter(pair.ticket(), clock.monotonicMs(), new SecureRandom().nextLong()));
     }
 
     synchronized boolean knows(String fingerprint) {
@@ -105,7 +108,7 @@ public final class Arbitrator {
         if (pair == null || known == null || !pair.has(request.site(), fingerprint)) {
             throw CallFailedException.refused("it is not the arbitrator of this site");
         }
-        long nowMs = SiteMember.nowMs();
+        long nowMs = clock.monotonicMs();
         Arbiter next = known.after(request, nowMs);
         List<Site> sites =
                 pair.sites().stream()

@@ -1,6 +1,7 @@
 package io.aplomb.sites.node;
 
 import io.aplomb.api.platform.SiteStatus.SiteCopy;
+import io.aplomb.base.Clock;
 import io.aplomb.sites.model.Pairing;
 import io.aplomb.sites.model.SiteEvent.Kind;
 import io.aplomb.sites.model.SiteOption;
@@ -29,13 +30,17 @@ final class Coordinator {
     private final SiteMember member;
     private final SiteStore store;
 
-    private long entryFailedAtMs = SiteMember.nowMs() - ENTRY_RETRY_MS;
+    private final Clock clock;
+    private long entryFailedAtMs;
     private String entryProblem = "";
-    private long lagKnownAtMs = SiteMember.nowMs();
+    private long lagKnownAtMs;
 
     Coordinator(SiteMember member, SiteStore store) {
         this.member = member;
         this.store = store;
+        this.clock = member.clock();
+        this.lagKnownAtMs = clock.monotonicMs();
+        this.entryFailedAtMs = lagKnownAtMs - ENTRY_RETRY_MS;
     }
 
     /**
@@ -63,14 +68,13 @@ final class Coordinator {
                         lease,
                         peer.map(Report::state),
                         member.silentMs(),
-                        member.answerSince(SiteMember.nowMs() - stepAgeMs),
+                        member.answerSince(clock.monotonicMs() - stepAgeMs),
                         stepAgeMs,
                         round.isDone()
                                 && (site.step() != Step.STARTING || moveEntryPoint(site, problems)),
                         round.drained(),
                         member.isComplete(site));
-        Pairing next =
-                withAlerts(withPlaces(Decisions.next(site, situation, System.currentTimeMillis())));
+        Pairing next = withAlerts(withPlaces(Decisions.next(site, situation, clock.wallMs())));
         Pairing _ = store.commit(known -> known.equals(site) ? next : known);
         if (!problems.isEmpty()) {
             throw new IOException(String.join("; ", problems));
@@ -79,12 +83,12 @@ final class Coordinator {
 
     private boolean moveEntryPoint(Pairing site, List<String> problems)
             throws InterruptedException {
-        if (SiteMember.nowMs() - entryFailedAtMs >= ENTRY_RETRY_MS) {
+        if (clock.monotonicMs() - entryFailedAtMs >= ENTRY_RETRY_MS) {
             try {
                 new EntryPoint(site, member.secrets()).move();
                 return true;
             } catch (IOException failed) {
-                entryFailedAtMs = SiteMember.nowMs();
+                entryFailedAtMs = clock.monotonicMs();
                 entryProblem = String.valueOf(failed.getMessage());
             }
         }
@@ -95,7 +99,7 @@ final class Coordinator {
     private Pairing withPlaces(Pairing site) {
         return Divergences.current(site)
                 .map(each -> member.items(site).setAsideSince(each.foundAtMs()))
-                .map(places -> Divergences.withPlaces(site, places, System.currentTimeMillis()))
+                .map(places -> Divergences.withPlaces(site, places, clock.wallMs()))
                 .orElse(site);
     }
 
@@ -115,13 +119,13 @@ final class Coordinator {
         List<SiteCopy> copies = member.ownCopies();
         long limitMs = site.configuration().millis(SiteOption.MAX_LAG);
         boolean known = copies.stream().allMatch(each -> each.lagMs() >= 0);
-        lagKnownAtMs = known ? SiteMember.nowMs() : lagKnownAtMs;
+        lagKnownAtMs = known ? clock.monotonicMs() : lagKnownAtMs;
         List<String> late =
                 copies.stream()
                         .filter(
                                 each ->
                                         (each.lagMs() < 0
-                                                        ? SiteMember.nowMs() - lagKnownAtMs
+                                                        ? clock.monotonicMs() - lagKnownAtMs
                                                         : each.lagMs())
                                                 > limitMs)
                         .map(
@@ -138,15 +142,15 @@ final class Coordinator {
                 : next;
     }
 
-    private static Pairing raised(Pairing site, Kind alert, String text) {
+    private Pairing raised(Pairing site, Kind alert, String text) {
         return site.alerts().contains(alert)
                 ? site
-                : site.withAlert(alert, true).withEvent(System.currentTimeMillis(), alert, text);
+                : site.withAlert(alert, true).withEvent(clock.wallMs(), alert, text);
     }
 
-    private static Pairing cleared(Pairing site, Kind alert, Kind end, String text) {
+    private Pairing cleared(Pairing site, Kind alert, Kind end, String text) {
         return site.alerts().contains(alert)
-                ? site.withAlert(alert, false).withEvent(System.currentTimeMillis(), end, text)
+                ? site.withAlert(alert, false).withEvent(clock.wallMs(), end, text)
                 : site;
     }
 }

@@ -2,7 +2,6 @@ package io.aplomb.sites.node;
 
 import io.aplomb.cluster.join.EnrolChannel;
 import io.aplomb.cluster.join.EnrolClient;
-import io.aplomb.cluster.join.EnrolReply;
 import io.aplomb.cluster.join.EnrolRequest;
 import io.aplomb.host.rpc.Call;
 import io.aplomb.host.rpc.CallFailedException;
@@ -28,12 +27,14 @@ public final class ForeignConnection implements AutoCloseable {
     /** Longer than the other site needs for a commit or for a read with a quorum. */
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    private final EnrolClient client;
-    private volatile @Nullable EnrolChannel channel;
+    private final Environment environment;
+    private final String self;
+    private volatile Environment.@Nullable Channel channel;
     private String connected = "";
 
-    ForeignConnection(EnrolClient client) {
-        this.client = client;
+    ForeignConnection(Environment environment, String self) {
+        this.environment = environment;
+        this.self = self;
     }
 
     /** Returns the address at which a machine's daemon listens. */
@@ -48,9 +49,11 @@ public final class ForeignConnection implements AutoCloseable {
      */
     public static <Q, R> R call(EnrolChannel open, Operation<Q, R> operation, Q request)
             throws IOException {
-        EnrolReply reply =
-                open.call(new EnrolRequest.Foreign(Call.of(operation, request)), TIMEOUT);
-        return Json.read(reply.response(), operation.response());
+        return Json.read(send(open, Call.of(operation, request)), operation.response());
+    }
+
+    static String send(EnrolChannel open, Call call) throws IOException {
+        return open.call(new EnrolRequest.Foreign(call), TIMEOUT).response();
     }
 
     /** Sends a request to the connected machine, or else to the first one that answers. */
@@ -64,7 +67,8 @@ public final class ForeignConnection implements AutoCloseable {
                         .toList();
         for (Machine machine : ordered) {
             try {
-                return call(open(machine), operation, request);
+                return Json.read(
+                        open(machine).send(Call.of(operation, request)), operation.response());
             } catch (IOException failed) {
                 close();
                 connected = "";
@@ -83,15 +87,11 @@ public final class ForeignConnection implements AutoCloseable {
         }
     }
 
-    private EnrolChannel open(Machine machine) throws IOException {
-        EnrolChannel known = channel;
+    private Environment.Channel open(Machine machine) throws IOException {
+        Environment.Channel known = channel;
         if (known == null || !connected.equals(machine.name())) {
             close();
-            known =
-                    client.connectForeign(
-                            machine.name(),
-                            socketAddress(machine.address()),
-                            machine.fingerprint());
+            known = environment.connect(self, machine);
             channel = known;
             connected = machine.name();
         }
@@ -100,7 +100,7 @@ public final class ForeignConnection implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        EnrolChannel open = channel;
+        Environment.Channel open = channel;
         channel = null;
         if (open != null) {
             open.close();

@@ -1,7 +1,6 @@
 package io.aplomb.sites.node;
 
 import io.aplomb.cluster.node.ClusterNode;
-import io.aplomb.databases.node.Databases;
 import io.aplomb.databases.node.MemberClient;
 import io.aplomb.host.rpc.Transport;
 import io.aplomb.storage.rsync.MirrorClient;
@@ -16,7 +15,14 @@ import java.nio.file.Path;
  * @param transport the channel to the machines of this cluster
  */
 public record Services(
-        Path state, Transport transport, Databases databases, ConfigurationFiles files) {
+        Path state, Transport transport, LocalServers databases, ConfigurationFiles files) {
+
+    /** The database servers of this machine. */
+    public interface LocalServers {
+
+        /** Kills the server of a replica set if it accepts writes. */
+        void killIfWritable(String set) throws IOException, InterruptedException;
+    }
 
     /** The cluster's configuration files. */
     public interface ConfigurationFiles {

@@ -2,13 +2,12 @@ package io.aplomb.sites.node;
 
 import io.aplomb.api.platform.MirrorStatus;
 import io.aplomb.api.platform.SiteStatus.SiteCopy;
+import io.aplomb.base.Clock;
 import io.aplomb.cluster.controller.ClusterState;
-import io.aplomb.cluster.join.EnrolClient;
 import io.aplomb.cluster.model.SafetySettings;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.NodeView;
 import io.aplomb.cluster.node.SecretStore;
-import io.aplomb.cluster.pki.HostIdentity;
 import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.time.Loop;
 import io.aplomb.sites.model.Arbitration;
@@ -31,7 +30,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
@@ -59,62 +57,71 @@ public final class SiteMember {
     private final Services services;
     private final SiteStore store;
     private final SiteGate gate;
-    private final EnrolClient client;
+    private final Environment environment;
+    private final Clock clock;
     private final String fingerprint;
-    private final long startedAtMs = nowMs();
-    private final LeaseClock clock = new LeaseClock(); // guarded by itself
+    private final long startedAtMs;
+    private final LeaseClock leaseClock = new LeaseClock(); // guarded by itself
     private final TextCopies texts = new TextCopies();
     private final ForeignConnection toPeer;
     private final ForeignConnection toArbitrator;
-    private final Loop exchange = new Loop("site-exchange", this::exchange, this::pauseMs);
-    private final Loop arbitration = new Loop("site-arbitration", this::arbitrate, () -> PAUSE_MS);
-    private final Loop guarding = new Loop("site-guard", this::guard, () -> GUARD_PAUSE_MS);
+    private final Loop exchange;
+    private final Loop arbitration;
+    private final Loop guarding;
     private final Loop coordination;
     private final List<Loop> loops;
     private volatile Pairing seen;
-    private volatile long stepSinceMs = nowMs();
+    private volatile long stepSinceMs;
     private volatile Optional<Timed<Report>> report = Optional.empty();
     private volatile Optional<Timed<Arbiter.Answer>> answer = Optional.empty();
-    private volatile Timed<List<SiteCopy>> copies = new Timed<>(List.of(), nowMs());
+    private volatile Timed<List<SiteCopy>> copies;
 
     /** A value, and a time before it was obtained, on the monotonic clock. */
-    record Timed<T>(T value, long atMs) {
+    record Timed<T>(T value, long atMs, Clock clock) {
 
         long ageMs() {
-            return nowMs() - atMs;
+            return clock.monotonicMs() - atMs;
         }
     }
 
-    SiteMember(ClusterNode node, Services services, Pairing first) throws IOException {
+    SiteMember(ClusterNode node, Services services, Environment environment, Pairing first)
+            throws IOException {
         this.node = node;
         this.services = services;
         this.store = new SiteStore(node);
         this.gate = new SiteGate(node, services.state());
         this.seen = first;
-        this.client = new EnrolClient(node.self(), services.state());
-        this.fingerprint = HostIdentity.of(services.state()).fingerprint();
-        this.toPeer = new ForeignConnection(client);
-        this.toArbitrator = new ForeignConnection(client);
+        this.environment = environment;
+        this.clock = environment.clock();
+        this.fingerprint = environment.fingerprint();
+        this.startedAtMs = nowMs();
+        this.stepSinceMs = startedAtMs;
+        this.copies = new Timed<>(List.of(), startedAtMs, clock);
+        this.toPeer = new ForeignConnection(environment, node.self());
+        this.toArbitrator = new ForeignConnection(environment, node.self());
+        this.exchange = environment.loop("site-exchange", this::exchange, this::pauseMs);
+        this.arbitration = environment.loop("site-arbitration", this::arbitrate, () -> PAUSE_MS);
+        this.guarding = environment.loop("site-guard", this::guard, () -> GUARD_PAUSE_MS);
         this.coordination =
-                new Loop("site-coordinator", new Coordinator(this, store)::run, this::pauseMs);
+                environment.loop(
+                        "site-coordinator", new Coordinator(this, store)::run, this::pauseMs);
         this.loops =
                 List.of(
                         exchange,
                         arbitration,
                         coordination,
                         guarding,
-                        new Loop(
+                        environment.loop(
                                 "site-startup",
                                 new StartupCheck(this, gate, services)::run,
                                 () -> GUARD_PAUSE_MS),
-                        new Loop("site-members", this::askMembers, () -> PAUSE_MS),
-                        new Loop("site-lag", this::measure, () -> PAUSE_MS),
-                        new Loop("site-texts", this::copyTexts, () -> PAUSE_MS));
+                        environment.loop("site-members", this::askMembers, () -> PAUSE_MS),
+                        environment.loop("site-lag", this::measure, () -> PAUSE_MS),
+                        environment.loop("site-texts", this::copyTexts, () -> PAUSE_MS));
     }
 
-    /** Returns the milliseconds of a monotonic clock. */
-    static long nowMs() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    private long nowMs() {
+        return clock.monotonicMs();
     }
 
     void start() {
@@ -194,8 +201,8 @@ public final class SiteMember {
         return new SecretStore(node, services.state());
     }
 
-    EnrolClient client() {
-        return client;
+    Clock clock() {
+        return clock;
     }
 
     Report ownReport(Pairing site, boolean renewed) {
@@ -263,7 +270,11 @@ public final class SiteMember {
     }
 
     private void learn(Ticket ticket) throws IOException, InterruptedException {
-        Pairing _ = store.learn(ticket, lease(store.pairing().ticket()) == LeaseState.VALID);
+        Pairing _ =
+                store.learn(
+                        ticket,
+                        lease(store.pairing().ticket()) == LeaseState.VALID,
+                        clock.wallMs());
     }
 
     private void receive(Report theirs, long atMs) throws IOException, InterruptedException {
@@ -271,7 +282,7 @@ public final class SiteMember {
         boolean advanced =
                 report.filter(known -> known.value().state().equals(theirs.state())).isEmpty();
         if (report.filter(known -> known.atMs() > atMs).isEmpty()) {
-            report = Optional.of(new Timed<>(theirs, atMs));
+            report = Optional.of(new Timed<>(theirs, atMs, clock));
         }
         if (advanced) {
             coordination.wake();
@@ -293,7 +304,7 @@ public final class SiteMember {
 
     /** Sends one request to the other site, on a connection of its own. */
     public <Q, R> R callPeer(Operation<Q, R> operation, Q request) throws IOException {
-        try (ForeignConnection connection = new ForeignConnection(client)) {
+        try (ForeignConnection connection = new ForeignConnection(environment, node.self())) {
             return connection.call(peerMachines(store.pairing()), operation, request);
         }
     }
@@ -315,16 +326,16 @@ public final class SiteMember {
             renewed(site.ticket(), sentAtMs);
         }
         learn(given.ticket());
-        answer = Optional.of(new Timed<>(given, sentAtMs));
+        answer = Optional.of(new Timed<>(given, sentAtMs, clock));
         coordination.wake();
     }
 
     private void renewed(Ticket ticket, long requestedAtMs) {
-        synchronized (clock) {
+        synchronized (leaseClock) {
             ticket.lease()
                     .ifPresent(
                             lease ->
-                                    clock.renewed(
+                                    leaseClock.renewed(
                                             ticket.epoch(),
                                             requestedAtMs + lease.seconds() * 1000));
         }
@@ -335,8 +346,8 @@ public final class SiteMember {
      */
     LeaseState lease(Ticket ticket) {
         LeaseState state;
-        synchronized (clock) {
-            state = clock.state(ticket, nowMs());
+        synchronized (leaseClock) {
+            state = leaseClock.state(ticket, nowMs());
         }
         return state == LeaseState.VALID && !gate.isConfirmedAndLeased()
                 ? LeaseState.UNKNOWN
@@ -344,8 +355,8 @@ public final class SiteMember {
     }
 
     long remainingLeaseMs(long epoch) {
-        synchronized (clock) {
-            return clock.remainingMs(epoch, nowMs());
+        synchronized (leaseClock) {
+            return leaseClock.remainingMs(epoch, nowMs());
         }
     }
 
@@ -365,8 +376,8 @@ public final class SiteMember {
                     && !other.equals(node.self())
                     && remainingLeaseMs(epoch) < halfMs) {
                 long untilMs = nowMs() + remainingLeaseMsOn(other, epoch);
-                synchronized (clock) {
-                    clock.renewed(epoch, untilMs);
+                synchronized (leaseClock) {
+                    leaseClock.renewed(epoch, untilMs);
                 }
             }
         }
@@ -412,7 +423,7 @@ public final class SiteMember {
                     store.commit(
                             known ->
                                     known.ticket().equals(site.ticket())
-                                            ? Decisions.expired(known, System.currentTimeMillis())
+                                            ? Decisions.expired(known, clock.wallMs())
                                             : known);
         }
     }
@@ -425,7 +436,8 @@ public final class SiteMember {
                         isCoordinator() && !site.step().holdsTicket()
                                 ? measureNow(site)
                                 : List.of(),
-                        startMs);
+                        startMs,
+                        clock);
     }
 
     /** Asks the nodes of a standby site for the state of its copies. */

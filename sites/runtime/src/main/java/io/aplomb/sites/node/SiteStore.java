@@ -108,9 +108,9 @@ public record SiteStore(ClusterNode node) {
      *
      * @param running see {@link Decisions#learned}
      */
-    Pairing learn(Ticket ticket, boolean running) throws IOException, InterruptedException {
-        return commit(
-                known -> Decisions.learned(known, ticket, running, System.currentTimeMillis()));
+    Pairing learn(Ticket ticket, boolean running, long nowMs)
+            throws IOException, InterruptedException {
+        return commit(known -> Decisions.learned(known, ticket, running, nowMs));
     }
 
     private static void events(Pairing before, Pairing after, ValueEvents events) {

@@ -9,7 +9,6 @@ import io.aplomb.cluster.join.EnrolReply;
 import io.aplomb.cluster.join.EnrolRequest;
 import io.aplomb.cluster.join.ForeignMachines;
 import io.aplomb.cluster.node.ClusterNode;
-import io.aplomb.cluster.pki.HostIdentity;
 import io.aplomb.host.control.MachineStreams;
 import io.aplomb.host.rpc.Call;
 import io.aplomb.host.rpc.CallFailedException;
@@ -80,6 +79,7 @@ public final class Sites implements ForeignMachines, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Sites.class);
 
     private final Path state;
+    private final Environment environment;
     private final Arbitrator arbitrator;
     private volatile @Nullable Attachment attachment;
     private volatile @Nullable SiteMember member;
@@ -91,8 +91,13 @@ public final class Sites implements ForeignMachines, AutoCloseable {
      * arbitrates.
      */
     public Sites(Path state) throws IOException {
+        this(state, new SystemEnvironment(state));
+    }
+
+    Sites(Path state, Environment environment) throws IOException {
+        this.environment = environment;
         this.state = state;
-        this.arbitrator = new Arbitrator(state);
+        this.arbitrator = new Arbitrator(state, environment.clock());
     }
 
     /** Returns the resource agent that checks the ticket at startup. */
@@ -123,7 +128,7 @@ public final class Sites implements ForeignMachines, AutoCloseable {
             if (site.isEmpty()) {
                 stopMember();
             } else if (running == null) {
-                running = new SiteMember(source.node(), source.services(), site.get());
+                running = new SiteMember(source.node(), source.services(), environment, site.get());
                 member = running;
                 running.start();
             } else {
@@ -201,7 +206,7 @@ public final class Sites implements ForeignMachines, AutoCloseable {
     public void addHandlers(Operations operations) {
         var _ =
                 operations
-                        .on(FINGERPRINT, _ -> HostIdentity.of(state).fingerprint())
+                        .on(FINGERPRINT, _ -> environment.fingerprint())
                         .on(LEASE, epoch -> member().remainingLeaseMs(epoch))
                         .on(
                                 CONFIRMED,
@@ -290,7 +295,7 @@ public final class Sites implements ForeignMachines, AutoCloseable {
      */
     public long handOver(boolean lossless) throws IOException, InterruptedException {
         return new SiteStore(attachment().node())
-                .commit(known -> Requests.handOver(known, lossless, System.currentTimeMillis()))
+                .commit(known -> Requests.handOver(known, lossless, environment.clock().wallMs()))
                 .progress()
                 .attempt();
     }
@@ -326,7 +331,7 @@ public final class Sites implements ForeignMachines, AutoCloseable {
             store.create(
                     Pairing.create(
                             new Link(UUID.randomUUID().toString(), true, local, recovery),
-                            System.currentTimeMillis()));
+                            environment.clock().wallMs()));
         }
         return store.pairing().link();
     }
@@ -344,11 +349,7 @@ public final class Sites implements ForeignMachines, AutoCloseable {
 
     private Socket open(Machine machine, Call request) throws IOException {
         EnrolChannel channel =
-                member().client()
-                        .connectForeign(
-                                machine.name(),
-                                ForeignConnection.socketAddress(machine.address()),
-                                machine.fingerprint());
+                new SystemEnvironment(state).open(attachment().node().self(), machine);
         try {
             if (channel.call(new EnrolRequest.Stream(request), STREAM_TIMEOUT)
                     instanceof EnrolReply.Done) {

@@ -1,5 +1,6 @@
 package io.aplomb.sites.node;
 
+import io.aplomb.base.Clock;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.host.rpc.Operation;
 import io.aplomb.sites.model.Pairing;
@@ -20,12 +21,15 @@ final class StartupCheck {
     private final SiteMember member;
     private final SiteGate gate;
     private final Services services;
-    private long unconfirmedSinceMs = SiteMember.nowMs();
+    private final Clock clock;
+    private long unconfirmedSinceMs;
 
     StartupCheck(SiteMember member, SiteGate gate, Services services) {
         this.member = member;
         this.gate = gate;
         this.services = services;
+        this.clock = member.clock();
+        this.unconfirmedSinceMs = clock.monotonicMs();
     }
 
     /** Performs one round. */
@@ -33,7 +37,7 @@ final class StartupCheck {
         ClusterState state = gate.node().state();
         String self = gate.node().self();
         if (!state.isUp(self) || gate.isConfirmed()) {
-            unconfirmedSinceMs = SiteMember.nowMs();
+            unconfirmedSinceMs = clock.monotonicMs();
             return;
         }
         SiteStore store = new SiteStore(gate.node());
@@ -41,12 +45,12 @@ final class StartupCheck {
         if (isKnown(site) || isConfirmedOnAnotherNode()) {
             gate.confirm(state.sessionId(self));
         } else if (site.ticket().lease().isEmpty()
-                && SiteMember.nowMs() - unconfirmedSinceMs >= CONTACT_LIMIT_MS) {
+                && clock.monotonicMs() - unconfirmedSinceMs >= CONTACT_LIMIT_MS) {
             Pairing _ =
                     store.commit(
                             known ->
                                     known.ticket().equals(site.ticket())
-                                            ? Decisions.restarted(known, System.currentTimeMillis())
+                                            ? Decisions.restarted(known, clock.wallMs())
                                             : known);
         }
     }

@@ -2,6 +2,7 @@ package io.aplomb.sites.node;
 
 import io.aplomb.api.platform.SiteStatus.SiteCopy;
 import io.aplomb.cluster.node.SecretStore;
+import io.aplomb.host.time.SystemClock;
 import io.aplomb.sites.model.Item;
 import io.aplomb.sites.model.Ticket;
 import java.io.IOException;
@@ -38,7 +39,7 @@ final class TextCopies {
 
     /** Copies the texts that have changed at either site. */
     void update(LocalItems items, Report report, Source source) throws InterruptedException {
-        long nowMs = SiteMember.nowMs();
+        long nowMs = SystemClock.nowMs();
         for (Item item : items.texts()) {
             String theirs = report.stamps().get(item.label());
             State known = states.getOrDefault(item, new State("", 0, OptionalLong.empty(), ""));
@@ -126,7 +127,7 @@ final class TextCopies {
         State known = states.getOrDefault(item, new State("", 0, OptionalLong.empty(), ""));
         long lagMs =
                 known.equalAtMs().isPresent()
-                        ? SiteMember.nowMs() - known.equalAtMs().getAsLong()
+                        ? SystemClock.nowMs() - known.equalAtMs().getAsLong()
                         : -1;
         return new SiteCopy(item.kind().label(), item.name(), lagMs, known.problem());
     }

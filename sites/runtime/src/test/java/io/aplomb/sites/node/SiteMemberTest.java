@@ -1,0 +1,179 @@
+package io.aplomb.sites.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.aplomb.sites.model.SiteEvent;
+import io.aplomb.sites.model.Step;
+import io.aplomb.sites.node.SimulatedPair.PlantedFault;
+import io.aplomb.sites.ticket.Requests;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Runs the members of two sites in a {@link SimulatedPair}, which fails if both sites write or a
+ * write is lost. The property {@code aplomb.seeds} sets the number of random schedules.
+ */
+class SiteMemberTest {
+    private static final int SEEDS = Integer.getInteger("aplomb.seeds", 3);
+    private static final int FAULTS_PER_SEED = 12;
+    private static final long LEASE_MS = SimulatedPair.LEASE.seconds() * 1000;
+
+    @TempDir Path directory;
+
+    @Test
+    void switchover_whenACoordinatorDiesOnTheWay_losesNothing() throws Exception {
+        SimulatedPair pair = new SimulatedPair(directory, 0, true, PlantedFault.NONE);
+        switchOver(pair, pair.main);
+        pair.logPausedUntilMs = pair.nowMs() + 4_000;
+        pair.recovery.machines.getFirst().daemon().sites.handOver(true);
+        pair.runUntil(() -> pair.recovery.database.set().isPassive());
+        pair.main.machines.getFirst().powerOff(60_000);
+        pair.runUntil(() -> pair.serves(pair.main));
+        assertThat(pair.main.pairing().ticket().lossless()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "REPLICA_OVERSTATES_ITS_POSITION, the database has lost writes",
+        "LAST_RUN_COPIES_NOTHING, the directory has lost writes"
+    })
+    void switchover_withAPlantedFault_isFoundToLoseWrites(PlantedFault fault, String violation)
+            throws Exception {
+        SimulatedPair pair = new SimulatedPair(directory, 0, false, fault);
+        assertThatThrownBy(() -> switchOver(pair, pair.main)).hasMessageContaining(violation);
+    }
+
+    /** The database receives nothing for a while, so that the move has to wait for it. */
+    private static void switchOver(SimulatedPair pair, SimulatedSite from) throws Exception {
+        pair.logPausedUntilMs = pair.nowMs() + 12_000;
+        from.machines.getLast().daemon().sites.handOver(true);
+        pair.runUntil(() -> pair.serves(pair.other(from)));
+        assertThat(from.pairing().ticket().lossless()).isTrue();
+    }
+
+    @Test
+    void lease_thatEitherTheArbitratorOrTheOtherSiteRenews_staysValid() throws Exception {
+        SimulatedPair pair = new SimulatedPair(directory, 0, true, PlantedFault.NONE);
+        for (String link : List.of(pair.main.name, SimulatedPair.WAN)) {
+            pair.cuts.clear();
+            pair.cuts.add(link);
+            pair.runFor(2 * LEASE_MS);
+        }
+        assertThat(pair.main.database.set().epoch()).isOne();
+        assertThat(pair.main.pairing().history())
+                .extracting(SiteEvent::kind)
+                .doesNotContain(SiteEvent.Kind.SUSPENDED);
+    }
+
+    @Test
+    void lease_thatExpiresWhileTheStoreIsUnavailable_stopsTheWrites() throws Exception {
+        SimulatedPair pair = new SimulatedPair(directory, 0, true, PlantedFault.NONE);
+        pair.runFor(LEASE_MS);
+        pair.main.storeFails = true;
+        pair.runFor(LEASE_MS - 2_000);
+        assertThat(SimulatedPair.isWriting(pair.main)).isTrue();
+        pair.runFor(2_000 + SimulatedPair.TICK_MS);
+        assertThat(SimulatedPair.isWriting(pair.main)).isFalse();
+        pair.runUntil(() -> pair.recovery.step() == Step.ACTIVE);
+        assertThat(pair.main.step()).as("nothing has been committed").isEqualTo(Step.ACTIVE);
+        pair.main.storeFails = false;
+        pair.runUntil(() -> pair.serves(pair.recovery));
+    }
+
+    @Test
+    void lease_thatIsNotEnforced_isFoundToGiveTwoWriters() throws Exception {
+        SimulatedPair pair =
+                new SimulatedPair(directory, 0, true, PlantedFault.SERVER_SURVIVES_THE_KILL);
+        pair.main.storeFails = true;
+        assertThatThrownBy(() -> pair.runUntil(() -> pair.recovery.step() == Step.ACTIVE))
+                .hasMessageContaining("both sites write to the database");
+    }
+
+    @Test
+    void site_thatBootsAfterAForcedTakeoverWithoutContact_writesNothing() throws Exception {
+        SimulatedPair pair = new SimulatedPair(directory, 0, false, PlantedFault.NONE);
+        pair.main.machines.forEach(each -> each.powerOff(6_000));
+        pair.cuts.add(SimulatedPair.WAN);
+        force(pair, pair.recovery.machines.getFirst());
+        pair.runUntil(() -> pair.main.step() == Step.SUSPENDED);
+        assertThat(pair.recovery.step()).isEqualTo(Step.ACTIVE);
+        pair.cuts.clear();
+        pair.runUntil(() -> pair.serves(pair.recovery));
+    }
+
+    private static void force(SimulatedPair pair, SimulatedMachine machine)
+            throws IOException, InterruptedException {
+        new SiteStore(machine.daemon())
+                .commit(known -> Requests.force(known, known.ticket().epoch(), pair.wallMs()));
+    }
+
+    @Test
+    void randomFaults_neverGiveTwoWritersOrLoseAWrite_andTheSitesComeToRest() throws Exception {
+        long moves = 0;
+        for (int seed = 0; seed < SEEDS; seed++) {
+            boolean arbitrated = seed % 3 < 2;
+            SimulatedPair pair =
+                    new SimulatedPair(
+                            directory.resolve("seed" + seed), seed, arbitrated, PlantedFault.NONE);
+            pair.unreliable = true;
+            Set<SimulatedMachine> restarted = new HashSet<>();
+            for (int fault = 0; fault < FAULTS_PER_SEED; fault++) {
+                try {
+                    disturb(pair, restarted);
+                } catch (IOException refused) {
+                    pair.requireNoDefect(refused);
+                }
+                pair.runFor(pair.random.nextLong(pair.random.nextInt(4) == 0 ? 50_000 : 6_000));
+            }
+            repair(pair);
+            pair.unreliable = false;
+            pair.runUntil(pair::isAtRest);
+            moves += pair.main.pairing().ticket().epoch() - 1;
+        }
+        assertThat(moves).as("the schedules move the ticket").isGreaterThanOrEqualTo(SEEDS);
+    }
+
+    private static void disturb(SimulatedPair pair, Set<SimulatedMachine> restarted)
+            throws IOException, InterruptedException {
+        Random random = pair.random;
+        SimulatedSite holder = pair.main.step().holdsTicket() ? pair.main : pair.recovery;
+        SimulatedSite site = random.nextInt(3) > 0 ? holder : pair.other(holder);
+        SimulatedMachine machine = site.machines.get(random.nextInt(site.machines.size()));
+        switch (random.nextInt(14)) {
+            case 0 -> pair.cuts.add(random.nextBoolean() ? SimulatedPair.WAN : site.name);
+            case 1 -> pair.cuts.addAll(List.of(SimulatedPair.WAN, site.name));
+            case 2 -> site.storeFails = true;
+            case 3 -> machine.powerOff(random.nextLong(20_000));
+            case 4 -> {
+                // Each start has the time for a first renewal, and the margin covers only one.
+                if (restarted.add(machine)) {
+                    machine.killDaemon(random.nextLong(SimulatedPair.MAX_ABSENCE_MS));
+                }
+            }
+            case 5 -> {
+                long forMs = 6_000 + random.nextLong(40_000);
+                site.machines.forEach(each -> each.powerOff(forMs));
+                if (site.pairing().configuration().arbitration().isEmpty()) {
+                    force(pair, pair.other(site).machines.getLast());
+                }
+            }
+            case 6, 7, 8, 9 -> machine.daemon().sites.handOver(random.nextInt(4) > 0);
+            default -> repair(pair);
+        }
+    }
+
+    private static void repair(SimulatedPair pair) {
+        pair.cuts.clear();
+        pair.main.storeFails = false;
+        pair.recovery.storeFails = false;
+    }
+}
