@@ -25,7 +25,7 @@ record BackupService(Backups backups, Databases databases, Path configuration)
         return programs.with(
                 "backup",
                 new BackupTool(
-                        backups, programs.find("pcs"), DatabaseService.tool(programs, daemon)));
+                        backups, programs.find("pcs"), DatabaseService.tool(programs, daemon)::restore));
     }
 
     @Override

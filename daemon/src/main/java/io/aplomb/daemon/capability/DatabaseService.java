@@ -4,7 +4,7 @@ import io.aplomb.cluster.agent.ResourceAgent;
 import io.aplomb.cluster.cli.command.ClusterPrograms;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.databases.cli.DatabaseTool;
-import io.aplomb.databases.cli.SetStatus;
+import io.aplomb.databases.admin.SetStatus;
 import io.aplomb.databases.node.Databases;
 import io.aplomb.databases.node.MemberClient;
 import io.aplomb.host.rpc.Operations;

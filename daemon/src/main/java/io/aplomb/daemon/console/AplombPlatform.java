@@ -192,7 +192,7 @@ public final class AplombPlatform implements Platform {
         if (node.isPresent() && nodes().noneMatch(node.get()::equals)) {
             return new ActionOutcome(false, "there is no node '%s'".formatted(node.get()));
         }
-        return cluster.execute(ClusterActions.arguments(action), author);
+        return cluster.execute(action, author);
     }
 
     private Stream<String> nodes() throws IOException {

@@ -4,6 +4,10 @@ import io.aplomb.api.platform.Action;
 import io.aplomb.api.platform.Action.NodeVerb;
 import io.aplomb.api.platform.Action.ResourceVerb;
 import io.aplomb.api.platform.ActionOutcome;
+import io.aplomb.cluster.cli.AdminCalls;
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.databases.admin.DatabaseAdmin;
+import io.aplomb.databases.failover.Change;
 import io.aplomb.host.control.BufferingCaller;
 import io.aplomb.host.rpc.AdminClient.NotListeningException;
 import java.io.IOException;
@@ -48,11 +52,10 @@ final class ClusterActions {
                     case ENABLE -> List.of("resource", "enable");
                     case DISABLE -> List.of("resource", "disable");
                     case RESTART -> List.of("resource", "restart");
-                    case SWITCHOVER -> List.of("db", "switchover");
+                    case SWITCHOVER -> throw new IllegalArgumentException("pcs has no switchover");
                 };
         List<String> all = with(arguments, action.resource());
-        return (verb == ResourceVerb.MOVE || verb == ResourceVerb.SWITCHOVER)
-                        && action.toNode().isPresent()
+        return verb == ResourceVerb.MOVE && action.toNode().isPresent()
                 ? with(all, action.toNode().get())
                 : all;
     }
@@ -61,6 +64,31 @@ final class ClusterActions {
         List<String> all = new ArrayList<>(arguments);
         all.add(more);
         return all;
+    }
+
+    /** Carries out a resource action. */
+    ActionOutcome execute(Action.OfResource action, String author) throws IOException {
+        if (action.verb() != ResourceVerb.SWITCHOVER) {
+            return execute(arguments(action), author);
+        }
+        DatabaseAdmin databases =
+                AdminCalls.client(
+                        DatabaseAdmin.class,
+                        DatabaseAdmin.PROGRAM,
+                        call -> daemon.pcs(call, author).output());
+        String target = action.toNode().orElse("");
+        try {
+            databases.switchOver(
+                    action.resource(),
+                    new Change.Switchover(target, DatabaseAdmin.DRAIN.toMillis(), false));
+            return new ActionOutcome(
+                    true, "%s is the primary of %s".formatted(target, action.resource()));
+        } catch (CommandFailure refused) {
+            return new ActionOutcome(false, refused.reason());
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new IOException("the switchover was interrupted", interrupted);
+        }
     }
 
     /** Runs the pcs command. */

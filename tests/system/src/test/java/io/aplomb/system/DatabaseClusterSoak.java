@@ -3,7 +3,7 @@ package io.aplomb.system;
 import static io.aplomb.system.database.CommonScenarios.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.databases.cli.SetStatus;
+import io.aplomb.databases.admin.SetStatus;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.LabProcess;
 import io.aplomb.lab.machine.Signal;

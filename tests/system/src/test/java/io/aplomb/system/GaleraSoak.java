@@ -3,7 +3,7 @@ package io.aplomb.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.aplomb.databases.cli.SetStatus;
+import io.aplomb.databases.admin.SetStatus;
 import io.aplomb.databases.model.Engine;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.system.cluster.AdminSocket.Result;

@@ -4,7 +4,7 @@ import static io.aplomb.system.database.CommonScenarios.member;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.aplomb.databases.cli.SetStatus;
+import io.aplomb.databases.admin.SetStatus;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.system.database.CommonScenarios;
 import io.aplomb.system.database.DatabaseLab;

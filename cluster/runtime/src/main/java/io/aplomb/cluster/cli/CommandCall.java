@@ -1,8 +1,12 @@
 package io.aplomb.cluster.cli;
 
+import io.aplomb.api.admin.Outcome;
+import io.aplomb.base.Setting;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.host.control.PlatformJson;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * One run of a subcommand of {@link Subcommands}: its arguments, its output and its cluster. A
@@ -37,6 +41,46 @@ public interface CommandCall extends Progress {
         return arguments()
                 .value(option)
                 .orElseThrow(() -> CommandFailure.because(option + " is required"));
+    }
+
+    /** Returns the values of those settings that are given as options, by label. */
+    default Map<String, String> settings(Setting[] settings) {
+        Map<String, String> values = new LinkedHashMap<>();
+        for (Setting each : settings) {
+            arguments()
+                    .value("--" + each.label())
+                    .ifPresent(value -> values.put(each.label(), value));
+        }
+        return values;
+    }
+
+    /** Returns the operands from an index on, which have the form {@code OPTION=VALUE}. */
+    default Map<String, String> assignments(int from) throws CommandFailure {
+        Map<String, String> values = new LinkedHashMap<>();
+        for (String each : arguments().operands().stream().skip(from).toList()) {
+            String[] parts = each.split("=", 2);
+            if (parts.length < 2) {
+                throw CommandFailure.because(
+                        "'%s' is not of the form OPTION=VALUE".formatted(each));
+            }
+            values.put(parts[0], parts[1]);
+        }
+        return values;
+    }
+
+    /** Returns the values of an option, which are separated by commas; none if it is absent. */
+    default List<String> list(String option) {
+        return arguments()
+                .value(option)
+                .map(text -> List.of(text.split(",", -1)))
+                .orElse(List.of());
+    }
+
+    /** Fails on a conflict, and reports a request that had nothing to do. */
+    default void accept(Outcome outcome) throws CommandFailure {
+        if (AdminCalls.withoutConflict(outcome).kind() == Outcome.Kind.UNCHANGED) {
+            progress("nothing was changed, because it exists as requested");
+        }
     }
 
     /** Prints a line on standard error, which leaves standard output to the result. */

@@ -53,6 +53,13 @@ public final class CommandFailure extends Exception {
         return lines;
     }
 
+    /** Returns the lines as one text, for use within another message. */
+    public String reason() {
+        return lines.isEmpty()
+                ? "the command has failed"
+                : String.join("\n", lines).replaceAll("(?m)^Error: ", "");
+    }
+
     /** Returns the exit code. */
     public int code() {
         return code;

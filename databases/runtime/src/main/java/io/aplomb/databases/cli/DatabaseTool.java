@@ -1,13 +1,20 @@
 package io.aplomb.databases.cli;
 
+import io.aplomb.api.admin.ReplicaSetSpec;
+import io.aplomb.cluster.cli.AdminCalls;
+import io.aplomb.cluster.cli.Arguments;
+import io.aplomb.cluster.cli.CommandCall;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.ResourceSetup;
 import io.aplomb.cluster.cli.Subcommands;
 import io.aplomb.cluster.cli.Tool;
 import io.aplomb.cluster.cli.ToolCall;
+import io.aplomb.databases.admin.DatabaseAdmin;
 import io.aplomb.databases.model.Option;
 import io.aplomb.databases.node.MemberClient;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 
 /** The command {@code aplomb db}. Thread-safe. */
 public final class DatabaseTool implements Tool {
@@ -16,11 +23,11 @@ public final class DatabaseTool implements Tool {
                     .add(
                             "setup NAME --engine ENGINE --nodes A,B... [--primary A] [--overwrite B:DIRECTORY,...] [--replace] [OPTION...]",
                             "turn installed servers into a replicated set",
-                            call -> new SetupCommand(call).setup())
+                            SetupCommands::setup)
                     .add(
                             "adopt NAME --engine ENGINE --nodes A,B... [--primary A] [--replace] [OPTION...]",
                             "take over servers that already replicate",
-                            call -> new SetupCommand(call).adopt())
+                            SetupCommands::adopt)
                     .add("status [NAME]", "show roles, positions and lag", StatusCommands::status)
                     .add(
                             "explain NAME",
@@ -41,11 +48,11 @@ public final class DatabaseTool implements Tool {
                     .add(
                             "create NAME DATABASE --password-secret SECRET",
                             "add a database, and a user of that name that owns it",
-                            CreateCommand::run)
+                            SetupCommands::create)
                     .add(
                             "add NAME NODE [--overwrite NODE:DIRECTORY]",
                             "add a replica",
-                            AddCommand::run)
+                            SetupCommands::add)
                     .add("rejoin NAME NODE", "attach a replica now", MemberCommands::rejoin)
                     .add(
                             "clone NAME NODE [--overwrite NODE:DIRECTORY]",
@@ -95,9 +102,25 @@ public final class DatabaseTool implements Tool {
 
     @Override
     public int run(ToolCall call) throws CommandFailure, InterruptedException {
-        return COMMANDS.run(
-                call,
-                arguments ->
-                        new DatabaseCall(new ResourceSetup(call, pcs), arguments, peers, state));
+        if (AdminCalls.isCall(call)) {
+            return AdminCalls.serve(
+                    call, DatabaseAdmin.class, context(call, Arguments.NONE).admin());
+        }
+        return COMMANDS.run(call, arguments -> context(call, arguments));
+    }
+
+    /**
+     * Sets up a set on restored data for another command, and prints its status in that command's
+     * format.
+     */
+    public void restore(CommandCall command, ReplicaSetSpec spec)
+            throws CommandFailure, IOException, InterruptedException {
+        DatabaseCall call = context(command.tool(), command.arguments());
+        call.accept(call.admin().replace(spec, List.of()));
+        call.finish(call.store(spec.name()));
+    }
+
+    private DatabaseCall context(ToolCall call, Arguments arguments) {
+        return new DatabaseCall(new ResourceSetup(call, pcs), arguments, peers, state);
     }
 }

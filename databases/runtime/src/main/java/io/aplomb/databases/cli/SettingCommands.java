@@ -5,17 +5,11 @@ import io.aplomb.base.Suggestions;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.databases.failover.Change;
 import io.aplomb.databases.model.Member;
-import io.aplomb.databases.model.Option;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.node.SetStore;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 
 /** The subcommands that change settings: pause, resume and set. */
 final class SettingCommands {
@@ -44,41 +38,12 @@ final class SettingCommands {
             throws CommandFailure, RefusedException, IOException, InterruptedException {
         List<String> operands = call.arguments().operands();
         SetStore store = call.store(operands.getFirst());
-        List<Change> changes = new ArrayList<>();
         if (operands.get(1).contains("=")) {
-            for (String pair : operands.subList(1, operands.size())) {
-                changes.add(option(pair));
-            }
+            call.admin().configure(operands.getFirst(), call.assignments(1));
         } else {
-            changes.add(tags(store.set(), operands.get(1), operands.subList(2, operands.size())));
-        }
-        for (Change change : changes) {
-            boolean _ = store.commit(change);
+            store.commit(tags(store.set(), operands.get(1), operands.subList(2, operands.size())));
         }
         return call.finish(store);
-    }
-
-    private static Change option(String pair) throws CommandFailure {
-        String[] parts = split(pair);
-        Map<String, Option> known = new TreeMap<>();
-        Arrays.stream(Option.values())
-                .filter(Option::isChangeable)
-                .forEach(each -> known.put(each.label(), each));
-        Option option = known.get(parts[0]);
-        if (option == null) {
-            throw CommandFailure.because(
-                    "'%s' is not an option that can be changed".formatted(parts[0]),
-                    "  " + Suggestions.advice(parts[0], known.keySet()));
-        }
-        return new Change.SetOption(option, valid(option, parts[1]));
-    }
-
-    static String valid(Option option, String value) throws CommandFailure {
-        Optional<String> problem = option.problem(value);
-        if (problem.isPresent()) {
-            throw CommandFailure.because(problem.get());
-        }
-        return value;
     }
 
     private static Change tags(ReplicaSet set, String node, List<String> pairs)

@@ -2,6 +2,7 @@ package io.aplomb.databases.cli;
 
 import io.aplomb.base.TextTable;
 import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.databases.admin.SetStatus;
 import io.aplomb.databases.failover.Explanation;
 import io.aplomb.databases.model.HistoryEntry;
 import io.aplomb.databases.model.ReplicaSet;
@@ -23,7 +24,7 @@ final class StatusCommands {
             return call.finish(call.store(named.getFirst()));
         }
         List<SetStatus> all = new ArrayList<>();
-        for (String name : call.names()) {
+        for (String name : call.admin().names()) {
             all.add(SetStatus.collect(new SetStore(call.node(), name), call.peers()));
         }
         String text = all.stream().map(SetStatus::text).collect(Collectors.joining("\n"));

@@ -1,5 +1,6 @@
 package io.aplomb.databases.node;
 
+import io.aplomb.api.admin.ReplicaSetSpec;
 import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.databases.model.Engine;
@@ -14,17 +15,12 @@ import io.aplomb.databases.server.Environment;
 import io.aplomb.host.backup.BackupEngine;
 import io.aplomb.host.backup.DatabaseCatalog;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 
 /** The {@link DatabaseCatalog} of a running node. Thread-safe. */
 record SetCatalog(ClusterNode node, AgentPaths paths, Predicate<String> started)
         implements DatabaseCatalog {
-    private static final String ENGINE = "--engine=";
-    private static final String NODES = "--nodes=";
 
     @Override
     public List<Description> sets() {
@@ -36,13 +32,13 @@ record SetCatalog(ClusterNode node, AgentPaths paths, Predicate<String> started)
     private static Description describe(ReplicaSet set) {
         List<String> nodes = set.members().stream().map(Member::node).toList();
         List<String> definition =
-                new ArrayList<>(
-                        List.of(
-                                ENGINE + set.settings().engine().label(),
-                                NODES + String.join(",", nodes)));
-        set.settings()
-                .options()
-                .forEach((name, value) -> definition.add("--%s=%s".formatted(name, value)));
+                new ReplicaSetSpec(
+                                set.name(),
+                                set.settings().engine().label(),
+                                nodes,
+                                set.primary(),
+                                set.settings().options())
+                        .definition();
         return new Description(
                 set.name(),
                 nodes,
@@ -74,19 +70,15 @@ record SetCatalog(ClusterNode node, AgentPaths paths, Predicate<String> started)
     }
 
     private ReplicaSet planned(String name, List<String> definition) throws IOException {
-        Map<String, String> options = new HashMap<>();
-        for (String each : definition) {
-            options.put(
-                    each.substring("--".length(), each.indexOf('=')),
-                    each.substring(each.indexOf('=') + 1));
-        }
+        ReplicaSetSpec spec = ReplicaSetSpec.of(name, definition);
         Engine engine =
-                Engine.of(options.getOrDefault("engine", ""))
+                Engine.of(spec.engine())
                         .orElseThrow(
                                 () ->
                                         new IOException(
                                                 "there is no replica set '%s'".formatted(name)));
-        return ReplicaSet.create(new Settings(name, engine, options), node.self(), List.of());
+        return ReplicaSet.create(
+                new Settings(name, engine, spec.options()), node.self(), List.of());
     }
 
     @Override

@@ -1,27 +1,313 @@
 package io.aplomb.platform.compile;
 
+import io.aplomb.api.admin.ReplicaSetSpec;
+import io.aplomb.databases.model.Option;
+import io.aplomb.sites.model.Item;
+import io.aplomb.sites.model.ItemSpec;
+import io.aplomb.storage.backup.DestinationSpec;
+import io.aplomb.storage.backup.JobOption;
+import io.aplomb.storage.backup.JobSpec;
+import io.aplomb.storage.volume.VolumeSpec;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 
 /**
- * A change that commands make, and that the journal records because it cannot be read back.
- *
- * @param key its name in the journal
- * @param value its entry there once it is done. If the file leads to another, it is done again
- * @param commands each begins with the name of a command of {@code aplomb}
- * @param repeated a part of the message with which a command refuses what it has done before; empty
- *     if the commands can be repeated
- * @param fixed whether the value cannot change once it is done
+ * A change that the journal records, because it cannot be read back or has several parts. Each can
+ * be repeated. Immutable.
  */
-public record Operation(
-        String key,
-        String value,
-        String description,
-        List<List<String>> commands,
-        String repeated,
-        boolean fixed) {
-    /** Returns an operation that can be repeated, and whose value is its command. */
-    static Operation repeatable(String key, String description, List<String> command) {
-        return new Operation(
-                key, String.join(" ", command), description, List.of(command), "", false);
+public sealed interface Operation {
+    /** Returns its name in the journal. An operation replaces an earlier one with the same key. */
+    String key();
+
+    /** Returns the change in words, in the imperative. */
+    String description();
+
+    /** Returns whether an earlier operation with its key has had the same effect. */
+    default boolean repeats(Operation earlier) {
+        return equals(earlier);
+    }
+
+    /** Returns whether it can be undone without a loss of data. */
+    default boolean isReversible() {
+        return false;
+    }
+
+    /**
+     * Creates the replica set.
+     *
+     * @param copy whether it is the recovery site's copy
+     */
+    record CreateSet(ReplicaSetSpec spec, boolean copy) implements Operation {
+        /** The key of this operation. */
+        public static final String KEY = "database";
+
+        @Override
+        public String key() {
+            return KEY;
+        }
+
+        @Override
+        public String description() {
+            return "%s the database on %s"
+                    .formatted(copy ? "copy" : "set up", String.join(", ", spec.nodes()));
+        }
+
+        @Override
+        public boolean repeats(Operation earlier) {
+            return earlier instanceof CreateSet it
+                    && it.spec.engine().equals(spec.engine())
+                    && it.spec.options().equals(spec.options());
+        }
+
+        /**
+         * Returns the item that the recovery site adds. The other options come from the main site.
+         */
+        public ItemSpec item() {
+            Map<String, String> own = new HashMap<>(spec.options());
+            own.keySet().retainAll(Set.of(Option.DATA_DIRECTORY.label()));
+            return new ItemSpec(new Item(Item.Kind.DATABASE, spec.name()), "", spec.nodes(), own);
+        }
+    }
+
+    /** Adds a replica to the set. */
+    record AddReplica(String node) implements Operation {
+        @Override
+        public String key() {
+            return "replica:" + node;
+        }
+
+        @Override
+        public String description() {
+            return "add a replica on " + node;
+        }
+    }
+
+    /** Creates an application's own database in the set. */
+    record CreateDatabase(String name, String secret) implements Operation {
+        @Override
+        public String key() {
+            return "database:" + name;
+        }
+
+        @Override
+        public String description() {
+            return "create the database %s and its owner".formatted(name);
+        }
+    }
+
+    /** Sets options of the set. */
+    record ConfigureSet(Map<String, String> options) implements Operation {
+        /** The key of this operation. */
+        public static final String KEY = "database-options";
+
+        @Override
+        public String key() {
+            return KEY;
+        }
+
+        @Override
+        public String description() {
+            return "set the options of the database";
+        }
+    }
+
+    /** Creates the volume and its mounts. */
+    record CreateVolume(VolumeSpec spec) implements Operation {
+        /** The key of this operation. */
+        public static final String KEY = "volume";
+
+        @Override
+        public String key() {
+            return KEY;
+        }
+
+        @Override
+        public String description() {
+            return "create the shared files on " + String.join(", ", spec.nodes());
+        }
+
+        @Override
+        public boolean repeats(Operation earlier) {
+            return earlier instanceof CreateVolume it
+                    && it.spec.nodes().equals(spec.nodes())
+                    && it.spec.disk().equals(spec.disk())
+                    && it.mount().directory().equals(mount().directory());
+        }
+
+        /** Returns where the volume is first mounted. */
+        public VolumeSpec.Mount mount() {
+            return spec.mount().orElseThrow();
+        }
+    }
+
+    /**
+     * Creates a directory if necessary, gives it to an account, and closes it to all others.
+     *
+     * @param key names the use of the directory
+     * @param owners the first of these accounts that exists
+     */
+    record OwnDirectory(String key, String machine, String path, List<String> owners)
+            implements Operation {
+        @Override
+        public String description() {
+            return "give %s:%s to the account %s".formatted(machine, path, owner());
+        }
+
+        /** Returns the preferred owner. */
+        public String owner() {
+            return owners.getFirst();
+        }
+
+        @Override
+        public boolean repeats(Operation earlier) {
+            return earlier instanceof OwnDirectory it
+                    && it.path.equals(path)
+                    && it.owners.equals(owners);
+        }
+    }
+
+    /** Creates the first of the shared files, which is empty. */
+    record CreateFile(String machine, String path) implements Operation {
+        @Override
+        public String key() {
+            return "files-first";
+        }
+
+        @Override
+        public String description() {
+            return "create the empty file %s:%s".formatted(machine, path);
+        }
+
+        @Override
+        public boolean repeats(Operation earlier) {
+            return earlier instanceof CreateFile it && it.path.equals(path);
+        }
+    }
+
+    /** Creates the destination of the backups. */
+    record CreateDestination(DestinationSpec spec) implements Operation {
+        @Override
+        public String key() {
+            return "backup-destination:" + spec.name();
+        }
+
+        @Override
+        public String description() {
+            return "create the backup destination " + spec.access().location();
+        }
+    }
+
+    /**
+     * Creates a backup job, and makes its first backup.
+     *
+     * @param spec the job without the options of its schedule, which may change later
+     */
+    record CreateJob(JobSpec spec, ScheduleJob schedule) implements Operation {
+        @Override
+        public String key() {
+            return "backup-job:" + spec.name();
+        }
+
+        @Override
+        public String description() {
+            return "make the first backup of the " + spec.name();
+        }
+
+        @Override
+        public boolean repeats(Operation earlier) {
+            return earlier instanceof CreateJob it && it.spec.equals(spec);
+        }
+
+        @Override
+        public boolean isReversible() {
+            return true;
+        }
+
+        /** Returns the job with all its options. */
+        public JobSpec scheduled() {
+            return spec.with(schedule.options());
+        }
+    }
+
+    /** Sets the interval of a job, and the number of backups that it keeps. */
+    record ScheduleJob(String job, String every, int keep) implements Operation {
+        @Override
+        public String key() {
+            return "backup-schedule:" + job;
+        }
+
+        @Override
+        public String description() {
+            return "back up the %s every %s".formatted(job, every);
+        }
+
+        /** Returns these settings as options of the job. */
+        public Map<String, String> options() {
+            return new TreeMap<>(
+                    Map.of(
+                            JobOption.EVERY.label(),
+                            every,
+                            JobOption.KEEP.label(),
+                            Integer.toString(keep)));
+        }
+    }
+
+    /**
+     * Makes an item follow the ticket. A resource is also enabled.
+     *
+     * @param end this site's copy of a directory; otherwise empty
+     */
+    record Share(Item item, String end) implements Operation {
+        @Override
+        public String key() {
+            return "site-%s:%s".formatted(item.kind().label(), item.name());
+        }
+
+        @Override
+        public String description() {
+            return item.kind() == Item.Kind.RESOURCE
+                    ? "run %s only while this site is active".formatted(item.name())
+                    : "share the %s '%s' with the other site"
+                            .formatted(item.kind().label(), item.name());
+        }
+
+        @Override
+        public boolean repeats(Operation earlier) {
+            return earlier instanceof Share it && it.item.equals(item);
+        }
+
+        @Override
+        public boolean isReversible() {
+            return item.kind() == Item.Kind.RESOURCE;
+        }
+    }
+
+    /** Orders a mirror after the mounts of the volume. */
+    record OrderMirror(String mirror) implements Operation {
+        @Override
+        public String key() {
+            return "site-order";
+        }
+
+        @Override
+        public String description() {
+            return "copy the files only while they are mounted";
+        }
+    }
+
+    /** Sets options of the site. */
+    record ConfigureSite(Map<String, String> options) implements Operation {
+        @Override
+        public String key() {
+            return "site-options";
+        }
+
+        @Override
+        public String description() {
+            return "set the options of the site";
+        }
     }
 }

@@ -27,13 +27,10 @@ record DataSteps(Draft draft) {
     /** Adds the steps that the applications depend on. */
     void create() {
         Operations operations = new Operations(platform());
-        operations
-                .database()
-                .ifPresent(setup -> database(setup, platform().database().orElseThrow()));
+        platform().database().ifPresent(this::database);
         if (Health.isActive(draft.observed.snapshot())) {
             operations
-                    .databaseOptions(
-                            !draft.observed.entry(Operations.DATABASE + "-options").isEmpty())
+                    .databaseOptions(draft.observed.entry(Operation.ConfigureSet.KEY).isPresent())
                     .ifPresent(this::performInSet);
             operations.otherDatabases().forEach(this::performInSet);
         }
@@ -41,7 +38,7 @@ record DataSteps(Draft draft) {
                 .database()
                 .flatMap(_ -> platform().database())
                 .ifPresent(this::confirmOtherDatabases);
-        operations.volume().ifPresent(this::volume);
+        platform().files().filter(SharedFiles::isVolume).ifPresent(_ -> volume());
         platform().files().ifPresent(this::directories);
         platform().backups().flatMap(_ -> platform().files()).ifPresent(this::firstFile);
     }
@@ -74,32 +71,35 @@ record DataSteps(Draft draft) {
     /** The standby site gets the directories with its copy of the files, which is read-only. */
     private void directories(SharedFiles files) {
         String key = "files-owner";
-        String before = draft.observed.entry(key);
+        Optional<Journal.Entry> before = draft.observed.entry(key);
         String root = Account.ROOT.name();
         boolean active = Health.isActive(draft.observed.snapshot());
-        if (!active && !before.isEmpty()) {
+        if (!active && before.filter(Journal.Entry::done).isPresent()) {
             return;
         }
-        if (!before.isEmpty()
-                && before.endsWith(" " + root) != files.owner().orElse(root).equals(root)) {
+        if (before.map(Journal.Entry::operation).orElse(null)
+                        instanceof Operation.OwnDirectory earlier
+                && earlier.owner().equals(root) != files.owner().orElse(root).equals(root)) {
             draft.confirmations.add(
                     new Plan.Confirmation(
                             "files:owner",
                             "the applications get other directories in %s, to which you must move their files"
                                     .formatted(files.mount())));
         }
-        draft.own(
-                key,
-                platform().applicationMachines().getFirst(),
-                files.mount(),
-                List.of(files.owner().orElse(root)));
+        draft.perform(
+                new Operation.OwnDirectory(
+                        key,
+                        platform().applicationMachines().getFirst(),
+                        files.mount(),
+                        List.of(files.owner().orElse(root))));
         if (active && files.owner().isEmpty()) {
             for (Application each : platform().applications()) {
-                draft.own(
-                        key + ":" + each.name(),
-                        each.on().getFirst(),
-                        files.directory(each),
-                        List.of(each.account().name()));
+                draft.perform(
+                        new Operation.OwnDirectory(
+                                key + ":" + each.name(),
+                                each.on().getFirst(),
+                                files.directory(each),
+                                List.of(each.account().name())));
             }
         }
     }
@@ -113,12 +113,10 @@ record DataSteps(Draft draft) {
 
     /** The first backup would fail on a new volume, because restic stores no empty directory. */
     private void firstFile(SharedFiles files) {
-        String key = "files-first";
-        String path = files.mount() + "/.aplomb-platform";
-        if (!draft.observed.entry(key).equals(path)) {
-            draft.changes.add(
-                    new Step.CreateFile(key, platform().applicationMachines().getFirst(), path));
-        }
+        draft.perform(
+                new Operation.CreateFile(
+                        platform().applicationMachines().getFirst(),
+                        files.mount() + "/.aplomb-platform"));
     }
 
     /** Returns whether it has added the step. What has been deleted by hand is created again. */
@@ -135,20 +133,27 @@ record DataSteps(Draft draft) {
         return draft.perform(operation);
     }
 
-    private void database(Operation setup, Database database) {
+    /**
+     * An interrupted setup is finished on the nodes with which it began; later steps add the
+     * others.
+     */
+    private void database(Database database) {
         Optional<DatabaseStatus> known = draft.observed.database();
-        boolean changed = create(setup, known.isPresent());
+        List<String> nodes = known.map(DataSteps::nodes).orElse(database.on());
+        boolean changed = create(new Operations(platform()).database(nodes), known.isPresent());
         if (known.isPresent()) {
-            changed |= members(database, known.get());
+            changed |= members(database, nodes);
         }
         if (changed) {
             draft.changes.add(new Step.AwaitDatabase());
         }
     }
 
-    private boolean members(Database database, DatabaseStatus known) {
-        List<String> members =
-                known.members().stream().map(DatabaseStatus.DatabaseMember::node).toList();
+    private static List<String> nodes(DatabaseStatus set) {
+        return set.members().stream().map(DatabaseStatus.DatabaseMember::node).toList();
+    }
+
+    private boolean members(Database database, List<String> members) {
         members.stream()
                 .filter(node -> !database.on().contains(node))
                 .forEach(
@@ -156,40 +161,29 @@ record DataSteps(Draft draft) {
                                 draft.obstacles.add(
                                         "the database has a server on %s, and a replica set cannot lose a member"
                                                 .formatted(node)));
-        // 'db add' can be repeated, and continues where it was interrupted.
-        List<String> added =
+        List<Operation.AddReplica> added =
                 database.on().stream()
+                        .map(Operation.AddReplica::new)
                         .filter(
-                                node ->
-                                        !members.contains(node)
+                                each ->
+                                        !members.contains(each.node())
                                                 || draft.observed
-                                                        .entry(replicaKey(node))
-                                                        .equals(Observed.STARTED))
+                                                        .entry(each.key())
+                                                        .filter(entry -> !entry.done())
+                                                        .isPresent())
                         .toList();
         if (!added.isEmpty() && database.engine() == Engine.GALERA) {
             draft.obstacles.add("a server cannot be added to a Galera cluster");
         }
-        for (String node : added) {
-            List<String> command = List.of("db", "add", Database.SET, node);
-            draft.changes.add(
-                    new Step.Perform(
-                            new Operation(
-                                    replicaKey(node),
-                                    "added",
-                                    "add a replica on " + node,
-                                    List.of(command),
-                                    "",
-                                    false)));
-        }
+        added.forEach(each -> draft.changes.add(new Step.Perform(each)));
         return !added.isEmpty();
     }
 
-    private static String replicaKey(String node) {
-        return "replica:" + node;
-    }
-
-    private void volume(Operation create) {
-        boolean _ = create(create, draft.observed.hasVolume());
+    /** Mounts that an interrupted run has created are awaited where they are, and then changed. */
+    private void volume() {
+        List<String> machines =
+                mounts().isPresent() ? mountedOn() : platform().applicationMachines();
+        create(new Operations(platform()).volume(machines), draft.observed.hasVolume());
         Optional<Definition> known = mounts();
         if (known.isPresent() && !mountedOn().containsAll(platform().applicationMachines())) {
             draft.changes.add(
@@ -230,36 +224,31 @@ record DataSteps(Draft draft) {
                             Desired.mounts(platform().applicationMachines())));
         }
         if (platform().database().isEmpty() && observed.database().isPresent()) {
-            List<String> nodes =
-                    observed.database().get().members().stream()
-                            .map(DatabaseStatus.DatabaseMember::node)
-                            .toList();
+            List<String> nodes = nodes(observed.database().get());
             end(
-                    Operations.DATABASE,
+                    Operation.CreateSet.KEY,
                     new Plan.Confirmation(
                             "db:" + Database.SET,
                             "the database on %s stops; its data stays on the disks"
-                                    .formatted(String.join(", ", nodes))),
-                    List.of("resource", "delete", Database.SET));
+                                    .formatted(String.join(", ", nodes))));
         }
         if (platform().files().isEmpty() && observed.hasVolume()) {
             end(
-                    Operations.VOLUME,
+                    Operation.CreateVolume.KEY,
                     new Plan.Confirmation(
                             "volume:" + SharedFiles.VOLUME,
-                            "the shared files are unmounted; they stay in the volume"),
-                    List.of("volume", "remove", SharedFiles.VOLUME));
+                            "the shared files are unmounted; they stay in the volume"));
         }
     }
 
-    private void end(String key, Plan.Confirmation confirmation, List<String> command) {
-        if (!draft.observed.entry(key).isEmpty()) {
+    private void end(String key, Plan.Confirmation confirmation) {
+        Optional<Journal.Entry> entry = draft.observed.entry(key);
+        if (entry.isPresent()) {
             draft.confirmations.add(confirmation);
             draft.changes.add(
                     new Step.Forget(
                             "remove the %s from the cluster".formatted(key),
-                            key,
-                            command,
+                            entry.get().operation(),
                             Optional.empty()));
         }
     }

@@ -3,7 +3,6 @@ package io.aplomb.platform.plan;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Operation;
-import io.aplomb.platform.compile.Operations;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -33,20 +32,25 @@ final class Draft {
     /** Adds the steps of an operation unless it is done, and returns whether it has added any. */
     boolean perform(Operation operation) {
         wantedKeys.add(operation.key());
-        String entry = observed.entry(operation.key());
-        if (entry.equals(operation.value())) {
-            return false;
-        }
-        boolean changed = !entry.isEmpty() && !entry.equals(Observed.STARTED);
-        if (changed && operation.fixed()) {
-            obstacles.add(
-                    "the %s was created with '%s', which cannot be changed to '%s'"
-                            .formatted(operation.key(), entry, operation.value()));
-            return false;
-        }
-        // A job that an interrupted run has left may have another destination, and no backup.
-        if (changed || (!entry.isEmpty() && Operations.isBackupJob(operation.key()))) {
-            forget(operation.key());
+        Optional<Journal.Entry> entry = observed.entry(operation.key());
+        if (entry.isPresent()) {
+            Operation earlier = entry.get().operation();
+            boolean done = entry.get().done();
+            if (done && operation.repeats(earlier)) {
+                return false;
+            }
+            if (done && !CommandLines.settings(operation).isEmpty()) {
+                obstacles.add(
+                        "the %s was created with '%s', which cannot be changed to '%s'"
+                                .formatted(
+                                        operation.key(),
+                                        CommandLines.settings(earlier),
+                                        CommandLines.settings(operation)));
+                return false;
+            }
+            if (!operation.equals(earlier)) {
+                forget(entry.get());
+            }
         }
         changes.add(new Step.Perform(operation));
         return true;
@@ -54,33 +58,36 @@ final class Draft {
 
     /** Adds the steps that undo the operations that the file no longer has. */
     void forgetOthers() {
-        observed.journal().keySet().stream()
-                .filter(key -> !wantedKeys.contains(key))
-                .sorted()
+        observed.journal().entries().values().stream()
+                .filter(each -> !wantedKeys.contains(each.operation().key()))
                 .forEach(this::forget);
     }
 
-    private void forget(String key) {
-        if (Operations.isBackupJob(key)
-                && !observed.entry(key).equals(Observed.STARTED)
+    private void forget(Journal.Entry entry) {
+        Operation operation = entry.operation();
+        if (operation instanceof Operation.CreateJob
+                && entry.done()
                 && !confirmations.contains(FORMER_BACKUPS)) {
             confirmations.add(FORMER_BACKUPS);
         }
-        Operations.removal(key)
-                .ifPresent(
-                        command ->
-                                changes.add(
-                                        new Step.Forget(
-                                                "run: aplomb " + String.join(" ", command),
-                                                key,
-                                                command,
-                                                restoration(key))));
+        if (operation.isReversible()) {
+            changes.add(
+                    new Step.Forget(
+                            "run: aplomb " + CommandLines.removal(operation),
+                            operation,
+                            Optional.of(current(operation)).filter(_ -> entry.done())));
+        }
     }
 
-    private Optional<Operation> restoration(String key) {
-        return observed.entry(key).equals(Observed.STARTED)
-                ? Optional.empty()
-                : Optional.of(Operations.restoration(key, observed.journal()));
+    /** Returns a job with its latest schedule, and any other operation as it is. */
+    private Operation current(Operation operation) {
+        return operation instanceof Operation.CreateJob job
+                        && observed.entry(job.schedule().key())
+                                        .map(Journal.Entry::operation)
+                                        .orElse(null)
+                                instanceof Operation.ScheduleJob latest
+                ? new Operation.CreateJob(job.spec(), latest)
+                : operation;
     }
 
     /** Adds the step that installs a definition, unless the cluster has it. */
@@ -88,14 +95,6 @@ final class Draft {
         Optional<Definition> known = Definition.find(observed.cib(), definition.id());
         if (!known.equals(Optional.of(definition))) {
             changes.add(new Step.Define(what, known, definition));
-        }
-    }
-
-    /** Adds the step that gives a directory to an account, unless that was done before. */
-    void own(String key, String machine, String path, List<String> owners) {
-        Step.OwnDirectory step = new Step.OwnDirectory(key, machine, path, owners);
-        if (!observed.entry(key).equals(step.entry())) {
-            changes.add(step);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.aplomb.platform.plan;
 
 import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.compile.Operation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -54,11 +55,12 @@ final class FileSteps {
                         path ->
                                 machines.forEach(
                                         each ->
-                                                draft.own(
-                                                        "acme-directory:" + each,
-                                                        each,
-                                                        path,
-                                                        DATA_PLANE)));
+                                                draft.perform(
+                                                        new Operation.OwnDirectory(
+                                                                "acme-directory:" + each,
+                                                                each,
+                                                                path,
+                                                                DATA_PLANE))));
         boolean watched = Health.isActive(draft.observed.snapshot());
         configure(Desired.HAPROXY, machines, each -> wanted(each, Desired.HAPROXY), watched);
         configure(Desired.VCL, machines, each -> wanted(each, Desired.VCL), watched);

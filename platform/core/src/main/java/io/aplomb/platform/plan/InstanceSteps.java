@@ -48,7 +48,7 @@ final class InstanceSteps {
     }
 
     private boolean isPending(Instance instance) {
-        return draft.observed.entry(Observed.PENDING).equals(instance.id());
+        return draft.observed.journal().pendingInstance().equals(instance.id());
     }
 
     private void start(Instance instance) {

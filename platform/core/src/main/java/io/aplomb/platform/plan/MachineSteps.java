@@ -23,8 +23,6 @@ record MachineSteps(Draft draft) {
     /** A cluster has at most five voters, and a witness must be one of them. */
     private static final int VOTERS_BESIDE_WITNESS = 4;
 
-    private static final String WAIT = "--wait=120";
-
     private Platform platform() {
         return draft.desired.platform();
     }
@@ -44,16 +42,9 @@ record MachineSteps(Draft draft) {
         for (String name : platform().nodes()) {
             if (members.add(name)) {
                 steps.add(
-                        Step.Run.of(
+                        new Step.Change(
                                 "add %s to the cluster".formatted(name),
-                                "cluster",
-                                "node",
-                                "add",
-                                name,
-                                address(name),
-                                "--start",
-                                "--enable",
-                                WAIT));
+                                new ClusterChange.AddNode(machine(name))));
             }
         }
         return steps;
@@ -69,30 +60,24 @@ record MachineSteps(Draft draft) {
     }
 
     private Step setup(List<String> founders) {
-        List<String> command = new ArrayList<>(List.of("cluster", "setup", platform().name()));
-        founders.forEach(name -> command.addAll(List.of(name, address(name))));
-        if (!platform().timing().equals(draft.observed.timing())) {
-            command.addAll(List.of("--timing", platform().timing()));
-        }
-        command.addAll(List.of("--start", "--enable", WAIT));
-        return new Step.Run(
+        return new Step.Change(
                 "form the cluster %s of %s"
                         .formatted(platform().name(), String.join(", ", founders)),
-                List.of(command),
-                List.of());
+                new ClusterChange.Form(
+                        platform().name(),
+                        founders.stream().map(this::machine).toList(),
+                        Optional.of(platform().timing())
+                                .filter(each -> !each.equals(draft.observed.timing()))));
     }
 
     private Step addWitness(String name) {
-        return new Step.Run(
+        return new Step.Change(
                 "add %s as the witness".formatted(name),
-                List.of(
-                        List.of("quorum", "witness", "add", name, address(name)),
-                        List.of("cluster", "enable", name)),
-                List.of());
+                new ClusterChange.AddWitness(machine(name)));
     }
 
-    private String address(String machine) {
-        return "addr=" + platform().address(machine);
+    private ClusterChange.Machine machine(String name) {
+        return new ClusterChange.Machine(name, platform().address(name));
     }
 
     /**

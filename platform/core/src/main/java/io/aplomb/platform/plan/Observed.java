@@ -5,7 +5,6 @@ import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.platform.compile.Desired;
-import io.aplomb.platform.compile.Operation;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,20 +15,14 @@ import java.util.Set;
  *
  * @param snapshot without a cluster if the machine belongs to none
  * @param secrets the names of the cluster's secrets
- * @param journal the entries of the {@link Operation}s, and {@link #PENDING}
  * @param machines the members that have answered
  */
 public record Observed(
         PlatformSnapshot snapshot,
         Element cib,
         Set<String> secrets,
-        Map<String, String> journal,
+        Journal journal,
         Map<String, Machine> machines) {
-    /** The key of the instance that is being started or replaced, and may be out of service. */
-    public static final String PENDING = "pending-instance";
-
-    /** The entry of an operation that has begun, and is not known to have ended. */
-    public static final String STARTED = "started";
 
     /**
      * The state of one machine.
@@ -46,7 +39,7 @@ public record Observed(
                 new PlatformSnapshot(0, self, self, null, List.of()),
                 Element.of("cib", Map.of()),
                 Set.of(),
-                Map.of(),
+                Journal.EMPTY,
                 Map.of());
     }
 
@@ -70,8 +63,8 @@ public record Observed(
         return cluster().map(ClusterOverview::site).isPresent();
     }
 
-    String entry(String key) {
-        return journal.getOrDefault(key, "");
+    Optional<Journal.Entry> entry(String key) {
+        return journal.find(key);
     }
 
     String file(String machine, String name) {

@@ -8,6 +8,7 @@ import io.aplomb.platform.compile.Requirement;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.SiteLink;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -111,12 +112,7 @@ final class Planner {
     /** Each site must consent to a copy, and the main site can do so only once they are linked. */
     private void link() {
         SiteLink link = platform.link().orElseThrow();
-        draft.changes.add(
-                Step.Run.of(
-                        "link this site to " + link.peer(),
-                        "site",
-                        "link",
-                        link.peerAddress().toString()));
+        draft.changes.add(new Step.Link(link.peer(), link.peerAddress()));
         draft.notes.add("next, apply the file on %s, and then here again".formatted(link.peer()));
     }
 
@@ -130,10 +126,9 @@ final class Planner {
     private void timing() {
         if (observed.cluster().isPresent() && !observed.timing().equals(platform.timing())) {
             draft.changes.add(
-                    new Step.Run(
+                    new Step.Change(
                             "set the timing profile " + platform.timing(),
-                            List.of(List.of("property", "set", "timing=" + platform.timing())),
-                            List.of(List.of("property", "set", "timing=" + observed.timing()))));
+                            new ClusterChange.SetTiming(observed.timing(), platform.timing())));
         }
     }
 
@@ -156,7 +151,9 @@ final class Planner {
             draft.changes.add(
                     inLab || generated.contains(name)
                             ? new Step.GenerateSecret(name)
-                            : Step.Run.of("ask for the secret " + name, "secret", "set", name));
+                            : new Step.Change(
+                                    "ask for the secret " + name,
+                                    new ClusterChange.SetSecret(name, Optional.empty())));
         }
     }
 

@@ -1,10 +1,10 @@
 package io.aplomb.platform.plan;
 
+import io.aplomb.base.net.IpAddress;
 import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.compile.Operation;
-import io.aplomb.platform.compile.Operations;
 import io.aplomb.platform.model.Account;
 import java.util.List;
 import java.util.Optional;
@@ -22,26 +22,28 @@ public sealed interface Step {
         return Optional.empty();
     }
 
-    /**
-     * Runs commands of {@code aplomb}.
-     *
-     * @param undo the commands that undo them; may be empty
-     */
-    record Run(String description, List<List<String>> commands, List<List<String>> undo)
-            implements Step {
-        static Run of(String description, String... command) {
-            return new Run(description, List.of(List.of(command)), List.of());
-        }
-
+    /** Changes the cluster itself. */
+    record Change(String description, ClusterChange change) implements Step {
         @Override
         public Optional<Step> inverse() {
-            return undo.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(new Run("undo: " + description, undo, commands));
+            return change instanceof ClusterChange.SetTiming(String previous, String profile)
+                    ? Optional.of(
+                            new Change(
+                                    "undo: " + description,
+                                    new ClusterChange.SetTiming(profile, previous)))
+                    : Optional.empty();
         }
     }
 
-    /** Runs the commands of an operation, and records that in the journal. */
+    /** Links this site to the site of another machine. */
+    record Link(String peer, IpAddress address) implements Step {
+        @Override
+        public String description() {
+            return "link this site to " + peer;
+        }
+    }
+
+    /** Carries out an operation, and records that in the journal. */
     record Perform(Operation operation) implements Step {
         @Override
         public String description() {
@@ -50,24 +52,18 @@ public sealed interface Step {
 
         @Override
         public Optional<Step> inverse() {
-            return Operations.removal(operation.key())
-                    .map(
-                            command ->
-                                    new Forget(
-                                            "undo: " + description(),
-                                            operation.key(),
-                                            command,
-                                            Optional.empty()));
+            return operation.isReversible()
+                    ? Optional.of(new Forget("undo: " + description(), operation, Optional.empty()))
+                    : Optional.empty();
         }
     }
 
     /**
-     * Runs a command that ends what an operation has set up, and removes that from the journal.
+     * Ends what an operation has set up, and removes it from the journal.
      *
      * @param restoration the operation that sets it up again
      */
-    record Forget(
-            String description, String key, List<String> command, Optional<Operation> restoration)
+    record Forget(String description, Operation operation, Optional<Operation> restoration)
             implements Step {
         @Override
         public Optional<Step> inverse() {
@@ -105,33 +101,6 @@ public sealed interface Step {
         @Override
         public String description() {
             return "copy %s to %s (%s)".formatted(artifact.source(), machine, artifact.digest());
-        }
-    }
-
-    /**
-     * Creates a directory if necessary, gives it to an account, closes it to all others, and
-     * records that in the journal.
-     *
-     * @param owners the first of these accounts that exists
-     */
-    record OwnDirectory(String key, String machine, String path, List<String> owners)
-            implements Step {
-        /** Returns its entry in the journal. */
-        public String entry() {
-            return path + " " + owners.getFirst();
-        }
-
-        @Override
-        public String description() {
-            return "give %s:%s to the account %s".formatted(machine, path, owners.getFirst());
-        }
-    }
-
-    /** Creates an empty file unless it exists, and records that in the journal. */
-    record CreateFile(String key, String machine, String path) implements Step {
-        @Override
-        public String description() {
-            return "create the empty file %s:%s".formatted(machine, path);
         }
     }
 

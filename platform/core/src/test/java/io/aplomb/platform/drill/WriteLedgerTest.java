@@ -2,6 +2,7 @@ package io.aplomb.platform.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.sites.model.Takeover;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -10,11 +11,8 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the comparison of acknowledged writes with stored ones, and with an announcement. */
 class WriteLedgerTest {
-    private static final List<String> FAILOVER =
-            List.of(
-                    "mesrs was last heard 4 s ago.",
-                    "The copy of database database may lack what was written after 1970-01-01T00:00:02.500Z, 4.1 s ago.",
-                    "The copy of directory documents is of unknown age, or incomplete.");
+    private static final Takeover FAILOVER =
+            new Takeover(List.of(new Takeover.Loss("database", "database", 2_500)));
 
     /** Write N is acknowledged at second N. */
     private static WriteLedger sixWrites() {

@@ -2,7 +2,12 @@ package io.aplomb.platform.apply;
 
 import io.aplomb.api.platform.Action;
 import io.aplomb.api.platform.PlatformSnapshot;
+import io.aplomb.databases.admin.DatabaseAdmin;
 import io.aplomb.platform.node.MachineClient;
+import io.aplomb.platform.plan.ClusterChange;
+import io.aplomb.sites.node.SiteAdmin;
+import io.aplomb.storage.backup.node.BackupAdmin;
+import io.aplomb.storage.volume.node.VolumeAdmin;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -10,8 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The existing commands and services of a cluster, as one of its machines offers them. Each method
- * blocks, and throws an {@link IOException} with a message for the administrator.
+ * The services of a cluster, as one of its machines offers them. Each method blocks, and throws an
+ * {@link IOException} with a message for the administrator.
  */
 public interface Cluster {
     /** Returns the status of the machines, which can be a second old. */
@@ -29,15 +34,22 @@ public interface Cluster {
     Map<String, Map<String, String>> files() throws IOException;
 
     /**
-     * Runs a command of {@code aplomb} that the daemon executes.
-     *
-     * @param files the texts of the files that it reads, by name; {@code -} is standard input.
-     *     Without any, it may ask at the terminal, and its progress is shown
+     * Changes the cluster itself. Unless the change is quiet, it may ask at the terminal, and its
+     * progress is shown.
      */
-    void run(List<String> command, Map<String, String> files) throws IOException;
+    void change(ClusterChange change) throws IOException;
 
-    /** Runs a command that reads nothing, and returns the lines that it has printed. */
-    List<String> output(List<String> command) throws IOException;
+    /** Returns the administration of the replica sets. */
+    DatabaseAdmin databases();
+
+    /** Returns the administration of the volumes. */
+    VolumeAdmin volumes();
+
+    /** Returns the administration of the backups. */
+    BackupAdmin backups();
+
+    /** Returns the administration of this site. */
+    SiteAdmin sites();
 
     /** Rolls a configuration file out, and watches each machine for some seconds. */
     void configure(String file, String text, List<String> machines, int watchS) throws IOException;

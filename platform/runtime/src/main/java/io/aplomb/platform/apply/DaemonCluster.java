@@ -3,17 +3,23 @@ package io.aplomb.platform.apply;
 import io.aplomb.api.platform.Action;
 import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.api.platform.PlatformSnapshot;
+import io.aplomb.cluster.cli.AdminCalls;
 import io.aplomb.cluster.cli.command.ClusterUsage;
 import io.aplomb.cluster.pcs.ShellQuoting;
 import io.aplomb.console.backend.Platform.Document;
 import io.aplomb.daemon.config.ConfigurationCommand;
 import io.aplomb.daemon.console.AplombPlatform;
+import io.aplomb.databases.admin.DatabaseAdmin;
 import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.process.StateDirectory;
 import io.aplomb.host.rpc.AdminClient;
 import io.aplomb.host.rpc.AdminRequest;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.node.MachineClient;
+import io.aplomb.platform.plan.ClusterChange;
+import io.aplomb.sites.node.SiteAdmin;
+import io.aplomb.storage.backup.node.BackupAdmin;
+import io.aplomb.storage.volume.node.VolumeAdmin;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -86,30 +92,60 @@ public final class DaemonCluster implements Cluster {
     }
 
     @Override
-    public void run(List<String> command, Map<String, String> files) throws IOException {
-        run(command, files, files.isEmpty() ? progress : _ -> {});
+    public void change(ClusterChange change) throws IOException {
+        for (List<String> command : change.commands()) {
+            List<String> arguments = new ArrayList<>(command);
+            if (ClusterUsage.pcsSubcommands().contains(command.getFirst())) {
+                arguments.addFirst("pcs");
+            }
+            List<String> withheld =
+                    new ArrayList<>(
+                            List.of("aplomb %s has failed".formatted(ShellQuoting.line(command))));
+            Consumer<String> lines = change.isQuiet() ? withheld::add : progress;
+            if (execute(arguments, change.files(), lines, lines) != 0) {
+                throw new IOException(String.join("\n", withheld));
+            }
+        }
     }
 
     @Override
-    public List<String> output(List<String> command) throws IOException {
-        List<String> lines = new ArrayList<>();
-        run(command, Map.of("-", ""), lines::add);
-        return lines;
+    public DatabaseAdmin databases() {
+        return AdminCalls.client(DatabaseAdmin.class, DatabaseAdmin.PROGRAM, this::call);
     }
 
-    private void run(List<String> command, Map<String, String> files, Consumer<String> lines)
+    @Override
+    public VolumeAdmin volumes() {
+        return AdminCalls.client(VolumeAdmin.class, VolumeAdmin.PROGRAM, this::call);
+    }
+
+    @Override
+    public BackupAdmin backups() {
+        return AdminCalls.client(BackupAdmin.class, BackupAdmin.PROGRAM, this::call);
+    }
+
+    @Override
+    public SiteAdmin sites() {
+        return AdminCalls.client(SiteAdmin.class, SiteAdmin.PROGRAM, this::call);
+    }
+
+    private String call(List<String> arguments) throws IOException {
+        List<String> output = new ArrayList<>();
+        if (execute(arguments, Map.of(), output::add, progress) != 0) {
+            throw new IOException("aplomb %s has failed".formatted(arguments.getFirst()));
+        }
+        return String.join("\n", output);
+    }
+
+    private int execute(
+            List<String> arguments,
+            Map<String, String> files,
+            Consumer<String> out,
+            Consumer<String> err)
             throws IOException {
-        List<String> arguments = new ArrayList<>(command);
-        if (ClusterUsage.pcsSubcommands().contains(command.getFirst())) {
-            arguments.addFirst("pcs");
-        }
-        StepCaller caller =
-                new StepCaller(
-                        new AdminRequest(arguments, Map.of("USER", user), 0, 0), files, lines);
-        if (AdminClient.execute(socket, caller) != 0) {
-            throw new IOException(
-                    "aplomb %s:\n%s".formatted(ShellQuoting.line(command), caller.errors()));
-        }
+        return AdminClient.execute(
+                socket,
+                new TerminalCaller(
+                        new AdminRequest(arguments, Map.of("USER", user), 0, 0), files, out, err));
     }
 
     @Override

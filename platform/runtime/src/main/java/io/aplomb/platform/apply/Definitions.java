@@ -1,11 +1,9 @@
 package io.aplomb.platform.apply;
 
-import io.aplomb.cluster.cib.CibWriter;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.platform.compile.Definition;
+import io.aplomb.platform.plan.ClusterChange;
 import java.io.IOException;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** The changes of a cluster's configuration. Each can be repeated. */
@@ -23,18 +21,9 @@ record Definitions(Cluster cluster) {
      */
     void install(Definition definition, int startTimeoutS) throws IOException {
         Element before = new Observer(cluster).cib();
-        cluster.run(
-                List.of(
-                        "cluster",
-                        "cib-push",
-                        "platform",
-                        "diff-against=before",
-                        "--wait=" + (SETTLE_S + startTimeoutS)),
-                Map.of(
-                        "before",
-                        CibWriter.write(before),
-                        "platform",
-                        CibWriter.write(definition.installedIn(before))));
+        cluster.change(
+                new ClusterChange.Push(
+                        before, definition.installedIn(before), SETTLE_S + startTimeoutS));
     }
 
     /** Stops a resource and removes it with its constraints, or removes an alert. */
@@ -42,7 +31,7 @@ record Definitions(Cluster cluster) {
         Optional<Definition> known = find(id);
         if (known.isPresent()) {
             boolean alert = known.get().elements().getFirst().is("alert");
-            cluster.run(List.of(alert ? "alert" : "resource", "delete", id), Map.of());
+            cluster.change(new ClusterChange.Delete(id, alert));
         }
     }
 }

@@ -7,12 +7,11 @@ import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.node.MachineClient;
+import io.aplomb.platform.plan.ClusterChange;
 import io.aplomb.platform.plan.Health;
-import io.aplomb.platform.plan.Observed;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -34,13 +33,13 @@ record Instances(Cluster cluster, Desired desired, Consumer<String> progress) {
     private static final Duration CLEANUP_DELAY = Duration.ofSeconds(3);
 
     void start(Instance instance) throws IOException, InterruptedException {
-        cluster.local().record(Observed.PENDING, instance.id());
+        cluster.local().record(journal -> journal.withPending(instance.id()));
         run(instance);
-        cluster.local().record(Observed.PENDING, "");
+        cluster.local().record(journal -> journal.withPending(""));
     }
 
     void replace(Instance instance) throws IOException, InterruptedException {
-        boolean pending = new Observer(cluster).entry(Observed.PENDING).equals(instance.id());
+        boolean pending = new Observer(cluster).journal().pendingInstance().equals(instance.id());
         boolean installed =
                 new Definitions(cluster)
                         .find(instance.id())
@@ -49,7 +48,7 @@ record Instances(Cluster cluster, Desired desired, Consumer<String> progress) {
             return;
         }
         cluster.await(PEER_LIMIT, () -> lackOfPeer(instance));
-        cluster.local().record(Observed.PENDING, instance.id());
+        cluster.local().record(journal -> journal.withPending(instance.id()));
         set(instance, ServerVerb.MAINTENANCE);
         cluster.poll(
                         DRAIN_LIMIT,
@@ -58,7 +57,7 @@ record Instances(Cluster cluster, Desired desired, Consumer<String> progress) {
         run(instance);
         set(instance, ServerVerb.READY);
         cluster.await(RETURN_LIMIT, () -> unless(instance, Health.Server::isUp, "is not up"));
-        cluster.local().record(Observed.PENDING, "");
+        cluster.local().record(journal -> journal.withPending(""));
     }
 
     /** The last instance that serves must not be taken away, unless it is the only one there is. */
@@ -111,7 +110,7 @@ record Instances(Cluster cluster, Desired desired, Consumer<String> progress) {
         definitions.install(instance.definition(), instance.startTimeoutS());
         if (trouble(instance).isPresent()) {
             // The failure of another version would delay the start of this one.
-            cluster.run(List.of("resource", "cleanup", instance.id()), Map.of("-", ""));
+            cluster.change(new ClusterChange.CleanUp(instance.id()));
         }
         long currentFromMs = cluster.nowMs() + CLEANUP_DELAY.toMillis();
         try {
@@ -168,8 +167,8 @@ record Instances(Cluster cluster, Desired desired, Consumer<String> progress) {
                     .ifPresent(problem -> progress.accept(problem + "; they are cut off"));
         }
         new Definitions(cluster).delete(instance.id());
-        if (new Observer(cluster).entry(Observed.PENDING).equals(instance.id())) {
-            cluster.local().record(Observed.PENDING, "");
+        if (new Observer(cluster).journal().pendingInstance().equals(instance.id())) {
+            cluster.local().record(journal -> journal.withPending(""));
         }
     }
 }

@@ -7,6 +7,7 @@ import io.aplomb.cluster.cib.CibReader;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.node.MachineClient;
+import io.aplomb.platform.plan.Journal;
 import io.aplomb.platform.plan.Observed;
 import java.io.IOException;
 import java.util.HashMap;
@@ -50,8 +51,8 @@ public record Observer(Cluster cluster) {
         return parse(cluster.local().state().cib());
     }
 
-    String entry(String key) throws IOException {
-        return cluster.local().state().journal().getOrDefault(key, "");
+    Journal journal() throws IOException {
+        return cluster.local().state().journal();
     }
 
     private static Element parse(String xml) throws IOException {

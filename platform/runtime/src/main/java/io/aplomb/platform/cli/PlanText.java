@@ -4,6 +4,7 @@ import io.aplomb.cluster.pcs.ShellQuoting;
 import io.aplomb.host.text.TextDifference;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.model.Platform;
+import io.aplomb.platform.plan.CommandLines;
 import io.aplomb.platform.plan.Plan;
 import io.aplomb.platform.plan.SinglePoints;
 import io.aplomb.platform.plan.Step;
@@ -82,16 +83,8 @@ final class PlanText {
         section("Resources, constraints and alerts", commandLines(desired.commands().stream()));
         section(
                 "Other commands of these changes",
-                commandLines(plan.steps().stream().flatMap(each -> commands(each).stream())));
-    }
-
-    private static List<List<String>> commands(Step step) {
-        return switch (step) {
-            case Step.Run it -> it.commands();
-            case Step.Perform it -> it.operation().commands();
-            case Step.Forget it -> List.of(it.command());
-            default -> List.of();
-        };
+                commandLines(
+                        plan.steps().stream().flatMap(each -> CommandLines.of(each).stream())));
     }
 
     private static List<String> commandLines(Stream<List<String>> commands) {

@@ -2,12 +2,15 @@ package io.aplomb.platform.node;
 
 import static io.aplomb.host.rpc.Operation.EMPTY;
 
+import com.google.protobuf.ByteString;
 import io.aplomb.base.Bytes;
 import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.rpc.Operation.Empty;
 import io.aplomb.host.rpc.Transport;
 import io.aplomb.platform.model.Account;
 import io.aplomb.platform.model.SharedFiles;
+import io.aplomb.platform.plan.Journal;
+import io.aplomb.platform.plan.JournalCodec;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -18,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * The client of one machine's {@link PlatformService}. Each method blocks, and throws an {@link
@@ -26,7 +30,7 @@ import java.util.Set;
 public record MachineClient(Transport transport, String machine) {
     static final Operation<Empty, State> STATE =
             new Operation<>("platform.state", Empty.class, State.class);
-    static final Operation<Entry, Empty> RECORD = Operation.of("platform.record", Entry.class);
+    static final Operation<Bytes, Empty> RECORD = Operation.of("platform.record", Bytes.class);
     static final Operation<Empty, String> DATABASE_PASSWORD =
             new Operation<>("platform.database-password", Empty.class, String.class);
     static final Operation<Empty, Boolean> APPLYING =
@@ -63,12 +67,21 @@ public record MachineClient(Transport transport, String machine) {
      * @param addresses the first address of each member
      */
     public record State(
-            String cib,
-            Set<String> secrets,
-            Map<String, String> journal,
-            Map<String, String> addresses) {}
+            String cib, Set<String> secrets, Bytes encodedJournal, Map<String, String> addresses) {
+        /** Returns the journal. */
+        public Journal journal() {
+            return decode(encodedJournal);
+        }
+    }
 
-    record Entry(String key, String value) {}
+    /** Returns the form in which a journal is sent. */
+    public static Bytes encode(Journal journal) {
+        return Bytes.of(JournalCodec.encode(journal).toByteArray());
+    }
+
+    static Journal decode(Bytes bytes) {
+        return JournalCodec.decode(ByteString.copyFrom(bytes.toArray()));
+    }
 
     record Chunk(String digest, long offset, Bytes content) {}
 
@@ -95,9 +108,12 @@ public record MachineClient(Transport transport, String machine) {
         return transport.call(machine, STATE, EMPTY);
     }
 
-    /** Commits an entry of the journal. An empty value removes it. */
-    public void record(String key, String value) throws IOException {
-        transport.run(machine, RECORD, new Entry(key, value));
+    /**
+     * Commits a change of the journal. The caller holds the {@link ApplyLock}, so it is the only
+     * writer.
+     */
+    public void record(UnaryOperator<Journal> change) throws IOException {
+        transport.run(machine, RECORD, encode(change.apply(state().journal())));
     }
 
     /** Returns the password of the applications' database account. */

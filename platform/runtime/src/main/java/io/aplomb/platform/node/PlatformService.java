@@ -18,7 +18,7 @@ public final class PlatformService implements DaemonService {
     @Override
     public void addHandlers(Operations operations, DaemonContext daemon) {
         Path state = daemon.state();
-        Journal journal = new Journal(state, daemon.node());
+        JournalStore journal = new JournalStore(state, daemon.node());
         Releases releases = new Releases(Path.of(Artifact.RELEASES));
         DrillLogs logs = new DrillLogs();
         var _ =
@@ -26,7 +26,7 @@ public final class PlatformService implements DaemonService {
                         .on(MachineClient.STATE, _ -> journal.state())
                         .onVoid(
                                 MachineClient.RECORD,
-                                entry -> journal.record(entry.key(), entry.value()))
+                                bytes -> journal.record(MachineClient.decode(bytes)))
                         .on(MachineClient.DATABASE_PASSWORD, _ -> journal.databasePassword())
                         .on(MachineClient.APPLYING, _ -> ApplyLock.isHeld(state))
                         .on(

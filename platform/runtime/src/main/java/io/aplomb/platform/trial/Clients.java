@@ -2,6 +2,7 @@ package io.aplomb.platform.trial;
 
 import io.aplomb.platform.drill.Announcement;
 import io.aplomb.platform.drill.Report;
+import io.aplomb.sites.model.Takeover;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -50,9 +51,9 @@ final class Clients implements AutoCloseable {
         requests.redirect(site.pages(paths));
     }
 
-    /** Notes what a takeover that began at some time has printed. */
-    void noteTakeover(List<String> output, Instant began) {
-        announcements = kind -> Announcement.find(kind, output, began);
+    /** Notes what a takeover that began at some time may have lost. */
+    void noteTakeover(Takeover takeover, Instant began) {
+        announcements = kind -> Announcement.find(kind, takeover, began);
     }
 
     private Stream<WriteLoad> writes() {

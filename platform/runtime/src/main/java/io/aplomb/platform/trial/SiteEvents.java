@@ -2,6 +2,7 @@ package io.aplomb.platform.trial;
 
 import io.aplomb.platform.apply.Cluster;
 import io.aplomb.platform.plan.Health;
+import io.aplomb.sites.model.Takeover;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,7 +32,9 @@ record SiteEvents(Site from, Site to, Clients clients) {
                 () -> {
                     try {
                         cutAll(power);
-                        return move("site", "failover", "--confirm-off", from.name());
+                        Takeover.Consent consent =
+                                new Takeover.Consent(false, Optional.of(from.name()), false);
+                        return move(() -> to.cluster().sites().takeOver(consent));
                     } finally {
                         bootAll(power);
                     }
@@ -58,21 +61,28 @@ record SiteEvents(Site from, Site to, Clients clients) {
     }
 
     Event failback() {
-        return new Event("move back to the site " + to.name(), () -> move("site", "failback"));
+        return new Event(
+                "move back to the site " + to.name(),
+                () ->
+                        move(
+                                () -> {
+                                    to.cluster().sites().switchOver(to.name());
+                                    return Takeover.LOSSLESS;
+                                }));
     }
 
     /** The clients move when the site becomes active, which is when it updates the public name. */
-    private Optional<String> move(String... command) throws IOException, InterruptedException {
+    private Optional<String> move(Callable<Takeover> work)
+            throws IOException, InterruptedException {
         Instant began = Instant.now();
-        FutureTask<List<String>> output =
-                new FutureTask<>(() -> to.cluster().output(List.of(command)));
-        Thread.ofVirtual().start(output);
+        FutureTask<Takeover> result = new FutureTask<>(work);
+        Thread.ofVirtual().start(result);
         Optional<String> inactive =
                 to.cluster()
                         .poll(
                                 MOVE_LIMIT,
                                 () ->
-                                        output.isDone()
+                                        result.isDone()
                                                         || Health.isServingSite(
                                                                 to.cluster().snapshot())
                                                 ? Optional.empty()
@@ -83,7 +93,7 @@ record SiteEvents(Site from, Site to, Clients clients) {
         }
         clients.moveTo(to);
         try {
-            clients.noteTakeover(output.get(), began);
+            clients.noteTakeover(result.get(), began);
         } catch (ExecutionException refused) {
             clients.moveTo(Health.isActive(to.cluster().snapshot()) ? to : from);
             return Optional.of(reason(refused));

@@ -1,18 +1,21 @@
 package io.aplomb.platform.trial;
 
 import io.aplomb.api.platform.PlatformSnapshot;
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.databases.admin.DatabaseAdmin;
+import io.aplomb.databases.failover.Change;
 import io.aplomb.platform.apply.Cluster;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.drill.Fault;
 import io.aplomb.platform.drill.Report;
 import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.Entry;
+import io.aplomb.platform.plan.ClusterChange;
 import io.aplomb.platform.plan.Health;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -91,19 +94,18 @@ final class Trial implements AutoCloseable {
     private Event event(Fault fault) throws IOException {
         String address = site.desired().address().id();
         return switch (fault.kind()) {
-            case SWITCHOVER ->
-                    command(
-                            "move the primary from " + site.primary(),
-                            "db",
-                            "switchover",
-                            Database.SET,
-                            site.replica());
+            case SWITCHOVER -> {
+                Change.Switchover request =
+                        new Change.Switchover(
+                                site.replica(), DatabaseAdmin.DRAIN.toMillis(), false);
+                yield move(
+                        "move the primary from " + site.primary(),
+                        () -> cluster.databases().switchOver(Database.SET, request));
+            }
             case ADDRESS ->
-                    command(
+                    move(
                             "move the address from " + site.location(address),
-                            "resource",
-                            "move",
-                            address);
+                            () -> cluster.change(new ClusterChange.Move(address)));
             case APPLICATION -> {
                 Instance instance =
                         site.desired().instances().stream()
@@ -144,14 +146,18 @@ final class Trial implements AutoCloseable {
         return roles.isEmpty() ? "" : " (" + String.join(", ", roles) + ")";
     }
 
-    private Event command(String description, String... command) {
+    private interface Move {
+        void run() throws CommandFailure, IOException, InterruptedException;
+    }
+
+    private static Event move(String description, Move move) {
         return new Event(
                 description,
                 () -> {
                     try {
-                        cluster.run(List.of(command), Map.of());
+                        move.run();
                         return Optional.empty();
-                    } catch (IOException refused) {
+                    } catch (CommandFailure | IOException refused) {
                         return Optional.of(String.valueOf(refused.getMessage()));
                     }
                 });

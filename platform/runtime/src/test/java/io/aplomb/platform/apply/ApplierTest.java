@@ -3,11 +3,13 @@ package io.aplomb.platform.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.model.Platform;
-import io.aplomb.platform.plan.Observed;
 import io.aplomb.platform.plan.Plan;
 import io.aplomb.platform.plan.Step;
+import io.aplomb.sites.model.Item;
+import io.aplomb.storage.backup.JobSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +20,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +43,14 @@ class ApplierTest {
                     + """
                     recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100, applications: r1, database: r1}
                     """;
+
+    private static final String EVERYTHING =
+            BACKUPS
+                    +
+"""
+files: {on: [n1, n2], disk: /bricks, mount: /srv/documents}
+recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100, applications: r1, database: r1}
+""";
 
     @TempDir private Path directory;
     private FakeCluster cluster = new FakeCluster("n1");
@@ -151,7 +162,7 @@ class ApplierTest {
     @Test
     void failedChangeOfTheDestination_restoresTheJobs() throws Exception {
         apply(BACKUPS);
-        Map<String, String> before = Map.copyOf(cluster.jobs);
+        Map<String, JobSpec> before = Map.copyOf(cluster.data.jobs);
         confirmed.add("backups");
         for (String refused :
                 List.of(
@@ -163,7 +174,7 @@ class ApplierTest {
             assertThatThrownBy(() -> apply(BACKUPS.replace("/backups", "/other")))
                     .hasMessageContaining("have been rolled back");
 
-            assertThat(cluster.jobs).isEqualTo(before);
+            assertThat(cluster.data.jobs).isEqualTo(before);
             assertConverged(BACKUPS);
         }
     }
@@ -173,7 +184,7 @@ class ApplierTest {
         String other = BACKUPS.replace("/backups", "/other");
         apply(SMALL);
         apply(other);
-        Map<String, String> expected = cluster.jobs;
+        Map<String, JobSpec> expected = cluster.data.jobs;
         int changes = cluster.log.size();
         confirmed.add("backups");
         for (int i = 0; i < changes; i++) {
@@ -181,7 +192,7 @@ class ApplierTest {
             apply(SMALL);
             kill(i, BACKUPS);
             apply(other);
-            assertThat(cluster.jobs).isEqualTo(expected);
+            assertThat(cluster.data.jobs).isEqualTo(expected);
         }
     }
 
@@ -192,19 +203,19 @@ class ApplierTest {
         assertThatThrownBy(() -> apply(BACKUPS)).hasMessageContaining("refused by the test");
         cluster.refused = "nothing";
         // The command leaves the repository if another node cannot reach it.
-        cluster.foreignRepositories.add("/backups");
+        cluster.data.foreignRepositories.add("/backups");
         assertThatThrownBy(() -> apply(BACKUPS)).hasMessageContaining("config file already exists");
-        cluster.foreignRepositories.clear();
+        cluster.data.foreignRepositories.clear();
 
         apply(BACKUPS);
 
-        assertThat(cluster.jobs).containsOnlyKeys("database", "state");
+        assertThat(cluster.data.jobs).containsOnlyKeys("database", "state");
     }
 
     @Test
     void removedBackups_needTheirName_andAJobMayBeGoneAlready() throws Exception {
         apply(BACKUPS);
-        cluster.jobs.remove("state");
+        cluster.data.jobs.remove("state");
 
         assertThatThrownBy(() -> apply(SMALL)).hasMessageContaining("--confirm backups");
         assertThat(cluster.log).isEmpty();
@@ -212,7 +223,7 @@ class ApplierTest {
         confirmed.add("backups");
         apply(SMALL);
 
-        assertThat(cluster.jobs).isEmpty();
+        assertThat(cluster.data.jobs).isEmpty();
         assertConverged(SMALL);
     }
 
@@ -220,7 +231,7 @@ class ApplierTest {
     void mysql_isBackedUp() throws Exception {
         apply(BACKUPS.replace("postgresql", "mysql"));
 
-        assertThat(cluster.jobs).containsOnlyKeys("database", "state");
+        assertThat(cluster.data.jobs).containsOnlyKeys("database", "state");
     }
 
     @Test
@@ -300,6 +311,74 @@ class ApplierTest {
             killAndResume(i, SMALL);
             assertThat(cluster.configuration()).isEqualTo(expected);
         }
+    }
+
+    @Test
+    void mainSiteWithAllData_killedAfterAnyChange_isFinishedByTheNext() throws Exception {
+        assertEachKillIsRepaired(
+                () -> {
+                    FakeCluster main = new FakeCluster("n1");
+                    main.data.peer = "198.51.100.1";
+                    return main;
+                });
+        assertThat(cluster.data.backedUp).containsOnly("database", "files", "state");
+        assertThat(cluster.configuration()).contains("files-clone", "documents-clone", "rsc_order");
+    }
+
+    @Test
+    void recoverySite_killedAfterAnyChange_isFinishedByTheNext() throws Exception {
+        assertEachKillIsRepaired(
+                () -> {
+                    FakeCluster recovery = new FakeCluster("r1");
+                    recovery.active = false;
+                    recovery.data.peer = "192.0.2.11";
+                    return recovery;
+                });
+        assertThat(cluster.data.items).containsKey(new Item(Item.Kind.DATABASE, "database"));
+    }
+
+    private void assertEachKillIsRepaired(Supplier<FakeCluster> empty) throws Exception {
+        cluster = empty.get();
+        apply(EVERYTHING);
+        FakeCluster expected = cluster;
+        for (int i = 0; i < expected.log.size(); i++) {
+            cluster = empty.get();
+            kill(i, EVERYTHING);
+            apply(EVERYTHING);
+            assertThat(apply(EVERYTHING)).isEmpty();
+            assertThat(cluster.configuration()).isEqualTo(expected.configuration());
+            assertThat(cluster.journal).isEqualTo(expected.journal);
+            assertThat(cluster.data.items).isEqualTo(expected.data.items);
+            assertThat(cluster.data.backedUp).isEqualTo(expected.data.backedUp);
+        }
+    }
+
+    @Test
+    void volumeWithoutItsMounts_isFinished_alsoIfTheNextFileHasOtherMachines() throws Exception {
+        String shared = SMALL + "files: {on: [n1, n2], disk: /bricks, mount: /srv/documents}\n";
+        String moved = shared.replace("[n1, n2], files", "[n2, n3], files");
+        apply(shared);
+        int created = cluster.log.indexOf("volume create files");
+        for (int change : List.of(created, created + 1)) {
+            cluster = new FakeCluster("n1");
+            kill(change, shared);
+            apply(moved);
+            assertThat(Definition.find(new Observer(cluster).cib(), Desired.MOUNTS))
+                    .contains(Desired.mounts(List.of("n2", "n3")));
+            assertConverged(moved);
+        }
+    }
+
+    @Test
+    void jobOfTheAdministrator_isAConflict_andSurvivesTheRollback() throws Exception {
+        apply(SMALL);
+        JobSpec own = new JobSpec("state", "cluster", "vault", Map.of());
+        cluster.data.jobs.put("state", own);
+
+        assertThatThrownBy(() -> apply(BACKUPS))
+                .hasMessageContainingAll("the job exists", "have been rolled back");
+
+        assertThat(cluster.data.jobs).isEqualTo(Map.of("state", own));
     }
 
     @Test
@@ -411,7 +490,7 @@ class ApplierTest {
         String two = SMALL.replace("[n1, n2], files", "[n1, n2], port: 9000, files");
         apply(two);
         cluster.sick.add("web-n2-9000");
-        cluster.journal.put(Observed.PENDING, "web-n1-9000");
+        cluster.journal = cluster.journal.withPending("web-n1-9000");
 
         assertThatThrownBy(() -> apply(two))
                 .hasMessageContaining("web-n1-9000 is the only instance of web that serves");
@@ -548,7 +627,7 @@ class ApplierTest {
     void mainSite_sharesItsDataOnceItIsLinked() throws Exception {
         apply(TWO_SITES);
         assertThat(printed).contains("Note: next, apply the file on r1, for the recovery site");
-        cluster.linked = true;
+        cluster.data.peer = "198.51.100.1";
 
         apply(TWO_SITES);
 
@@ -557,7 +636,7 @@ class ApplierTest {
                         "site add database database",
                         "site add secret database-password",
                         "site add resource web-n2-8080",
-                        "site set entry-address=192.0.2.100");
+                        "site set {entry-address=192.0.2.100}");
         assertConverged(TWO_SITES);
     }
 

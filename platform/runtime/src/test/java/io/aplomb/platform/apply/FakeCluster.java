@@ -2,6 +2,7 @@ package io.aplomb.platform.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.api.admin.ReplicaSetSpec;
 import io.aplomb.api.platform.Action;
 import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.ClusterOverview.NodeState;
@@ -25,12 +26,18 @@ import io.aplomb.cluster.pcs.CibPush;
 import io.aplomb.cluster.pcs.Pcs;
 import io.aplomb.cluster.pcs.PcsRequest;
 import io.aplomb.cluster.pcs.PcsResult;
+import io.aplomb.databases.admin.DatabaseAdmin;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.node.FakeMachine;
 import io.aplomb.platform.node.MachineClient;
+import io.aplomb.platform.plan.ClusterChange;
 import io.aplomb.platform.plan.Health;
+import io.aplomb.platform.plan.Journal;
+import io.aplomb.sites.node.SiteAdmin;
+import io.aplomb.storage.backup.node.BackupAdmin;
+import io.aplomb.storage.volume.node.VolumeAdmin;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Instant;
@@ -62,7 +69,8 @@ final class FakeCluster implements Cluster {
     /** The changes so far, as command lines and similar texts. */
     final List<String> log = new ArrayList<>();
 
-    final Map<String, String> journal = new HashMap<>();
+    final FakeData data = new FakeData(this);
+    Journal journal = Journal.EMPTY;
     final Map<String, Map<String, String>> files = new HashMap<>();
     final Set<String> lacking = new HashSet<>();
     final Set<String> offline = new HashSet<>();
@@ -79,24 +87,16 @@ final class FakeCluster implements Cluster {
     /** The beginning of the changes that are refused. */
     String refused = "nothing";
 
-    /** The arguments with which each backup job was created, by its name. */
-    final Map<String, String> jobs = new HashMap<>();
-
-    /** The locations that have a repository of which the cluster has no record. */
-    final Set<String> foreignRepositories = new HashSet<>();
+    final Set<String> secrets = new HashSet<>();
 
     String applying = "";
-    boolean linked;
+
     boolean active = true;
 
     private final String self;
     private String name = "";
     private final Map<String, String> addresses = new LinkedHashMap<>();
     private final Set<String> witnesses = new HashSet<>();
-    private final Set<String> secrets = new HashSet<>();
-    private final List<String> databaseNodes = new ArrayList<>();
-    private final Set<String> destinations = new HashSet<>();
-    private boolean hasVolume;
 
     /** The applications' accounts, as the machine and the sign. */
     private final Set<String> accounts = new HashSet<>();
@@ -112,7 +112,7 @@ final class FakeCluster implements Cluster {
     private long nowMs;
 
     /** The death of the command. */
-    static final class Killed extends RuntimeException {
+    static final class Killed extends Error {
         private static final long serialVersionUID = 1;
     }
 
@@ -134,11 +134,11 @@ final class FakeCluster implements Cluster {
         return drainedAtMs.keySet();
     }
 
-    private interface Change {
+    interface Change {
         void make() throws IOException;
     }
 
-    private void change(String description, Change change) throws IOException {
+    void change(String description, Change change) throws IOException {
         if (description.startsWith(refused)) {
             throw new IOException("refused by the test");
         }
@@ -238,16 +238,17 @@ final class FakeCluster implements Cluster {
                         .toList();
         ClusterOverview cluster =
                 new ClusterOverview(true, "", self, false, nodes, resources)
-                        .withDatabases(databaseNodes.isEmpty() ? List.of() : List.of(database()))
+                        .withDatabases(
+                                data.sets.values().stream().map(FakeCluster::database).toList())
                         .withVolumes(
-                                hasVolume
+                                !data.volumes.isEmpty()
                                         ? List.of(
                                                 new VolumeStatus(
                                                         "files", "gluster", "healthy", "", "",
                                                         List.of(), List.of(), List.of()))
                                         : List.of())
                         .withSite(
-                                linked
+                                !data.peer.isEmpty()
                                         ? new SiteStatus(
                                                 name,
                                                 "",
@@ -278,9 +279,9 @@ final class FakeCluster implements Cluster {
                 id, "", "", machine.isEmpty() ? "Stopped" : "Started", List.of(machine), true, "");
     }
 
-    private DatabaseStatus database() {
+    private static DatabaseStatus database(ReplicaSetSpec set) {
         List<DatabaseStatus.DatabaseMember> members =
-                databaseNodes.stream()
+                set.nodes().stream()
                         .map(
                                 each ->
                                         new DatabaseStatus.DatabaseMember(
@@ -291,7 +292,7 @@ final class FakeCluster implements Cluster {
                 "postgresql",
                 1,
                 "serving",
-                databaseNodes.getFirst(),
+                set.nodes().getFirst(),
                 false,
                 true,
                 List.of(),
@@ -340,8 +341,9 @@ final class FakeCluster implements Cluster {
 
         @Override
         public MachineClient.State state() throws IOException {
-            journal.values().removeIf(String::isEmpty);
-            return new MachineClient.State(configuration(), secrets, journal, addresses);
+
+            return new MachineClient.State(
+                    configuration(), secrets, MachineClient.encode(journal), addresses);
         }
 
         @Override
@@ -362,8 +364,8 @@ final class FakeCluster implements Cluster {
         }
 
         @Override
-        public void record(String key, String value) throws IOException {
-            FakeCluster.this.change("record " + List.of(key, value), () -> journal.put(key, value));
+        public void record(Journal next) throws IOException {
+            FakeCluster.this.change("record", () -> journal = next);
         }
 
         @Override
@@ -416,85 +418,60 @@ final class FakeCluster implements Cluster {
     }
 
     @Override
-    public void run(List<String> command, Map<String, String> inputs) throws IOException {
-        change(String.join(" ", command), () -> execute(command, inputs));
+    public void change(ClusterChange change) throws IOException {
+        change(String.join(" ", change.commands().getFirst()), () -> execute(change));
     }
 
-    private void execute(List<String> command, Map<String, String> inputs) throws IOException {
-        switch (command.get(0) + " " + command.get(1)) {
-            case "cluster setup", "cluster node", "quorum witness" -> join(command);
-            case "cluster cib-push" ->
-                    push(
-                            parse(inputs.getOrDefault("before", "")),
-                            parse(inputs.getOrDefault("platform", "")));
-            case "secret set" -> secrets.add(command.get(2));
-            case "db setup" -> {
-                if (!databaseNodes.isEmpty()) {
-                    throw new IOException("the name 'database' is in use");
-                }
-                assertThat(secrets).contains(option(command, "--password-secret"));
-                databaseNodes.addAll(List.of(option(command, "--nodes").split(",", -1)));
+    private void execute(ClusterChange change) {
+        switch (change) {
+            case ClusterChange.Form it -> {
+                name = it.name();
+                it.founders().forEach(this::join);
             }
-            case "db create" -> {
-                assertThat(databaseNodes).isNotEmpty();
-                assertThat(secrets).contains(option(command, "--password-secret"));
+            case ClusterChange.AddNode it -> join(it.machine());
+            case ClusterChange.AddWitness it -> {
+                join(it.machine());
+                witnesses.add(it.machine().name());
             }
-            case "db add" -> databaseNodes.add(command.get(3));
-            case "volume create" -> {
-                hasVolume = true;
-                pcs(List.of("resource", "create", "files", "aplomb:Volume", "clone", "--force"));
-                cib =
-                        Desired.mounts(List.of(option(command, "--on").split(",", -1)))
-                                .installedIn(cib);
-            }
-            case "backup destination", "backup schedule", "backup remove" -> backup(command);
-            case "site link" -> linked = true;
-            case "resource delete" -> delete(command);
-            case "property set", "alert delete", "resource enable" -> pcs(command);
-            default ->
-                    assertThat(command.getFirst())
-                            .isIn("cluster", "db", "resource", "site", "constraint");
+            case ClusterChange.SetSecret it -> secrets.add(it.name());
+            case ClusterChange.Push it ->
+                    push(parse(CibWriter.write(it.before())), parse(CibWriter.write(it.after())));
+            case ClusterChange.Delete it -> delete(it);
+            case ClusterChange.SetTiming _,
+                    ClusterChange.Enable _,
+                    ClusterChange.OrderAfterFiles _ ->
+                    change.commands().forEach(this::pcs);
+            case ClusterChange.CleanUp _, ClusterChange.Move _ -> {}
         }
     }
 
-    /** Refuses commands with the messages of {@code aplomb backup}. */
-    private void backup(List<String> command) throws IOException {
-        String subject = command.get(2);
-        if (command.get(1).equals("destination")) {
-            require(!foreignRepositories.contains(command.get(3)), "config file already exists");
-            require(destinations.add(subject), "the destination '%s' exists".formatted(subject));
-        } else if (command.contains("--to")) {
-            require(!jobs.containsKey(subject), "the job '%s' exists".formatted(subject));
-            require(destinations.contains(option(command, "--to")), "there is no destination");
-            jobs.put(subject, String.join(" ", command.subList(3, command.size())));
-        } else {
-            require(jobs.containsKey(subject), "there is no job '%s'".formatted(subject));
-            if (command.get(1).equals("remove")) {
-                jobs.remove(subject);
-            }
-        }
+    private void join(ClusterChange.Machine machine) {
+        addresses.put(machine.name(), machine.address().toString());
     }
 
-    private static void require(boolean condition, String refusal) throws IOException {
-        if (!condition) {
-            throw new IOException(refusal);
-        }
+    void mount(List<String> machines) {
+        pcs(List.of("resource", "create", "files", "aplomb:Volume", "clone", "--force"));
+        cib = Desired.mounts(machines).installedIn(cib);
     }
 
-    private static String option(List<String> command, String option) {
-        return command.get(command.indexOf(option) + 1);
+    @Override
+    public DatabaseAdmin databases() {
+        return data.databaseAdmin;
     }
 
-    private void join(List<String> command) {
-        name = command.get(1).equals("setup") ? command.get(2) : name;
-        for (int i = 0; i < command.size(); i++) {
-            if (command.get(i).startsWith("addr=")) {
-                addresses.put(command.get(i - 1), command.get(i).substring("addr=".length()));
-            }
-        }
-        if (command.get(1).equals("witness")) {
-            witnesses.add(command.get(3));
-        }
+    @Override
+    public VolumeAdmin volumes() {
+        return data.volumeAdmin;
+    }
+
+    @Override
+    public BackupAdmin backups() {
+        return data.backupAdmin;
+    }
+
+    @Override
+    public SiteAdmin sites() {
+        return data.siteAdmin;
     }
 
     private void push(Element before, Element after) {
@@ -511,15 +488,11 @@ final class FakeCluster implements Cluster {
         }
     }
 
-    private void delete(List<String> command) {
-        if (command.get(2).equals("database")) {
-            databaseNodes.clear();
-            return;
-        }
+    private void delete(ClusterChange.Delete change) {
         instances.stream()
-                .filter(each -> each.id().equals(command.get(2)))
+                .filter(each -> each.id().equals(change.id()))
                 .forEach(each -> assertThat(Health.servers(snapshot(), each)).isEmpty());
-        pcs(command);
+        change.commands().forEach(this::pcs);
     }
 
     void pcs(List<String> command) {
@@ -533,12 +506,6 @@ final class FakeCluster implements Cluster {
                                 AgentCatalog.none()));
         assertThat(result).isNotInstanceOf(PcsResult.Refused.class);
         cib = result instanceof PcsResult.Changed changed ? changed.cib() : cib;
-    }
-
-    @Override
-    public List<String> output(List<String> command) throws IOException {
-        run(command, Map.of());
-        return List.of();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.aplomb.platform.node;
 
 import io.aplomb.host.rpc.Operations;
+import io.aplomb.platform.plan.Journal;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
@@ -16,7 +17,7 @@ public interface FakeMachine {
 
     boolean isHealthy(URI page);
 
-    void record(String key, String value) throws IOException;
+    void record(Journal journal) throws IOException;
 
     void unpack(String digest) throws IOException;
 
@@ -45,7 +46,7 @@ public interface FakeMachine {
                                         new MachineClient.Problem(
                                                 Optional.of(page.address() + " is refused")
                                                         .filter(_ -> !isHealthy(page.address()))))
-                        .onVoid(MachineClient.RECORD, entry -> record(entry.key(), entry.value()))
+                        .onVoid(MachineClient.RECORD, bytes -> record(MachineClient.decode(bytes)))
                         .onVoid(MachineClient.APPEND, _ -> {})
                         .onVoid(MachineClient.UNPACK, this::unpack)
                         .onVoid(MachineClient.PRUNE, kept -> prune(List.of(kept)))

@@ -3,7 +3,7 @@ package io.aplomb.sites.cli;
 import io.aplomb.api.platform.SiteStatus.SiteCopy;
 import io.aplomb.base.TextTable;
 import io.aplomb.cluster.cli.CommandFailure;
-import io.aplomb.databases.cli.DrillServer;
+import io.aplomb.databases.admin.DrillServer;
 import io.aplomb.host.process.ProcessRunner;
 import io.aplomb.sites.model.Pairing;
 import io.aplomb.sites.model.SiteEvent;
@@ -251,13 +251,8 @@ final class Drill {
         items.setTicket(Application.DRILL_TICKET, false);
     }
 
-    private DrillServer server(String name) throws IOException {
-        return new DrillServer(
-                call.resources(),
-                call.sites().services().servers(),
-                call.sites().services().state(),
-                call.sites().member().secrets(),
-                name);
+    private DrillServer server(String name) throws CommandFailure, IOException {
+        return new DrillServer(call.databases(), name);
     }
 
     private String text(Result result) {

@@ -1,58 +1,22 @@
 package io.aplomb.sites.cli;
 
-import io.aplomb.api.platform.SiteStatus;
 import io.aplomb.base.Suggestions;
 import io.aplomb.cluster.cli.CommandFailure;
-import io.aplomb.cluster.cli.Subcommands;
-import io.aplomb.databases.cli.SourceSetup;
-import io.aplomb.databases.cli.StandbySetup;
-import io.aplomb.databases.failover.Change;
-import io.aplomb.databases.model.SetSummary;
-import io.aplomb.databases.node.SetStore;
-import io.aplomb.host.rpc.Operation;
+import io.aplomb.databases.admin.StandbySetup;
+import io.aplomb.databases.model.Option;
 import io.aplomb.sites.model.Item;
-import io.aplomb.sites.model.Pairing;
-import io.aplomb.sites.model.Step;
-import io.aplomb.sites.node.Application;
-import io.aplomb.sites.node.LocalItems;
-import io.aplomb.sites.node.Report;
-import io.aplomb.sites.node.SiteAgent;
-import io.aplomb.sites.node.SiteDatabase;
-import io.aplomb.sites.node.Sites;
-import io.aplomb.storage.mirror.MirrorSummary;
-import io.aplomb.storage.rsync.SiteMirror;
+import io.aplomb.sites.model.ItemSpec;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 
-/** The subcommands that add an item to this site, and that remove one. Not thread-safe. */
+/** The subcommands that add an item to this site, and that remove one. */
 final class ItemCommands {
+    private static final String OVERWRITE = "--overwrite";
 
-    /** The resource that delays the others at startup; see {@link SiteAgent}. */
-    private static final String CHECK = "site-check";
+    private ItemCommands() {}
 
-    private final SiteCall call;
-    private final Pairing site;
-    private final boolean active;
-
-    ItemCommands(SiteCall call) throws CommandFailure, IOException, InterruptedException {
-        this.call = call;
-        this.site = call.pairing();
-        this.active = site.step().holdsTicket();
-        if (site.step() != Step.ACTIVE
-                && site.step() != Step.STANDBY
-                && site.step() != Step.STARTING
-                && site.step() != Step.ACTIVATING) {
-            throw CommandFailure.because(
-                    "the site is %s; wait until it is active or standby"
-                            .formatted(site.step().label()));
-        }
-    }
-
-    private Item item() throws CommandFailure {
+    private static Item item(SiteCall call) throws CommandFailure {
         List<String> labels = Arrays.stream(Item.Kind.values()).map(Item.Kind::label).toList();
         if (!labels.contains(call.operand(0))) {
             throw CommandFailure.because(
@@ -62,242 +26,40 @@ final class ItemCommands {
         return new Item(Item.Kind.values()[labels.indexOf(call.operand(0))], call.operand(1));
     }
 
-    int add() throws CommandFailure, IOException, InterruptedException {
-        Item item = item();
-        if (site.configuration().items().contains(item)) {
-            throw CommandFailure.because(item.label() + " has been added already");
-        }
-        if ((call.arguments().operands().size() == 3) != (item.kind() == Item.Kind.DIRECTORY)) {
+    static int add(SiteCall call) throws CommandFailure, IOException, InterruptedException {
+        Item item = item(call);
+        boolean directory = item.kind() == Item.Kind.DIRECTORY;
+        if (call.operand(2).isEmpty() == directory) {
             throw CommandFailure.because(
                     "a directory, and nothing else, is followed by NODE[,NODE...]:DIRECTORY");
         }
-        switch (item.kind()) {
-            case DATABASE -> {
-                if (active) {
-                    offerDatabase(item);
-                } else {
-                    copyDatabase(item);
-                }
-            }
-            case DIRECTORY -> addDirectory(item);
-            case FILE, SECRET -> addText(item);
-            case RESOURCE -> addResource(item);
-        }
+        ItemSpec spec =
+                new ItemSpec(
+                        item,
+                        call.operand(2),
+                        call.list("--nodes"),
+                        call.settings(StandbySetup.OPTIONS.toArray(Option[]::new)));
+        call.accept(
+                call.admin()
+                        .ensure(
+                                spec,
+                                directory
+                                        ? call.arguments().value(OVERWRITE).stream().toList()
+                                        : call.list(OVERWRITE)));
         return 0;
     }
 
-    private void commit(Item item) throws CommandFailure, IOException, InterruptedException {
-        call.configure(known -> known.with(item), "added " + item.label());
-    }
-
-    /** Asks for a new report, because the item may have been added there just now. */
-    private Report source(Item item) throws CommandFailure, IOException, InterruptedException {
-        Report report = call.sites().member().callPeer(Sites.REPORT, Operation.EMPTY);
-        if (!report.items().contains(item)) {
-            throw CommandFailure.because(
-                    "%s has not added %s".formatted(site.peerName(), item.label()),
-                    "  run this at the active site first");
-        }
-        return report;
-    }
-
-    private void offerDatabase(Item item) throws CommandFailure, IOException, InterruptedException {
-        List<String> names = SetStore.names(call.node().state());
-        if (!names.contains(item.name())) {
-            throw CommandFailure.because(
-                    "there is no replica set '%s'".formatted(item.name()),
-                    "  " + Suggestions.advice(item.name(), names));
-        }
-        if (call.arguments().options().keySet().stream()
-                .anyMatch(each -> !each.equals(Subcommands.JSON))) {
-            throw CommandFailure.because(
-                    "at the active site, the set exists already and takes no options");
-        }
-        SetStore store = new SetStore(call.node(), item.name());
-        if (store.set().isPassive()) {
-            throw CommandFailure.because(
-                    "the set '%s' has no primary at this site".formatted(item.name()));
-        }
-        SourceSetup.prepare(
-                call.resources(),
-                call.sites().services().servers(),
-                call.sites().services().state(),
-                call.sites().member().secrets(),
-                store);
-        orderAfterCheck(item.name() + "-clone");
-        commit(item);
-    }
-
-    private void copyDatabase(Item item) throws CommandFailure, IOException, InterruptedException {
-        SetSummary source = source(item).databases().get(item.name());
-        if (source == null || source.primary().isEmpty()) {
-            throw CommandFailure.because(
-                    "%s has no primary at %s now".formatted(item.name(), site.peerName()));
-        }
-        StandbySetup setup =
-                new StandbySetup(
-                        call.resources(),
-                        call.sites().services().servers(),
-                        call.sites().services().state(),
-                        call.arguments(),
-                        item.name(),
-                        source);
-        setup.check();
-        Item secret = new Item(Item.Kind.SECRET, setup.secret());
-        call.sites()
-                .member()
-                .secrets()
-                .set(
-                        secret.name(),
-                        call.sites().member().callPeer(Sites.TEXT, secret),
-                        "site " + site.peerName());
-        setup.start();
-        commit(item);
-        orderAfterCheck(item.name() + "-clone");
-        setup.awaitClones();
-    }
-
-    private void addDirectory(Item item) throws CommandFailure, IOException, InterruptedException {
-        Optional<MirrorSummary> source = Optional.empty();
-        if (!active) {
-            source = Optional.ofNullable(source(item).directories().get(item.name()));
-            if (source.isEmpty()) {
-                throw CommandFailure.because(
-                        "%s has no mirror '%s'".formatted(site.peerName(), item.name()));
-            }
-        }
-        SiteMirror mirror = call.sites().services().mirror(call.node(), item.name());
-        mirror.create(call.resources(), call.arguments(), call.operand(2), source);
-        commit(item);
-        if (!active) {
-            mirror.awaitCopy(call.resources(), call.arguments());
-        }
-    }
-
-    private void addText(Item item) throws CommandFailure, IOException, InterruptedException {
-        if (active || item.kind() == Item.Kind.FILE) {
-            String _ = call.items().text(item);
-        }
-        if (!active) {
-            Report _ = source(item);
-        }
-        commit(item);
-        if (!active) {
-            call.await(Duration.ofMinutes(10), "the copy", () -> isCopied(item));
-        }
-    }
-
-    private boolean isCopied(Item item) throws CommandFailure, IOException {
-        for (SiteStatus.SiteCopy each : call.sites().status().copies()) {
-            if (each.kind().equals(item.kind().label()) && each.name().equals(item.name())) {
-                if (!each.problem().isEmpty()) {
-                    throw CommandFailure.because(
-                            each.problem(), "  the cluster keeps trying; see: aplomb site status");
-                }
-                return each.lagMs() >= 0;
-            }
-        }
-        return false;
-    }
-
-    private void addResource(Item item) throws CommandFailure, IOException, InterruptedException {
-        if (call.items().application().find(item.name()).isEmpty()) {
-            throw CommandFailure.because(
-                    "there is no resource '%s' outside a group or a clone".formatted(item.name()),
-                    "  name the group or the clone; at a standby site, create it with --disabled, and enable it afterwards");
-        }
-        // Without the ticket, the constraint would stop a resource of the active site.
-        call.await(
-                SiteCall.CONTACT_LIMIT,
-                "the ticket",
-                () -> call.items().application().isGranted() == active);
-        orderAfterCheck(item.name());
-        if (!hasConstraint("site-ticket-" + item.name())) {
-            call.resources()
-                    .run(
-                            "constraint",
-                            "ticket",
-                            "add",
-                            Application.TICKET,
-                            item.name(),
-                            "loss-policy=stop",
-                            "id=site-ticket-" + item.name());
-        }
-        commit(item);
-    }
-
-    /** The order is optional, so that the check never restarts anything. */
-    private void orderAfterCheck(String resource)
-            throws CommandFailure, IOException, InterruptedException {
-        if (call.items().application().find(CHECK + "-clone").isEmpty()) {
-            call.resources().run("resource", "create", CHECK, "aplomb:" + SiteAgent.TYPE, "clone");
-        }
-        if (!hasConstraint("site-order-" + resource)) {
-            call.resources()
-                    .runQuietly(
-                            "constraint",
-                            "order",
-                            "start",
-                            CHECK + "-clone",
-                            "then",
-                            "start",
-                            resource,
-                            "kind=Optional",
-                            "symmetrical=false",
-                            "id=site-order-" + resource);
-        }
-    }
-
-    private boolean hasConstraint(String id) throws CommandFailure, IOException {
-        return call.items().application().hasConstraint(id);
-    }
-
-    int remove() throws CommandFailure, IOException, InterruptedException {
-        Item item = item();
-        List<String> names = site.configuration().names(item.kind());
-        if (!names.contains(item.name())) {
+    static int remove(SiteCall call) throws CommandFailure, IOException, InterruptedException {
+        Item item = item(call);
+        if (!new SiteItems(call).hasAnyOf(item)) {
             throw CommandFailure.because(
                     item.label() + " has not been added",
-                    "  " + Suggestions.advice(item.name(), names));
+                    "  "
+                            + Suggestions.advice(
+                                    item.name(),
+                                    call.pairing().configuration().names(item.kind())));
         }
-        remove(item);
+        call.admin().remove(item);
         return 0;
-    }
-
-    /** At a standby site, nothing may begin to serve because it no longer follows the ticket. */
-    void remove(Item item) throws CommandFailure, IOException, InterruptedException {
-        LocalItems items = call.items();
-        SiteDatabase database =
-                item.kind() == Item.Kind.DATABASE ? items.databases().get(item.name()) : null;
-        boolean isMirror =
-                item.kind() == Item.Kind.DIRECTORY && items.directories().containsKey(item.name());
-        if (isMirror || (database != null && !active)) {
-            call.resources().run("resource", "delete", item.name() + "-clone");
-        } else if (item.kind() == Item.Kind.RESOURCE
-                && !active
-                && items.application().find(item.name()).isPresent()) {
-            call.resources().run("resource", "disable", item.name());
-        }
-        call.configure(known -> known.without(item), "removed " + item.label());
-        if (database != null && active) {
-            database.commit(new Change.SetRemoteServers(Map.of()));
-            removeConstraint("site-order-" + item.name() + "-clone");
-        } else if (item.kind() == Item.Kind.RESOURCE) {
-            removeConstraint("site-order-" + item.name());
-            removeConstraint("site-ticket-" + item.name());
-        }
-    }
-
-    private void removeConstraint(String id)
-            throws CommandFailure, IOException, InterruptedException {
-        if (hasConstraint(id)) {
-            call.resources().run("constraint", "remove", id);
-        }
-    }
-
-    void removeCheck() throws CommandFailure, IOException, InterruptedException {
-        if (call.items().application().find(CHECK + "-clone").isPresent()) {
-            call.resources().run("resource", "delete", CHECK + "-clone");
-        }
     }
 }

@@ -1,32 +1,20 @@
 package io.aplomb.sites.cli;
 
-import io.aplomb.base.Suggestions;
 import io.aplomb.cluster.cli.CommandFailure;
-import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.join.EnrolChannel;
 import io.aplomb.cluster.model.SafetySettings;
 import io.aplomb.sites.model.Arbitration;
-import io.aplomb.sites.model.Configuration;
 import io.aplomb.sites.model.Item;
 import io.aplomb.sites.model.Lease;
-import io.aplomb.sites.model.Link;
 import io.aplomb.sites.model.Machine;
 import io.aplomb.sites.model.Pairing;
-import io.aplomb.sites.model.Site;
-import io.aplomb.sites.model.SiteOption;
 import io.aplomb.sites.model.Step;
 import io.aplomb.sites.node.Arbitrator;
-import io.aplomb.sites.node.EntryPoint;
 import io.aplomb.sites.node.ForeignConnection;
 import io.aplomb.sites.node.Report;
-import io.aplomb.sites.node.Sites;
 import io.aplomb.sites.ticket.LeaseClock;
 import java.io.IOException;
-import java.util.Arrays;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** The subcommands that link the sites, and that set their options. */
 final class LinkCommands {
@@ -42,32 +30,8 @@ final class LinkCommands {
     private LinkCommands() {}
 
     static int link(SiteCall call) throws CommandFailure, IOException, InterruptedException {
-        ClusterState _ = call.tool().cluster().committedState();
-        if (call.store().find().isPresent()) {
-            throw CommandFailure.because(
-                    "this cluster is already linked to " + call.pairing().peerName());
-        }
-        Site local = call.sites().localSite();
-        Link main;
-        try (EnrolChannel channel = call.enrolment().authenticate(call.operand(0), call.tool())) {
-            main =
-                    ForeignConnection.call(channel, Sites.LINK, local);
-        }
-        call.store()
-                .create(
-                        Pairing.create(
-                                new Link(main.identity(), false, local, main.local()),
-                                System.currentTimeMillis()));
-        call.await(SiteCall.CONTACT_LIMIT, "the first report", () -> isHeard(call));
+        call.accept(call.admin().ensureLink(call.operand(0)));
         return call.finish();
-    }
-
-    private static boolean isHeard(SiteCall call) {
-        try {
-            return !call.sites().status().peerStep().isEmpty();
-        } catch (IOException notStarted) {
-            return false;
-        }
     }
 
     static int arbitrator(SiteCall call) throws CommandFailure, IOException, InterruptedException {
@@ -134,41 +98,8 @@ final class LinkCommands {
     }
 
     static int set(SiteCall call) throws CommandFailure, IOException, InterruptedException {
-        Pairing site = call.pairing();
-        Map<String, String> options = new TreeMap<>();
-        for (String assignment : call.arguments().operands()) {
-            String[] parts = assignment.split("=", 2);
-            if (parts.length < 2) {
-                throw CommandFailure.because(
-                        "'%s' is not of the form OPTION=VALUE".formatted(assignment));
-            }
-            requireNone(option(parts[0]).problem(parts[1]));
-            options.put(parts[0], parts[1]);
-        }
-        Configuration changed = site.configuration().withOptions(options);
-        requireNone(EntryPoint.problem(changed));
-        if (!changed.text(SiteOption.DNS_SECRET).isEmpty()) {
-            String _ = call.sites().member().secrets().value(changed.text(SiteOption.DNS_SECRET));
-        }
-        call.configure(
-                known -> known.withOptions(options), "set " + String.join(", ", options.keySet()));
+        call.admin().configure(call.assignments(0));
         return 0;
-    }
-
-    private static SiteOption option(String label) throws CommandFailure {
-        List<String> labels = Arrays.stream(SiteOption.values()).map(SiteOption::label).toList();
-        if (!labels.contains(label)) {
-            throw CommandFailure.because(
-                    "there is no option '%s'".formatted(label),
-                    "  " + Suggestions.advice(label, labels));
-        }
-        return SiteOption.values()[labels.indexOf(label)];
-    }
-
-    private static void requireNone(Optional<String> problem) throws CommandFailure {
-        if (problem.isPresent()) {
-            throw CommandFailure.because(problem.get());
-        }
     }
 
     /** With a lease, the other site would take the silence for a loss, or lose its renewals. */
@@ -179,7 +110,7 @@ final class LinkCommands {
                     "the ticket is a lease",
                     "  at the active site, first run: aplomb site arbitrator none");
         }
-        ItemCommands items = new ItemCommands(call);
+        SiteItems items = new SiteItems(call);
         for (Item each : site.configuration().items().reversed()) {
             items.remove(each);
         }

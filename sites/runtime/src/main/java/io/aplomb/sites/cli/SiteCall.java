@@ -6,6 +6,7 @@ import io.aplomb.cluster.cli.CommandCall;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.ResourceSetup;
 import io.aplomb.cluster.controller.ClusterState;
+import io.aplomb.databases.admin.LocalDatabaseAdmin;
 import io.aplomb.sites.model.Configuration;
 import io.aplomb.sites.model.Pairing;
 import io.aplomb.sites.model.SiteEvent;
@@ -13,6 +14,8 @@ import io.aplomb.sites.node.LocalItems;
 import io.aplomb.sites.node.Report;
 import io.aplomb.sites.node.SiteStore;
 import io.aplomb.sites.node.Sites;
+import io.aplomb.storage.rsync.MirrorAdmin;
+import io.aplomb.storage.rsync.MirrorClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -30,6 +33,19 @@ record SiteCall(
 
     /** Several exchanges, and the time for which a node tries to reach a machine that is down. */
     static final Duration CONTACT_LIMIT = Duration.ofSeconds(30);
+
+    LocalSiteAdmin admin() {
+        return new LocalSiteAdmin(this);
+    }
+
+    LocalDatabaseAdmin databases() throws IOException {
+        return new LocalDatabaseAdmin(
+                resources, sites.services().servers(), sites.services().state());
+    }
+
+    MirrorAdmin mirrors() throws IOException {
+        return new MirrorAdmin(resources, new MirrorClient(sites.services().transport()));
+    }
 
     SiteStore store() throws CommandFailure {
         return new SiteStore(node());

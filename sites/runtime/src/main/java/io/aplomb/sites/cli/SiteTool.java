@@ -1,5 +1,7 @@
 package io.aplomb.sites.cli;
 
+import io.aplomb.cluster.cli.AdminCalls;
+import io.aplomb.cluster.cli.Arguments;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.ResourceSetup;
 import io.aplomb.cluster.cli.Subcommands;
@@ -7,6 +9,7 @@ import io.aplomb.cluster.cli.Tool;
 import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.cluster.join.EnrolChannel;
 import io.aplomb.sites.model.SiteOption;
+import io.aplomb.sites.node.SiteAdmin;
 import io.aplomb.sites.node.Sites;
 
 /** The command {@code aplomb site}. Thread-safe. */
@@ -20,7 +23,7 @@ public final class SiteTool implements Tool {
                     .add(
                             "add database NAME [--nodes A,B] [--overwrite NODE:DIRECTORY] [--data-directory PATH]\n[--program-directory PATH] [--configuration-file PATH]",
                             "",
-                            call -> new ItemCommands(call).add())
+                            ItemCommands::add)
                     .or("add directory NAME NODE[,NODE...]:DIRECTORY [--overwrite END]", "")
                     .or(
                             "add file|secret|resource NAME",
@@ -28,7 +31,7 @@ public final class SiteTool implements Tool {
                     .add(
                             "remove KIND NAME",
                             "undo that at this site; no data is deleted",
-                            call -> new ItemCommands(call).remove())
+                            ItemCommands::remove)
                     .add(
                             "set OPTION=VALUE...",
                             "change the options of this site",
@@ -101,9 +104,13 @@ public final class SiteTool implements Tool {
 
     @Override
     public int run(ToolCall call) throws CommandFailure, InterruptedException {
-        return COMMANDS.run(
-                call,
-                arguments ->
-                        new SiteCall(new ResourceSetup(call, pcs), arguments, sites, enrolment));
+        if (AdminCalls.isCall(call)) {
+            return AdminCalls.serve(call, SiteAdmin.class, context(call, Arguments.NONE).admin());
+        }
+        return COMMANDS.run(call, arguments -> context(call, arguments));
+    }
+
+    private SiteCall context(ToolCall call, Arguments arguments) {
+        return new SiteCall(new ResourceSetup(call, pcs), arguments, sites, enrolment);
     }
 }

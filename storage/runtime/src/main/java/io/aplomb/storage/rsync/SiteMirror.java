@@ -1,9 +1,6 @@
 package io.aplomb.storage.rsync;
 
 import io.aplomb.api.platform.MirrorStatus;
-import io.aplomb.cluster.cli.Arguments;
-import io.aplomb.cluster.cli.CommandFailure;
-import io.aplomb.cluster.cli.ResourceSetup;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.host.time.Poll;
 import io.aplomb.storage.mirror.Direction;
@@ -11,7 +8,6 @@ import io.aplomb.storage.mirror.End;
 import io.aplomb.storage.mirror.Mirror;
 import io.aplomb.storage.mirror.MirrorChange;
 import io.aplomb.storage.mirror.MirrorEvent;
-import io.aplomb.storage.mirror.MirrorPhase;
 import io.aplomb.storage.mirror.MirrorSummary;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -27,7 +23,7 @@ public final class SiteMirror {
     private final MirrorStore store;
     private final MirrorClient peers;
 
-    /** Creates the view of an end that exists, or is about to be {@linkplain #create created}. */
+    /** Creates the view of an end that exists, or is about to be created. */
     public SiteMirror(ClusterNode node, MirrorClient peers, String name) {
         this.store = new MirrorStore(node, name);
         this.peers = peers;
@@ -37,29 +33,6 @@ public final class SiteMirror {
     public boolean exists() {
         return MirrorStore.names(store.node().state()).contains(store.name())
                 && store.mirror().remote().isPresent();
-    }
-
-    /**
-     * Examines and marks the directory, and creates the resource.
-     *
-     * @param end the directory, as {@code NODE[,NODE...]:DIRECTORY}
-     * @param source the other site's end; empty if this one is the source
-     */
-    public void create(
-            ResourceSetup resources,
-            Arguments arguments,
-            String end,
-            Optional<MirrorSummary> source)
-            throws CommandFailure, IOException, InterruptedException {
-        SetupCommands.createEnd(
-                new MirrorCall(resources, arguments, peers), store.name(), end, source);
-    }
-
-    /** Waits for the first copy of a target, and prints the progress. */
-    public void awaitCopy(ResourceSetup resources, Arguments arguments)
-            throws CommandFailure, IOException, InterruptedException {
-        new MirrorCall(resources, arguments, peers)
-                .await(store, () -> !(store.mirror().phase() instanceof MirrorPhase.Rejoining));
     }
 
     /** Returns the committed state of the end. */

@@ -2,7 +2,7 @@ package io.aplomb.system.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.databases.cli.SetStatus;
+import io.aplomb.databases.admin.SetStatus;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.Signal;
 import io.aplomb.testkit.Polling;

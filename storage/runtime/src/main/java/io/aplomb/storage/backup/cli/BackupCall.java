@@ -4,7 +4,6 @@ import io.aplomb.cluster.cli.Arguments;
 import io.aplomb.cluster.cli.CommandCall;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.ResourceSetup;
-import io.aplomb.cluster.cli.Tool;
 import io.aplomb.host.backup.DatabaseCatalog;
 import io.aplomb.storage.backup.Catalog;
 import io.aplomb.storage.backup.Destination;
@@ -19,7 +18,8 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /** One run of a subcommand of {@code aplomb backup}. Not thread-safe. */
-record BackupCall(ResourceSetup resources, Arguments arguments, Site site, Tool db)
+record BackupCall(
+        ResourceSetup resources, Arguments arguments, Site site, BackupTool.ReplicaSets sets)
         implements CommandCall {
     Catalog catalog() {
         return site.store().catalog();
@@ -31,13 +31,17 @@ record BackupCall(ResourceSetup resources, Arguments arguments, Site site, Tool 
 
     /** Returns the job that the first operand names. */
     Job job() throws CommandFailure {
+        return job(operand(0));
+    }
+
+    Job job(String name) throws CommandFailure {
         return catalog()
-                .job(operand(0))
+                .job(name)
                 .orElseThrow(
                         () ->
                                 missing(
                                         "job",
-                                        operand(0),
+                                        name,
                                         catalog().jobs().stream().map(Job::name).toList(),
                                         "schedule"));
     }

@@ -1,12 +1,18 @@
 package io.aplomb.storage.backup.cli;
 
+import io.aplomb.api.admin.ReplicaSetSpec;
+import io.aplomb.cluster.cli.AdminCalls;
+import io.aplomb.cluster.cli.Arguments;
+import io.aplomb.cluster.cli.CommandCall;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.ResourceSetup;
 import io.aplomb.cluster.cli.Subcommands;
 import io.aplomb.cluster.cli.Tool;
 import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.storage.backup.JobOption;
+import io.aplomb.storage.backup.node.BackupAdmin;
 import io.aplomb.storage.backup.node.Backups;
+import java.io.IOException;
 
 /** The command {@code aplomb backup}. Thread-safe. */
 public final class BackupTool implements Tool {
@@ -38,9 +44,7 @@ public final class BackupTool implements Tool {
                     .add(
                             "restore JOB [BACKUP] [--time TIME] --into NODE:DIRECTORY",
                             "restore into a new directory",
-                            call ->
-                                    new RestoreCommand(call, call.resources().pcs(), call.db())
-                                            .run())
+                            call -> new RestoreCommand(call).run())
                     .or(
                             "restore JOB [BACKUP] [--time TIME] --overwrite SOURCE [--nodes A,B...]",
                             "restore over the source")
@@ -60,18 +64,26 @@ public final class BackupTool implements Tool {
 
     private final Backups backups;
     private final Tool pcs;
-    private final Tool db;
+    private final ReplicaSets sets;
+
+    /** The part of a restore that the databases carry out. */
+    public interface ReplicaSets {
+        /**
+         * Sets up a replica set on the restored data of its stopped servers, and prints its status.
+         */
+        void restore(CommandCall call, ReplicaSetSpec spec)
+                throws CommandFailure, IOException, InterruptedException;
+    }
 
     /**
      * Creates the command.
      *
      * @param pcs the program that changes the cluster's configuration
-     * @param db the program that sets up a replica set on restored data
      */
-    public BackupTool(Backups backups, Tool pcs, Tool db) {
+    public BackupTool(Backups backups, Tool pcs, ReplicaSets sets) {
         this.backups = backups;
         this.pcs = pcs;
-        this.db = db;
+        this.sets = sets;
     }
 
     /** Returns the usage message. */
@@ -81,12 +93,20 @@ public final class BackupTool implements Tool {
 
     @Override
     public int run(ToolCall call) throws CommandFailure, InterruptedException {
-        return COMMANDS.run(
-                call,
-                arguments -> {
-                    call.cluster().committedState(); // lets this node catch up
-                    return new BackupCall(
-                            new ResourceSetup(call, pcs), arguments, backups.site(), db);
-                });
+        if (AdminCalls.isCall(call)) {
+            return AdminCalls.serve(
+                    call, BackupAdmin.class, new LocalBackupAdmin(context(call, Arguments.NONE)));
+        }
+        return COMMANDS.run(call, arguments -> context(call, arguments));
+    }
+
+    private BackupCall context(ToolCall call, Arguments arguments)
+            throws CommandFailure, InterruptedException {
+        call.cluster().committedState(); // lets this node catch up
+        try {
+            return new BackupCall(new ResourceSetup(call, pcs), arguments, backups.site(), sets);
+        } catch (IOException stopped) {
+            throw CommandFailure.because(String.valueOf(stopped.getMessage()));
+        }
     }
 }

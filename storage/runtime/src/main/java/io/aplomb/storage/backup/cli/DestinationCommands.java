@@ -7,19 +7,15 @@ import io.aplomb.storage.backup.Attempts;
 import io.aplomb.storage.backup.Catalog;
 import io.aplomb.storage.backup.CatalogCodec;
 import io.aplomb.storage.backup.Destination;
+import io.aplomb.storage.backup.DestinationSpec;
 import io.aplomb.storage.backup.Job;
 import io.aplomb.storage.backup.Location;
 import io.aplomb.storage.backup.Snapshot;
-import io.aplomb.storage.restic.GuardedDirectory;
 import io.aplomb.storage.restic.Repository;
 import io.aplomb.storage.restic.Restic;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,18 +26,11 @@ import java.util.stream.Collectors;
 
 /** The subcommands that create, export, import and remove a destination. */
 final class DestinationCommands {
-    private static final int PASSWORD_BYTES = 32;
 
     private DestinationCommands() {}
 
     static int create(BackupCall call) throws CommandFailure, IOException, InterruptedException {
         String name = call.operand(0);
-        requireUnused(call, name);
-        String secret = call.arguments().value("--credentials").orElse("");
-        if (location(call.operand(1)) instanceof Location.Mounted != secret.isEmpty()) {
-            throw CommandFailure.because(
-                    "--credentials is required for SFTP and S3, and does not apply to a directory");
-        }
         Optional<String> hostsFile = call.arguments().value("--known-hosts");
         String trusted =
                 hostsFile.isPresent()
@@ -49,49 +38,17 @@ final class DestinationCommands {
                                 call.tool().caller().readFile(hostsFile.get()),
                                 StandardCharsets.UTF_8)
                         : "";
-        Repository repository =
-                new Repository(
-                        name,
+        Destination.Access access =
+                new Destination.Access(
                         call.operand(1),
-                        password(call, name),
-                        secret.isEmpty() ? "" : call.site().secrets().value(secret),
+                        call.arguments().value("--credentials").orElse(""),
                         trusted);
-        if (location(call.operand(1)) instanceof Location.Mounted(String path)) {
-            GuardedDirectory.of(Path.of(path)).create();
-        }
-        String knownHosts;
-        try (Restic restic = call.site().open(repository)) {
-            restic.create();
-            knownHosts = restic.knownHosts();
-        }
-        if (trusted.isEmpty() && !knownHosts.isEmpty()) {
-            call.progress(
-                    "This key of the server is trusted from now on: "
-                            + knownHosts.lines().findFirst().orElseThrow());
-        }
-        Destination destination =
-                attached(name, new Destination.Access(call.operand(1), secret, knownHosts));
-        requireReachable(call, destination);
-        call.commit(catalog -> catalog.add(destination));
-        call.progress(
-                "Without its key, no backup can be read. Keep a copy outside the cluster: aplomb backup export-key "
-                        + name);
+        call.accept(
+                new LocalBackupAdmin(call).ensureDestination(new DestinationSpec(name, access)));
         return call.finish("destination %s is ready".formatted(name));
     }
 
-    /** A key is never replaced, because an earlier repository may depend on it. */
-    private static String password(BackupCall call, String name)
-            throws IOException, InterruptedException {
-        String secret = Destination.keySecret(name);
-        if (!call.site().node().state().secrets().containsKey(secret)) {
-            byte[] bytes = new byte[PASSWORD_BYTES];
-            new SecureRandom().nextBytes(bytes);
-            call.site().storeSecret(secret, HexFormat.of().formatHex(bytes));
-        }
-        return call.site().secrets().value(secret);
-    }
-
-    private static Destination attached(String name, Destination.Access access) {
+    static Destination attached(String name, Destination.Access access) {
         return new Destination(
                 name,
                 access,
@@ -110,36 +67,12 @@ final class DestinationCommands {
         }
     }
 
-    private static Location location(String text) throws CommandFailure {
+    static Location location(String text) throws CommandFailure {
         return Location.parse(text)
                 .orElseThrow(
                         () ->
                                 CommandFailure.because(
                                         "a location is /DIRECTORY, sftp:USER@HOST[:PORT]:/DIRECTORY or s3:https://HOST/BUCKET[/PREFIX]"));
-    }
-
-    /**
-     * Any node may have to continue a schedule, and a directory on one node's disk is lost with it.
-     */
-    private static void requireReachable(BackupCall call, Destination destination)
-            throws CommandFailure, IOException {
-        Map<String, String> tasks = new LinkedHashMap<>();
-        for (String node : call.site().workers()) {
-            if (!node.equals(call.site().node().self())) {
-                tasks.put(node, call.site().peers().probe(node, destination));
-            }
-        }
-        for (Map.Entry<String, String> each : tasks.entrySet()) {
-            try {
-                String _ = call.await(each.getKey(), each.getValue());
-            } catch (CommandFailure failed) {
-                List<String> lines = new ArrayList<>(failed.lines());
-                lines.add(
-                        "  every node must reach the repository; remove the empty one in %s before you try again"
-                                .formatted(destination.access().location()));
-                throw new CommandFailure(failed.code(), lines);
-            }
-        }
     }
 
     static int exportKey(BackupCall call) throws CommandFailure, IOException, InterruptedException {

@@ -1,11 +1,9 @@
 package io.aplomb.storage.backup.cli;
 
+import io.aplomb.api.admin.ReplicaSetSpec;
 import io.aplomb.api.event.EventKind;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.ResourceSetup;
-import io.aplomb.cluster.cli.Subcommands;
-import io.aplomb.cluster.cli.Tool;
-import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.host.backup.DatabaseCatalog;
 import io.aplomb.storage.backup.Job;
 import io.aplomb.storage.backup.Run;
@@ -15,26 +13,23 @@ import io.aplomb.storage.volume.node.VolumeResources;
 import java.io.IOException;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** The subcommand {@code restore}. Not thread-safe. */
 final class RestoreCommand {
     private static final String NODES = "--nodes";
-    private static final String PASSWORD_SECRET = "--password-secret=";
+    private static final String PASSWORD_SECRET = "password-secret";
 
     private final BackupCall call;
-    private final Tool pcs;
-    private final Tool db;
+
     private final Job job;
     private final Source source;
     private final long timeMs;
 
-    RestoreCommand(BackupCall call, Tool pcs, Tool db) throws CommandFailure {
+    RestoreCommand(BackupCall call) throws CommandFailure {
         this.call = call;
-        this.pcs = pcs;
-        this.db = db;
+
         this.job = call.job();
         this.source = job.settings().source();
         this.timeMs = time(call);
@@ -126,11 +121,11 @@ final class RestoreCommand {
                     "  first run at both: aplomb site remove database " + set,
                     "  then restore it at the active site, and add it again");
         }
-        List<String> definition = definition(set);
-        List<String> nodes = List.of(option(definition, NODES + "=").orElseThrow().split(","));
-        ResourceSetup resources = new ResourceSetup(call.tool(), pcs);
+        ReplicaSetSpec spec = spec(set);
+        List<String> nodes = spec.nodes();
+        ResourceSetup resources = call.resources();
         resources.requireOnline(nodes);
-        Optional<String> secret = option(definition, PASSWORD_SECRET);
+        Optional<String> secret = Optional.ofNullable(spec.options().get(PASSWORD_SECRET));
         if (secret.isPresent() && !call.site().node().state().secrets().containsKey(secret.get())) {
             throw CommandFailure.because(
                     "the set needs the secret " + secret.get(),
@@ -148,18 +143,12 @@ final class RestoreCommand {
         }
         // The log of the restored data does not continue the archived one.
         call.commit(catalog -> catalog.restartArchives(source));
-        List<String> setup =
-                new ArrayList<>(List.of("setup", set, "--replace", "--primary=" + primary));
-        setup.addAll(definition);
         replaceData(nodes, primary);
-        call.progress("running: aplomb db " + String.join(" ", setup));
-        if (call.arguments().has(Subcommands.JSON)) {
-            setup.add(Subcommands.JSON);
-        }
-        int code = db.run(new ToolCall(call.tool().caller(), setup, call.tool().cluster()));
-        if (code != 0) {
-            throw new CommandFailure(code, List.of());
-        }
+        // After an interruption, the administrator can finish the restore with this command.
+        call.progress(
+                "running: aplomb db setup %s --replace --primary=%s %s"
+                        .formatted(set, primary, String.join(" ", spec.definition())));
+        call.sets().restore(call, spec.on(nodes, primary));
         if (job.settings().imported()) {
             call.progress(
                     "The job is imported, so %s is not being backed up. If the other cluster is gone for good: aplomb backup schedule %s"
@@ -183,11 +172,11 @@ final class RestoreCommand {
         }
     }
 
-    private List<String> definition(String set) throws CommandFailure {
+    private ReplicaSetSpec spec(String set) throws CommandFailure {
         Optional<List<String>> live =
                 call.site().databases().find(set).map(DatabaseCatalog.Description::definition);
-        Optional<String> nodes = call.arguments().value(NODES);
-        if (nodes.isPresent()
+        List<String> nodes = call.list(NODES);
+        if (!nodes.isEmpty()
                 && new VolumeResources(call.site().node().state()).hasId(set + "-clone")) {
             throw CommandFailure.because(
                     "--nodes applies only if the resource does not exist; to delete it: aplomb resource delete %s-clone"
@@ -196,19 +185,7 @@ final class RestoreCommand {
         if (job.definition().isEmpty()) {
             throw CommandFailure.because("there is no backup");
         }
-        return live.orElse(job.definition()).stream()
-                .map(
-                        each ->
-                                each.startsWith(NODES + "=") && nodes.isPresent()
-                                        ? NODES + "=" + nodes.get()
-                                        : each)
-                .toList();
-    }
-
-    private static Optional<String> option(List<String> definition, String prefix) {
-        return definition.stream()
-                .filter(each -> each.startsWith(prefix))
-                .map(each -> each.substring(prefix.length()))
-                .findFirst();
+        ReplicaSetSpec spec = ReplicaSetSpec.of(set, live.orElse(job.definition()));
+        return nodes.isEmpty() ? spec : spec.on(nodes, nodes.getFirst());
     }
 }

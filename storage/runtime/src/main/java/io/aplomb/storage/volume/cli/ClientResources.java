@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -45,6 +46,15 @@ final class ClientResources {
                 }
             }
             return errors;
+        }
+
+        /**
+         * Returns whether the configuration mounts the volume in this place, on these nodes and no
+         * others.
+         */
+        boolean exists(VolumeCall call) {
+            return call.configured().directory(volume).equals(Optional.of(directory))
+                    && call.configured().allowedNodes(volume).equals(Set.copyOf(nodes));
         }
 
         void create(VolumeCall call) throws CommandFailure, IOException, InterruptedException {
@@ -118,6 +128,11 @@ final class ClientResources {
                         .formatted(resource, agent, RETRY),
                 "constraint location %s-clone rule resource-discovery=never score=-INFINITY %s"
                         .formatted(resource, others));
+        awaitStart(call, resource, nodes);
+    }
+
+    static void awaitStart(VolumeCall call, String resource, List<String> nodes)
+            throws CommandFailure, IOException, InterruptedException {
         call.await(
                 LIMIT,
                 () -> {

@@ -60,7 +60,8 @@ final class GrowCommand {
             throw CommandFailure.because(
                     "--nodes takes %d nodes for this volume".formatted(copies(last).size()));
         }
-        bricks.addCopies(nodes, call.required("--disk"));
+        bricks.addCopies(
+                nodes, call.required("--disk"), call.arguments().has(NewBricks.ALLOW_ROOT_DISK));
         if (definition.hasArbiter()) {
             String usual = volume.node(last.getLast()) + ':' + NewBricks.disk(name, last.getLast());
             bricks.addArbiter(

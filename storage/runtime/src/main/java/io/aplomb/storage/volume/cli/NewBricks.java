@@ -3,6 +3,7 @@ package io.aplomb.storage.volume.cli;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.storage.gluster.Gluster;
 import io.aplomb.storage.volume.Brick;
+import io.aplomb.storage.volume.Definition;
 import io.aplomb.storage.volume.GlusterReply;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -40,12 +41,9 @@ final class NewBricks {
      * Adds a brick on each node. It is a directory below the mount point of the disk, and so does
      * not exist while the disk is not mounted.
      */
-    void addCopies(List<String> nodes, String disk) throws CommandFailure {
+    void addCopies(List<String> nodes, String disk, boolean rootDisk) throws CommandFailure {
         for (String node : nodes) {
-            add(
-                    node,
-                    VolumeCall.directory(disk) + '/' + volume,
-                    !call.arguments().has(ALLOW_ROOT_DISK));
+            add(node, VolumeCall.directory(disk) + '/' + volume, !rootDisk);
         }
     }
 
@@ -81,6 +79,12 @@ final class NewBricks {
         Path parent = Objects.requireNonNull(Path.of(brick.path()).getParent());
         boolean nested = brick.path().matches(".*/%s(\\.\\d+)?/%s".formatted(volume, BRICK));
         return nested ? Objects.requireNonNull(parent.getParent()) : parent;
+    }
+
+    /** Returns whether a volume has all of these bricks. */
+    boolean areIn(Definition definition) {
+        List<String> names = definition.bricks().stream().map(Brick::name).toList();
+        return planned.stream().allMatch(each -> names.contains(each.address + ':' + each.path));
     }
 
     List<String> nodes() {

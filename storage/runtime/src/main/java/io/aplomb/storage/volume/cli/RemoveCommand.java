@@ -26,13 +26,8 @@ final class RemoveCommand {
         if (destroy) {
             checkDestroy(call, volume);
         }
-        Optional<String> directory = call.configured().directory(name);
-        removeResources(call, name, directory);
-        if (directory.isPresent()) {
-            for (String node : call.onlineNodes()) {
-                call.peers().releaseMountPoint(node, directory.get());
-            }
-        }
+        unmount(call, name, call.arguments().has("--force"));
+
         if (destroy) {
             destroy(call, volume);
         }
@@ -65,8 +60,10 @@ final class RemoveCommand {
                         .toList());
     }
 
-    private static void removeResources(VolumeCall call, String name, Optional<String> directory)
+    /** Removes the mounts and the export of a volume. Without force, none may be in use. */
+    static void unmount(VolumeCall call, String name, boolean force)
             throws CommandFailure, IOException, InterruptedException {
+        Optional<String> directory = call.configured().directory(name);
         VolumeResources resources = call.configured();
         List<String> own = ClientResources.of(call, name);
         ClientResources.refuse(
@@ -76,7 +73,7 @@ final class RemoveCommand {
                                 "another resource depends on the volume; first run: aplomb constraint delete %s"
                                         ::formatted)
                         .toList());
-        if (directory.isPresent() && !call.arguments().has("--force")) {
+        if (directory.isPresent() && !force) {
             for (String node : resources.runningOn(name)) {
                 try {
                     call.peers().checkUnused(node, directory.get());
@@ -88,6 +85,11 @@ final class RemoveCommand {
         }
         for (String each : own) {
             call.pcs("resource delete " + each);
+        }
+        if (directory.isPresent()) {
+            for (String node : call.onlineNodes()) {
+                call.peers().releaseMountPoint(node, directory.get());
+            }
         }
     }
 

@@ -1,5 +1,7 @@
 package io.aplomb.storage.volume.cli;
 
+import io.aplomb.cluster.cli.AdminCalls;
+import io.aplomb.cluster.cli.Arguments;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.ResourceSetup;
 import io.aplomb.cluster.cli.Subcommands;
@@ -8,6 +10,7 @@ import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.storage.drbd.node.DrbdStore;
 import io.aplomb.storage.volume.VolumeEngine;
 import io.aplomb.storage.volume.node.ServerClient;
+import io.aplomb.storage.volume.node.VolumeAdmin;
 import io.aplomb.storage.volume.node.VolumeStore;
 import java.util.Collections;
 import java.util.List;
@@ -112,17 +115,22 @@ public final class VolumeTool implements Tool {
             call.print(usage());
             return 0;
         }
+        if (AdminCalls.isCall(call)) {
+            return AdminCalls.serve(
+                    call, VolumeAdmin.class, new LocalVolumeAdmin(context(call, Arguments.NONE)));
+        }
         return (concernsDrbd(call) ? DRBD : GLUSTER)
-                .run(
-                        call,
-                        arguments -> {
-                            call.cluster().committedState(); // lets this node catch up
-                            return new VolumeCall(
-                                    new ResourceSetup(call, pcs),
-                                    arguments,
-                                    peers,
-                                    new VolumeStore(call.cluster().node()));
-                        });
+                .run(call, arguments -> context(call, arguments));
+    }
+
+    private VolumeCall context(ToolCall call, Arguments arguments)
+            throws CommandFailure, InterruptedException {
+        call.cluster().committedState(); // lets this node catch up
+        return new VolumeCall(
+                new ResourceSetup(call, pcs),
+                arguments,
+                peers,
+                new VolumeStore(call.cluster().node()));
     }
 
     /** Returns whether the arguments ask for DRBD, or name a volume of that engine. */

@@ -78,6 +78,18 @@ public record VolumeResources(ClusterState state) {
                 .findFirst();
     }
 
+    /** Returns the nodes to which the constraint of a resource's creation limits its clone. */
+    public Set<String> allowedNodes(String resource) {
+        return section("constraints")
+                .filter(
+                        each ->
+                                each.is("rsc_location")
+                                        && each.id().equals("location-" + resource + "-clone"))
+                .flatMap(each -> each.childOrEmpty("rule").children("expression").stream())
+                .map(each -> each.attribute("value", ""))
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
     /** Returns the nodes on which a resource has been started. */
     public List<String> runningOn(String resource) {
         return nodes(resource, _ -> true);

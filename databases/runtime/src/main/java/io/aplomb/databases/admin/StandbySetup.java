@@ -1,8 +1,6 @@
-package io.aplomb.databases.cli;
+package io.aplomb.databases.admin;
 
-import io.aplomb.cluster.cli.Arguments;
 import io.aplomb.cluster.cli.CommandFailure;
-import io.aplomb.cluster.cli.ResourceSetup;
 import io.aplomb.databases.model.HistoryEntry;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Option;
@@ -10,58 +8,51 @@ import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.SetSummary;
 import io.aplomb.databases.model.Settings;
-import io.aplomb.databases.node.MemberClient;
 import io.aplomb.databases.node.SetStore;
 import io.aplomb.databases.server.Inspection;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The creation of a replica set that follows the set of another site. Not thread-safe. */
 public final class StandbySetup {
 
-    private final DatabaseCall call;
-    private final Arguments arguments;
+    /** The options that name paths, and so apply to one site only. */
+    public static final List<Option> OPTIONS =
+            List.of(Option.DATA_DIRECTORY, Option.PROGRAM_DIRECTORY, Option.CONFIGURATION_FILE);
+
+    private final LocalDatabaseAdmin admin;
     private final ReplicaSet planned;
 
     /**
-     * Plans the set from the options of {@code aplomb site add database}.
+     * Plans the set.
      *
      * @param source the other site's set, which has a primary
+     * @param options values of {@link #OPTIONS}, by label
      */
     public StandbySetup(
-            ResourceSetup resources,
-            MemberClient peers,
-            Path state,
-            Arguments arguments,
+            LocalDatabaseAdmin admin,
             String name,
-            SetSummary source)
+            SetSummary source,
+            List<String> nodes,
+            Map<String, String> options)
             throws CommandFailure {
-        this.call = new DatabaseCall(resources, Arguments.NONE, peers, state);
-        this.arguments = arguments;
+        this.admin = admin;
         Settings settings =
                 new Settings(name, source.engine().ofCopy(), source.options(), source.servers());
-        for (Option option :
-                List.of(
-                        Option.DATA_DIRECTORY,
-                        Option.PROGRAM_DIRECTORY,
-                        Option.CONFIGURATION_FILE)) {
-            Optional<String> value = arguments.value("--" + option.label());
+        for (Option option : OPTIONS) {
+            Optional<String> value = Optional.ofNullable(options.get(option.label()));
             if (value.isPresent()) {
-                settings = settings.with(option, SettingCommands.valid(option, value.get()));
+                settings = settings.with(option, SetCreation.valid(option, value.get()));
             }
         }
-        String nodes =
-                arguments
-                        .value("--nodes")
-                        .orElseThrow(
-                                () ->
-                                        CommandFailure.because(
-                                                "--nodes is required: the nodes of this site that get a copy"));
+        if (nodes.isEmpty()) {
+            throw CommandFailure.because(
+                    "--nodes is required: the nodes of this site that get a copy");
+        }
         List<Member> members =
-                Arrays.stream(nodes.split(",", -1))
+                nodes.stream()
                         .distinct()
                         .map(
                                 node ->
@@ -82,13 +73,25 @@ public final class StandbySetup {
                                 "is the primary, at the other site");
     }
 
+    /** Returns whether an earlier {@link #start} has created this copy on these nodes. */
+    public boolean isStarted() throws CommandFailure, InterruptedException {
+        if (!admin.names().contains(planned.name())) {
+            return false;
+        }
+        ReplicaSet known = admin.store(planned.name()).set();
+        return known.isPassive()
+                && known.identity().equals(planned.identity())
+                && planned.members().stream().allMatch(each -> known.find(each.node()).isPresent());
+    }
+
     /** Examines every node without changing it, and fails if one is unsuitable. */
-    public void check() throws CommandFailure, IOException, InterruptedException {
-        call.resources().requireFreeName(planned.name());
-        call.resources().requireOnline(planned.members().stream().map(Member::node).toList());
+    public void check(List<String> overwrite)
+            throws CommandFailure, IOException, InterruptedException {
+        admin.resources().requireFreeName(planned.name());
+        admin.resources().requireOnline(planned.members().stream().map(Member::node).toList());
         List<String> conflicts =
-                SetupCommand.sharedServers(
-                        call,
+                SetCreation.sharedServers(
+                        admin,
                         planned.settings(),
                         planned.members().stream().map(Member::node).toList());
         if (!conflicts.isEmpty()) {
@@ -97,14 +100,14 @@ public final class StandbySetup {
         for (Member member : planned.members()) {
             Inspection found = inspect(member.node());
             if (found.userData()) {
-                MemberCommands.confirmOverwrite(call, arguments, member.node(), found);
+                Members.confirmOverwrite(admin.tool(), overwrite, member.node(), found);
             }
         }
     }
 
     private Inspection inspect(String node) throws CommandFailure {
         try {
-            Inspection found = call.peers().inspect(node, planned);
+            Inspection found = admin.peers().inspect(node, planned);
             if (!found.errors().isEmpty()) {
                 throw CommandFailure.because(
                         found.errors().stream()
@@ -124,19 +127,19 @@ public final class StandbySetup {
 
     /** Commits the set and creates its resource. The {@link #secret} must exist. */
     public void start() throws CommandFailure, IOException, InterruptedException {
-        new SetStore(call.node(), planned.name()).create(planned);
-        SetupCommand.createResource(call.resources(), planned);
+        new SetStore(admin.node(), planned.name()).create(planned);
+        SetCreation.createResource(admin.resources(), planned);
     }
 
     /** Waits until every member is streaming, and prints the progress. */
     public void awaitClones() throws CommandFailure, IOException, InterruptedException {
-        SetStore store = new SetStore(call.node(), planned.name());
+        SetStore store = new SetStore(admin.node(), planned.name());
         for (Member member : planned.members()) {
-            call.progress("copying the database to " + member.node());
-            call.await(
+            admin.progress("copying the database to " + member.node());
+            admin.await(
                     store,
-                    MemberCommands.CLONE_LIMIT,
-                    now -> MemberCommands.isSettled(now, now.member(member.node())));
+                    Members.CLONE_LIMIT,
+                    now -> Members.isSettled(now, now.member(member.node())));
         }
     }
 }

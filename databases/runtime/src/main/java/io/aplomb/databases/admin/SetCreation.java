@@ -1,13 +1,13 @@
-package io.aplomb.databases.cli;
+package io.aplomb.databases.admin;
 
+import io.aplomb.api.admin.Outcome;
+import io.aplomb.api.admin.ReplicaSetSpec;
 import io.aplomb.base.Suggestions;
-import io.aplomb.cluster.cli.Arguments;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.LiveCluster;
 import io.aplomb.cluster.cli.ResourceSetup;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.node.ResourceStates;
-import io.aplomb.cluster.node.SecretStore;
 import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Option;
@@ -29,30 +29,34 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
- * The subcommands that create a replica set: setup and adopt. They examine every node first, and
- * change nothing unless all are suitable. Not thread-safe.
+ * The creation of a replica set. It examines every node first, and changes nothing unless all are
+ * suitable. Not thread-safe.
  */
-final class SetupCommand {
+final class SetCreation {
     private static final int PASSWORD_BYTES = 15; // MariaDB accepts up to 32 characters
     private static final Duration ARBITRATOR_LIMIT = Duration.ofMinutes(1);
 
-    /** The option that keeps the resource of a stopped set, and with it its constraints. */
-    private static final String REPLACE = "--replace";
+    private final LocalDatabaseAdmin admin;
 
-    private final DatabaseCall call;
+    private final ReplicaSetSpec spec;
 
-    private final Arguments arguments;
+    /** Whether the resource of a stopped set is kept, and with it its constraints. */
+    private final boolean replace;
+
     private final ClusterState cluster;
     private final Settings settings;
     private final List<String> nodes;
 
-    SetupCommand(DatabaseCall call) throws CommandFailure, InterruptedException {
-        this.call = call;
+    SetCreation(LocalDatabaseAdmin admin, ReplicaSetSpec spec, boolean replace)
+            throws CommandFailure, InterruptedException {
+        this.admin = admin;
 
-        this.arguments = call.arguments();
-        this.cluster = call.tool().cluster().committedState();
+        this.spec = spec;
+        this.replace = replace;
+        this.cluster = admin.tool().cluster().committedState();
         Settings given = settings();
         this.nodes = nodes();
         this.settings =
@@ -62,9 +66,9 @@ final class SetupCommand {
     }
 
     private Settings settings() throws CommandFailure {
-        String name = arguments.operands().getFirst();
+        String name = spec.name();
         ResourceSetup.requireValidName(name);
-        String label = call.required("--engine");
+        String label = spec.engine();
         List<String> labels = Arrays.stream(Engine.values()).map(Engine::label).toList();
         Engine engine =
                 Engine.of(label)
@@ -75,13 +79,13 @@ final class SetupCommand {
                                                 "  " + Suggestions.advice(label, labels)));
         Settings result = new Settings(name, engine, Map.of());
         for (Option option : Option.values()) {
-            Optional<String> value = arguments.value("--" + option.label());
+            Optional<String> value = Optional.ofNullable(spec.options().get(option.label()));
             if (value.isPresent() && !option.appliesTo(engine)) {
                 throw CommandFailure.because(
                         "--%s does not apply to the engine %s".formatted(option.label(), label));
             }
             if (value.isPresent()) {
-                result = result.with(option, SettingCommands.valid(option, value.get()));
+                result = result.with(option, valid(option, value.get()));
             }
         }
         String secret = result.text(Option.PASSWORD_SECRET);
@@ -93,9 +97,17 @@ final class SetupCommand {
         return result;
     }
 
+    static String valid(Option option, String value) throws CommandFailure {
+        Optional<String> problem = option.problem(value);
+        if (problem.isPresent()) {
+            throw CommandFailure.because(problem.get());
+        }
+        return value;
+    }
+
     private List<String> nodes() throws CommandFailure, InterruptedException {
-        List<String> names = List.of(call.required("--nodes").split(",", -1));
-        call.resources().requireOnline(names);
+        List<String> names = spec.nodes();
+        admin.resources().requireOnline(names);
         if (names.size() < 2 || Set.copyOf(names).size() != names.size()) {
             throw CommandFailure.because("--nodes takes two or more different nodes");
         }
@@ -103,14 +115,17 @@ final class SetupCommand {
     }
 
     private String primary() throws CommandFailure {
-        String primary = arguments.value("--primary").orElse(nodes.getFirst());
+        String primary = spec.primary();
         if (!nodes.contains(primary)) {
             throw CommandFailure.because("--primary must be one of --nodes");
         }
         return primary;
     }
 
-    int setup() throws CommandFailure, IOException, InterruptedException {
+    Outcome setUp(List<String> overwrite) throws CommandFailure, IOException, InterruptedException {
+        if (isNameTaken()) {
+            return finishExisting();
+        }
         String primary = primary();
         Map<String, Inspection> found = inspect(Member.Request.CLONE, primary);
         for (Map.Entry<String, Inspection> each : found.entrySet()) {
@@ -121,13 +136,16 @@ final class SetupCommand {
                         "  to keep the existing replication: aplomb db adopt");
             }
             if (!each.getKey().equals(primary) && each.getValue().userData()) {
-                MemberCommands.confirmOverwrite(call, arguments, each.getKey(), each.getValue());
+                Members.confirmOverwrite(admin.tool(), overwrite, each.getKey(), each.getValue());
             }
         }
         return create(planned(Member.Request.CLONE, primary));
     }
 
-    int adopt() throws CommandFailure, IOException, InterruptedException {
+    Outcome adopt() throws CommandFailure, IOException, InterruptedException {
+        if (isNameTaken()) {
+            return finishExisting();
+        }
         Map<String, Inspection> found = inspect(Member.Request.ADOPT, nodes.getFirst());
         if (settings.engine() == Engine.GALERA) {
             GaleraSetup.requireOneCluster(found);
@@ -154,6 +172,36 @@ final class SetupCommand {
         return create(planned(Member.Request.ADOPT, primaries.getFirst()));
     }
 
+    private boolean isNameTaken() {
+        return ResourceSetup.isInUse(cluster, settings.name()) && !replacesResource();
+    }
+
+    /** The nodes finish a set by themselves once it has its resource, so only the wait remains. */
+    private Outcome finishExisting() throws CommandFailure, IOException, InterruptedException {
+        SetStore store = new SetStore(admin.node(), settings.name());
+        if (!SetStore.names(cluster).contains(settings.name()) || !isAsRequested(store.set())) {
+            return Outcome.conflict("the name '%s' is in use".formatted(settings.name()));
+        }
+        ReplicaSet set = store.set();
+        boolean unfinished =
+                set.phase() instanceof Phase.Initializing
+                        || set.members().stream()
+                                .anyMatch(each -> each.request() != Member.Request.NONE);
+        await(store);
+        return Outcome.of(unfinished);
+    }
+
+    private boolean isAsRequested(ReplicaSet set) {
+        return !set.isPassive()
+                && set.settings().engine() == settings.engine()
+                && set.settings().options().entrySet().containsAll(spec.options().entrySet())
+                && Set.copyOf(nodes)
+                        .equals(
+                                set.members().stream()
+                                        .map(Member::node)
+                                        .collect(Collectors.toSet()));
+    }
+
     private ReplicaSet planned(Member.Request request, String primary) throws CommandFailure {
         List<Member> members = new ArrayList<>();
         for (String node : nodes) {
@@ -176,21 +224,21 @@ final class SetupCommand {
         Map<String, Inspection> found = new LinkedHashMap<>();
         for (String node : nodes) {
             try {
-                Inspection inspection = call.peers().inspect(node, planned(request, primary));
+                Inspection inspection = admin.peers().inspect(node, planned(request, primary));
                 found.put(node, inspection);
                 if (replacesResource() && inspection.role() != Inspection.Role.STOPPED) {
-                    errors.add("%s: %s needs the server to be stopped".formatted(node, REPLACE));
+                    errors.add(node + ": --replace needs the server to be stopped");
                 }
                 inspection.errors().forEach(text -> errors.add(node + ": " + text));
                 inspection
                         .warnings()
-                        .forEach(text -> call.progress("Warning: " + node + ": " + text));
+                        .forEach(text -> admin.progress("Warning: " + node + ": " + text));
             } catch (IOException failed) {
                 errors.add(node + ": " + failed.getMessage());
             }
         }
         if (settings.engine() == Engine.GALERA) {
-            errors.addAll(GaleraSetup.inspectArbitrator(call, planned(request, primary)));
+            errors.addAll(GaleraSetup.inspectArbitrator(admin, planned(request, primary)));
         }
         if (distinct(found, Inspection::version) > 1) {
             found.forEach(
@@ -205,29 +253,25 @@ final class SetupCommand {
         return found;
     }
 
-    /** Finds the resources and sets that have the name, or would share a server with this set. */
+    /** Finds the sets that cannot be replaced, or would share a server with this set. */
     private List<String> conflicts() throws CommandFailure {
         List<String> errors = new ArrayList<>();
-        if (ResourceSetup.isInUse(cluster, settings.name()) && !replacesResource()) {
-            errors.add("the name '%s' is in use".formatted(settings.name()));
-        }
+
         if (replaced()
                 .filter(set -> set.isPassive() || !set.settings().remoteServers().isEmpty())
                 .isPresent()) {
-            errors.add(
-                    "%s does not apply to a set that has a copy at another site"
-                            .formatted(REPLACE));
+            errors.add("--replace does not apply to a set that has a copy at another site");
         }
-        errors.addAll(sharedServers(call, settings, nodes));
+        errors.addAll(sharedServers(admin, settings, nodes));
         return errors;
     }
 
     /** Describes the sets that would share a server with a new one. */
-    static List<String> sharedServers(DatabaseCall call, Settings settings, List<String> nodes)
-            throws CommandFailure {
+    static List<String> sharedServers(
+            LocalDatabaseAdmin admin, Settings settings, List<String> nodes) throws CommandFailure {
         List<String> errors = new ArrayList<>();
-        for (String name : SetStore.names(call.node().state())) {
-            ReplicaSet other = new SetStore(call.node(), name).set();
+        for (String name : SetStore.names(admin.node().state())) {
+            ReplicaSet other = new SetStore(admin.node(), name).set();
             Settings theirs = other.settings();
             boolean sameData =
                     theirs.engine().defaultPort() == settings.engine().defaultPort()
@@ -246,13 +290,13 @@ final class SetupCommand {
     }
 
     private boolean replacesResource() {
-        return arguments.has(REPLACE)
+        return replace
                 && ResourceStates.configured(cluster, DatabaseAgent.TYPE).contains(settings.name());
     }
 
     private Optional<ReplicaSet> replaced() throws CommandFailure {
         return replacesResource() && SetStore.names(cluster).contains(settings.name())
-                ? Optional.of(new SetStore(call.node(), settings.name()).set())
+                ? Optional.of(new SetStore(admin.node(), settings.name()).set())
                 : Optional.empty();
     }
 
@@ -261,45 +305,51 @@ final class SetupCommand {
         return found.values().stream().map(field).distinct().count();
     }
 
-    private int create(ReplicaSet set) throws CommandFailure, IOException, InterruptedException {
+    private Outcome create(ReplicaSet set)
+            throws CommandFailure, IOException, InterruptedException {
         if (cluster.membership().voters() < 3) {
-            call.progress(
+            admin.progress(
                     "Warning: with two voters, the loss of a machine needs a fence device or an"
                             + " operator; add a witness: aplomb quorum witness add HOST");
         }
         storePassword();
-        SetStore store = new SetStore(call.node(), set.name());
+        SetStore store = new SetStore(admin.node(), set.name());
         if (replacesResource()) {
-            call.resources().run("resource", "disable", set.name() + "-clone", "--wait");
+            admin.resources().run("resource", "disable", set.name() + "-clone", "--wait");
             store.create(set);
-            call.resources().run("resource", "cleanup", set.name());
-            call.resources().run("resource", "enable", set.name() + "-clone");
+            admin.resources().run("resource", "cleanup", set.name());
+            admin.resources().run("resource", "enable", set.name() + "-clone");
         } else {
             store.create(set);
-            createResource(call.resources(), set);
+            createResource(admin.resources(), set);
         }
-        call.progress("preparing the primary on " + set.primary());
-        call.await(store, MemberCommands.CLONE_LIMIT, SetupCommand::isServing);
+        await(store);
+        return Outcome.of(true);
+    }
+
+    private void await(SetStore store) throws CommandFailure, IOException, InterruptedException {
+        ReplicaSet set = store.set();
+        admin.progress("preparing the primary on " + set.primary());
+        admin.await(store, Members.CLONE_LIMIT, SetCreation::isServing);
         for (Member replica : set.replicas()) {
-            call.progress("attaching " + replica.node());
-            call.await(
+            admin.progress("attaching " + replica.node());
+            admin.await(
                     store,
-                    MemberCommands.CLONE_LIMIT,
-                    now -> MemberCommands.isSettled(now, now.member(replica.node())));
+                    Members.CLONE_LIMIT,
+                    now -> Members.isSettled(now, now.member(replica.node())));
         }
-        Optional<String> arbitrator = settings.arbitrator();
+        Optional<String> arbitrator = set.settings().arbitrator();
         if (arbitrator.isPresent()) {
-            call.await(
+            admin.await(
                     store,
                     ARBITRATOR_LIMIT,
                     now -> now.component().view().contains(arbitrator.get()));
         }
-        return call.finish(store);
     }
 
     static boolean isServing(ReplicaSet set) throws CommandFailure {
         if (set.phase() instanceof Phase.Initializing) {
-            boolean _ = MemberCommands.isDone(set.member(set.primary()));
+            boolean _ = Members.isDone(set.member(set.primary()));
         } else if (set.phase() instanceof Phase.Electing electing) {
             throw CommandFailure.because(set.primary() + ": " + electing.reason());
         }
@@ -314,12 +364,12 @@ final class SetupCommand {
                     settings.engine() == Engine.GALERA
                             ? GaleraSetup.newCredentials()
                             : newPassword();
-            new SecretStore(call.node(), call.state())
+            admin.secrets()
                     .set(
                             name,
                             value,
                             LiveCluster.author(
-                                    call.tool().caller().request(), Optional.of(call.node())));
+                                    admin.tool().caller().request(), Optional.of(admin.node())));
         }
     }
 

@@ -1,4 +1,4 @@
-package io.aplomb.databases.cli;
+package io.aplomb.databases.admin;
 
 import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.DatabaseStatus.DatabaseArbitrator;

@@ -1,7 +1,5 @@
-package io.aplomb.databases.cli;
+package io.aplomb.databases.admin;
 
-import io.aplomb.base.RefusedException;
-import io.aplomb.cluster.cli.Arguments;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.databases.failover.Change;
@@ -13,37 +11,31 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The subcommand that adds a replica to a set. If it is repeated, it continues its work. */
-final class AddCommand {
-    private AddCommand() {}
+/** The addition of a replica to a set. If it is repeated, it continues its work. */
+final class ReplicaAddition {
+    private ReplicaAddition() {}
 
-    static int run(DatabaseCall call)
-            throws CommandFailure, RefusedException, IOException, InterruptedException {
-        Arguments arguments = call.arguments();
-        SetStore store = call.store(arguments.operands().getFirst());
-        String node = arguments.operands().get(1);
-        call.resources().requireOnline(List.of(node));
+    static void run(LocalDatabaseAdmin admin, SetStore store, String node, List<String> overwrite)
+            throws CommandFailure, IOException, InterruptedException {
+        admin.resources().requireOnline(List.of(node));
         if (store.set().find(node).isEmpty()) {
-            inspect(call, arguments, store.set(), node);
-            boolean _ = store.commit(new Change.AddMember(node));
+            inspect(admin, overwrite, store.set(), node);
+            LocalDatabaseAdmin.commit(store, new Change.AddMember(node));
         }
-        extendResource(call, store.set(), node);
-        call.progress("attaching " + node);
-        call.await(
-                store,
-                MemberCommands.CLONE_LIMIT,
-                set -> MemberCommands.isSettled(set, set.member(node)));
-        return call.finish(store);
+        extendResource(admin, store.set(), node);
+        admin.progress("attaching " + node);
+        admin.await(store, Members.CLONE_LIMIT, set -> Members.isSettled(set, set.member(node)));
     }
 
-    private static void inspect(DatabaseCall call, Arguments arguments, ReplicaSet set, String node)
+    private static void inspect(
+            LocalDatabaseAdmin admin, List<String> overwrite, ReplicaSet set, String node)
             throws CommandFailure, IOException {
-        Inspection found = call.peers().inspect(node, set.withNewMember(node));
+        Inspection found = admin.peers().inspect(node, set.withNewMember(node));
         List<String> errors =
-                new ArrayList<>(SetupCommand.sharedServers(call, set.settings(), List.of(node)));
+                new ArrayList<>(SetCreation.sharedServers(admin, set.settings(), List.of(node)));
         found.errors().forEach(text -> errors.add(node + ": " + text));
         if (errors.isEmpty() && !set.isPassive()) {
-            String version = call.peers().inspect(set.primary(), set).version();
+            String version = admin.peers().inspect(set.primary(), set).version();
             if (!version.equals(found.version())) {
                 errors.add(
                         "%s has version %s, and the primary has %s"
@@ -54,16 +46,16 @@ final class AddCommand {
             throw CommandFailure.because(errors.toArray(String[]::new));
         }
         if (found.userData()) {
-            MemberCommands.confirmOverwrite(call, arguments, node, found);
+            Members.confirmOverwrite(admin.tool(), overwrite, node, found);
         }
     }
 
     /** The new constraint comes before the old one goes, so that no other node is ever allowed. */
-    private static void extendResource(DatabaseCall call, ReplicaSet set, String node)
+    private static void extendResource(LocalDatabaseAdmin admin, ReplicaSet set, String node)
             throws CommandFailure, InterruptedException {
         String clone = set.name() + "-clone";
         List<Element> limits =
-                call
+                admin
                         .tool()
                         .cluster()
                         .committedState()
@@ -81,15 +73,15 @@ final class AddCommand {
                         .filter(each -> allows(each, set.primary()))
                         .toList();
         if (limits.stream().noneMatch(each -> allows(each, node))) {
-            call.resources()
+            admin.resources()
                     .restrict(set.name(), set.members().stream().map(Member::node).toList());
         }
         for (Element each : limits) {
             if (!allows(each, node)) {
-                call.resources().run("constraint", "delete", each.id());
+                admin.resources().run("constraint", "delete", each.id());
             }
         }
-        call.resources().run("resource", "meta", clone, "clone-max=" + set.members().size());
+        admin.resources().run("resource", "meta", clone, "clone-max=" + set.members().size());
     }
 
     private static boolean allows(Element constraint, String node) {

@@ -7,31 +7,38 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The client side of a command that a step runs in the daemon. It passes questions to the terminal
- * and progress to the user, and keeps the errors. Not thread-safe.
+ * The client side of work in the daemon. It passes questions to the terminal, and the output on
+ * line by line. Not thread-safe.
+ *
+ * @param files the texts of the files that the daemon may read, by name
  */
-final class StepCaller implements Caller {
-    private final AdminRequest request;
-    private final Map<String, String> files;
-    private final Consumer<String> progress;
-    private final List<String> errors = new ArrayList<>();
-    private final PrintStream printer = new PrintStream(new Lines(), true, StandardCharsets.UTF_8);
-
-    StepCaller(AdminRequest request, Map<String, String> files, Consumer<String> progress) {
-        this.request = request;
-        this.files = files;
-        this.progress = progress;
+record TerminalCaller(
+        AdminRequest request, Map<String, String> files, PrintStream out, PrintStream err)
+        implements Caller {
+    TerminalCaller(
+            AdminRequest request,
+            Map<String, String> files,
+            Consumer<String> out,
+            Consumer<String> err) {
+        this(
+                request,
+                files,
+                new PrintStream(new Lines(out), true, StandardCharsets.UTF_8),
+                new PrintStream(new Lines(err), true, StandardCharsets.UTF_8));
     }
 
-    private final class Lines extends OutputStream {
+    private static final class Lines extends OutputStream {
         private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+        private final Consumer<String> receiver;
+
+        Lines(Consumer<String> receiver) {
+            this.receiver = receiver;
+        }
 
         @Override
         public void write(byte[] bytes, int from, int length) {
@@ -48,32 +55,10 @@ final class StepCaller implements Caller {
             }
             String text = line.toString(StandardCharsets.UTF_8);
             line.reset();
-            if (text.startsWith("Error") || !errors.isEmpty()) {
-                errors.add(text);
-            } else if (!text.isBlank()) {
-                progress.accept(text);
+            if (!text.isBlank()) {
+                receiver.accept(text);
             }
         }
-    }
-
-    /** Returns the output from the first error on. */
-    String errors() {
-        return errors.isEmpty() ? "the command has failed" : String.join("\n", errors);
-    }
-
-    @Override
-    public AdminRequest request() {
-        return request;
-    }
-
-    @Override
-    public PrintStream out() {
-        return printer;
-    }
-
-    @Override
-    public PrintStream err() {
-        return printer;
     }
 
     @Override

@@ -1,12 +1,8 @@
-package io.aplomb.databases.cli;
+package io.aplomb.databases.admin;
 
-import io.aplomb.base.RefusedException;
-import io.aplomb.cluster.cli.Arguments;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.LiveCluster;
-import io.aplomb.cluster.cli.ResourceSetup;
 import io.aplomb.cluster.controller.Command;
-import io.aplomb.cluster.node.SecretStore;
 import io.aplomb.databases.failover.Change;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Option;
@@ -14,11 +10,9 @@ import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.Settings;
-import io.aplomb.databases.node.MemberClient;
 import io.aplomb.databases.node.SetStore;
 import io.aplomb.databases.server.DataCopy;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -37,21 +31,15 @@ public final class DrillServer {
 
     private static final Duration START_LIMIT = Duration.ofHours(1);
 
-    private final DatabaseCall call;
-    private final SecretStore secrets;
+    private final LocalDatabaseAdmin admin;
+
     private final SetStore original;
     private final String name;
 
     /** Creates the object for a set, and starts nothing. */
-    public DrillServer(
-            ResourceSetup resources,
-            MemberClient peers,
-            Path state,
-            SecretStore secrets,
-            String set) {
-        this.call = new DatabaseCall(resources, Arguments.NONE, peers, state);
-        this.secrets = secrets;
-        this.original = new SetStore(secrets.node(), set);
+    public DrillServer(LocalDatabaseAdmin admin, String set) throws CommandFailure {
+        this.admin = admin;
+        this.original = new SetStore(admin.node(), set);
         this.name = set + "-drill";
     }
 
@@ -70,14 +58,13 @@ public final class DrillServer {
     public String copy(String node) throws CommandFailure, IOException, InterruptedException {
         String id = UUID.randomUUID().toString();
         String set = original.set().name();
-        call.await(
-                original, MemberCommands.CLONE_LIMIT, _ -> !requestCopy(node, set, id).isEmpty());
+        admin.await(original, Members.CLONE_LIMIT, _ -> !requestCopy(node, set, id).isEmpty());
         return requestCopy(node, set, id);
     }
 
     private String requestCopy(String node, String set, String id) throws CommandFailure {
         try {
-            return call.peers().copyData(node, set, id);
+            return admin.peers().copyData(node, set, id);
         } catch (IOException failed) {
             throw CommandFailure.because(node + ": " + failed.getMessage());
         }
@@ -106,34 +93,30 @@ public final class DrillServer {
                 ReplicaSet.create(settings, node, List.of(member))
                         .withIdentity(source.identity())
                         .with(new Phase.Suspended(Optional.empty()));
-        secrets.set(settings.replicationSecret(), UUID.randomUUID().toString(), "drill");
-        SetStore store = new SetStore(call.node(), name);
+        admin.secrets().set(settings.replicationSecret(), UUID.randomUUID().toString(), "drill");
+        SetStore store = new SetStore(admin.node(), name);
         store.create(set);
-        SetupCommand.createResource(call.resources(), set);
-        call.await(store, START_LIMIT, now -> now.member(node).state() != Member.State.OFFLINE);
-        try {
-            boolean _ = store.commit(new Change.Activate(node, Position.START));
-        } catch (RefusedException refused) {
-            throw new IOException(refused.getMessage(), refused);
-        }
-        call.await(store, START_LIMIT, SetupCommand::isServing);
+        SetCreation.createResource(admin.resources(), set);
+        admin.await(store, START_LIMIT, now -> now.member(node).state() != Member.State.OFFLINE);
+        LocalDatabaseAdmin.commit(store, new Change.Activate(node, Position.START));
+        admin.await(store, START_LIMIT, SetCreation::isServing);
     }
 
     /** Stops the server and removes the copies, if there are any. */
     public void remove() throws CommandFailure, IOException, InterruptedException {
-        if (call.names().contains(name)) {
-            ReplicaSet set = new SetStore(call.node(), name).set();
+        if (admin.names().contains(name)) {
+            ReplicaSet set = new SetStore(admin.node(), name).set();
             if (!set.settings().text(Option.DATA_DIRECTORY).endsWith(DataCopy.SUFFIX)) {
                 throw CommandFailure.because(
                         "the set '%s' does not belong to a drill".formatted(name));
             }
-            call.resources().runQuietly("resource", "delete", resource());
+            admin.resources().runQuietly("resource", "delete", resource());
             LiveCluster.submit(
-                    call.node(), new Command.RemoveSecret(set.settings().replicationSecret()));
+                    admin.node(), new Command.RemoveSecret(set.settings().replicationSecret()));
         }
         for (Member member : original.set().members()) {
             if (member.state() != Member.State.OFFLINE) {
-                call.peers().removeCopy(member.node(), original.set().name());
+                admin.peers().removeCopy(member.node(), original.set().name());
             }
         }
     }

@@ -1,4 +1,4 @@
-package io.aplomb.databases.cli;
+package io.aplomb.databases.admin;
 
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.controller.ClusterState;
@@ -71,17 +71,17 @@ final class GaleraSetup {
     }
 
     /** Examines the arbitrator's node, and returns the reasons why it is unsuitable. */
-    static List<String> inspectArbitrator(DatabaseCall call, ReplicaSet planned) {
+    static List<String> inspectArbitrator(LocalDatabaseAdmin admin, ReplicaSet planned) {
         Optional<String> node = planned.settings().arbitrator();
         if (node.isEmpty()) {
             if (planned.members().size() == 2) {
-                call.progress(
+                admin.progress(
                         "Warning: without an arbitrator, two Galera servers stop when either fails");
             }
             return List.of();
         }
         try {
-            return call.peers().inspect(node.get(), planned).errors().stream()
+            return admin.peers().inspect(node.get(), planned).errors().stream()
                     .map(text -> node.get() + ": " + text)
                     .toList();
         } catch (IOException failed) {

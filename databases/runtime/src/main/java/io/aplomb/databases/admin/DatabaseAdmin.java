@@ -1,0 +1,57 @@
+package io.aplomb.databases.admin;
+
+import io.aplomb.api.admin.Outcome;
+import io.aplomb.api.admin.ReplicaSetSpec;
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.databases.failover.Change;
+import io.aplomb.databases.model.OwnedDatabase;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The administration of a cluster's replica sets. Each method blocks until its work is done, and
+ * can be repeated after an interruption.
+ */
+public interface DatabaseAdmin {
+    /** The program that serves this interface. */
+    String PROGRAM = "db";
+
+    /**
+     * The time that transactions get in a switchover by default. Balancers hold new connections for
+     * 30 s.
+     */
+    Duration DRAIN = Duration.ofSeconds(5);
+
+    /**
+     * Creates a set unless it exists, and waits for its replicas. A set with that name is a
+     * conflict if it has another engine, other nodes, or another value of one of the given options.
+     *
+     * @param overwrite the data directories, as {@code NODE:DIRECTORY}, that a replica may replace
+     *     without asking
+     */
+    Outcome ensure(ReplicaSetSpec spec, List<String> overwrite)
+            throws CommandFailure, IOException, InterruptedException;
+
+    /** Adds a replica unless the set has it, and waits until it is up to date. */
+    void addReplica(String set, String node, List<String> overwrite)
+            throws CommandFailure, IOException, InterruptedException;
+
+    /** Creates a database and its owner, unless they exist. */
+    void createDatabase(String set, OwnedDatabase database)
+            throws CommandFailure, IOException, InterruptedException;
+
+    /** Sets changeable options, by label. */
+    void configure(String set, Map<String, String> options)
+            throws CommandFailure, IOException, InterruptedException;
+
+    /**
+     * Moves the primary to a node, or joins the move that is under way, and waits until it serves.
+     */
+    void switchOver(String set, Change.Switchover request)
+            throws CommandFailure, IOException, InterruptedException;
+
+    /** Stops a set and removes it from the cluster, if it exists. Its data stays on the disks. */
+    void remove(String set) throws CommandFailure, IOException, InterruptedException;
+}

@@ -1,0 +1,205 @@
+package io.aplomb.databases.admin;
+
+import io.aplomb.api.admin.Outcome;
+import io.aplomb.api.admin.ReplicaSetSpec;
+import io.aplomb.base.RefusedException;
+import io.aplomb.base.Suggestions;
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.cli.Progress;
+import io.aplomb.cluster.cli.ResourceSetup;
+import io.aplomb.cluster.cli.ToolCall;
+import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.cluster.node.SecretStore;
+import io.aplomb.databases.failover.Change;
+import io.aplomb.databases.model.Option;
+import io.aplomb.databases.model.OwnedDatabase;
+import io.aplomb.databases.model.Phase;
+import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.node.MemberClient;
+import io.aplomb.databases.node.SetStore;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The {@link DatabaseAdmin} inside the daemon, which reports to the caller of one command. Not
+ * thread-safe.
+ *
+ * @param state the state directory, which has the key for secrets
+ */
+public record LocalDatabaseAdmin(ResourceSetup resources, MemberClient peers, Path state)
+        implements DatabaseAdmin, Progress {
+    /** The longest wait for a new primary. */
+    public static final Duration PROMOTION_LIMIT = Duration.ofMinutes(5);
+
+    private static final Pause PAUSE = new Pause(20, 20);
+
+    @Override
+    public Outcome ensure(ReplicaSetSpec spec, List<String> overwrite)
+            throws CommandFailure, IOException, InterruptedException {
+        return new SetCreation(this, spec, false).setUp(overwrite);
+    }
+
+    /**
+     * Sets up a set on its stopped servers, and keeps its resource and constraints if it has any.
+     */
+    public Outcome replace(ReplicaSetSpec spec, List<String> overwrite)
+            throws CommandFailure, IOException, InterruptedException {
+        return new SetCreation(this, spec, true).setUp(overwrite);
+    }
+
+    /**
+     * Takes over servers that already replicate.
+     *
+     * @param replace whether an existing resource of that name is kept
+     */
+    public Outcome adopt(ReplicaSetSpec spec, boolean replace)
+            throws CommandFailure, IOException, InterruptedException {
+        return new SetCreation(this, spec, replace).adopt();
+    }
+
+    @Override
+    public void addReplica(String set, String node, List<String> overwrite)
+            throws CommandFailure, IOException, InterruptedException {
+        ReplicaAddition.run(this, store(set), node, overwrite);
+    }
+
+    @Override
+    public void createDatabase(String name, OwnedDatabase database)
+            throws CommandFailure, IOException, InterruptedException {
+        ReplicaSet set = store(name).set();
+        Optional<String> problem = OwnedDatabase.problem(database.name());
+        if (problem.isPresent()) {
+            throw CommandFailure.because(problem.get());
+        }
+        String secret = database.secret();
+        if (!node().state().secrets().containsKey(secret)) {
+            throw CommandFailure.because(
+                    "--password-secret needs the name of an existing secret",
+                    "  create one: aplomb secret set " + (secret.isEmpty() ? "NAME" : secret));
+        }
+        if (!(set.phase() instanceof Phase.Serving)) {
+            throw CommandFailure.because(
+                    "the set '%s' has no primary at this site".formatted(name),
+                    "  see: aplomb db explain " + name);
+        }
+        peers.createDatabase(set.primary(), name, database);
+    }
+
+    @Override
+    public void configure(String set, Map<String, String> options)
+            throws CommandFailure, IOException, InterruptedException {
+        SetStore store = store(set);
+        Map<String, Option> known = new TreeMap<>();
+        Stream.of(Option.values())
+                .filter(Option::isChangeable)
+                .forEach(each -> known.put(each.label(), each));
+        List<Change> changes = new ArrayList<>();
+        for (Map.Entry<String, String> each : options.entrySet()) {
+            Option option = known.get(each.getKey());
+            if (option == null) {
+                throw CommandFailure.because(
+                        "'%s' is not an option that can be changed".formatted(each.getKey()),
+                        "  " + Suggestions.advice(each.getKey(), known.keySet()));
+            }
+            changes.add(new Change.SetOption(option, SetCreation.valid(option, each.getValue())));
+        }
+        for (Change change : changes) {
+            commit(store, change);
+        }
+    }
+
+    @Override
+    public void switchOver(String set, Change.Switchover request)
+            throws CommandFailure, IOException, InterruptedException {
+        SetStore store = store(set);
+        if (request.target().isEmpty()) {
+            throw Switchovers.missingTarget(store.set());
+        }
+        Switchovers.switchOver(this, store, request);
+    }
+
+    /** Moves the primary to the best replica. A repetition moves it again. */
+    public void switchOverToBest(SetStore store)
+            throws CommandFailure, IOException, InterruptedException {
+        Switchovers.switchOver(this, store, new Change.Switchover("", DRAIN.toMillis(), false));
+    }
+
+    @Override
+    public void remove(String set) throws CommandFailure, InterruptedException {
+        if (names().contains(set)) {
+            resources.run("resource", "delete", set);
+        }
+    }
+
+    @Override
+    public void progress(String line) {
+        tool().warn(List.of(line));
+    }
+
+    ToolCall tool() {
+        return resources.call();
+    }
+
+    ClusterNode node() throws CommandFailure {
+        return tool().cluster().node();
+    }
+
+    SecretStore secrets() throws CommandFailure {
+        return new SecretStore(node(), state);
+    }
+
+    /** Commits a change, and returns whether it has had an effect. */
+    static boolean commit(SetStore store, Change change)
+            throws CommandFailure, IOException, InterruptedException {
+        try {
+            return store.commit(change);
+        } catch (RefusedException refused) {
+            throw CommandFailure.because(String.valueOf(refused.getMessage()));
+        }
+    }
+
+    /** Returns the names of all sets, after this node has caught up with the cluster. */
+    public List<String> names() throws CommandFailure, InterruptedException {
+        return SetStore.names(tool().cluster().committedState());
+    }
+
+    /** Returns the set with a name, or fails. */
+    public SetStore store(String name) throws CommandFailure, InterruptedException {
+        List<String> names = names();
+        if (!names.contains(name)) {
+            throw CommandFailure.noSuch("replica set", name, names, "create one: aplomb db setup");
+        }
+        return new SetStore(node(), name);
+    }
+
+    /** A condition on a set, which may find that it will never hold. */
+    public interface Condition {
+        /** Returns whether it holds now. */
+        boolean holds(ReplicaSet set) throws CommandFailure;
+    }
+
+    /** Waits for a condition, and prints the progress of the nodes meanwhile. */
+    public void await(SetStore store, Duration limit, Condition condition)
+            throws CommandFailure, IOException, InterruptedException {
+        if (!await(limit, PAUSE, () -> condition.holds(store.set()), () -> steps(store))) {
+            throw CommandFailure.because(
+                    "the work has not finished within %d s, and goes on"
+                            .formatted(limit.toSeconds()),
+                    "  see: aplomb db explain " + store.set().name());
+        }
+    }
+
+    private List<String> steps(SetStore store) {
+        return SetStatus.collect(store, peers).members().stream()
+                .filter(each -> !each.progress().isEmpty())
+                .map(each -> each.node() + ": " + each.progress())
+                .toList();
+    }
+}

@@ -1,0 +1,55 @@
+package io.aplomb.databases.cli;
+
+import io.aplomb.api.admin.ReplicaSetSpec;
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.databases.model.Option;
+import io.aplomb.databases.model.OwnedDatabase;
+import java.io.IOException;
+import java.util.List;
+
+/** The subcommands that create a set or add to one. Each continues its work if it is repeated. */
+final class SetupCommands {
+    private static final String REPLACE = "--replace";
+
+    private SetupCommands() {}
+
+    static int setup(DatabaseCall call) throws CommandFailure, IOException, InterruptedException {
+        List<String> overwrite = call.list(MemberCommands.OVERWRITE);
+        call.accept(
+                call.arguments().has(REPLACE)
+                        ? call.admin().replace(spec(call), overwrite)
+                        : call.admin().ensure(spec(call), overwrite));
+        return call.finish(call.store(call.operand(0)));
+    }
+
+    static int adopt(DatabaseCall call) throws CommandFailure, IOException, InterruptedException {
+        call.accept(call.admin().adopt(spec(call), call.arguments().has(REPLACE)));
+        return call.finish(call.store(call.operand(0)));
+    }
+
+    private static ReplicaSetSpec spec(DatabaseCall call) throws CommandFailure {
+        String engine = call.required("--engine");
+        List<String> nodes = List.of(call.required("--nodes").split(",", -1));
+        return new ReplicaSetSpec(
+                call.operand(0),
+                engine,
+                nodes,
+                call.arguments().value("--primary").orElse(nodes.getFirst()),
+                call.settings(Option.values()));
+    }
+
+    static int add(DatabaseCall call) throws CommandFailure, IOException, InterruptedException {
+        call.admin()
+                .addReplica(call.operand(0), call.operand(1), call.list(MemberCommands.OVERWRITE));
+        return call.finish(call.store(call.operand(0)));
+    }
+
+    static int create(DatabaseCall call) throws CommandFailure, IOException, InterruptedException {
+        String secret = call.arguments().value("--password-secret").orElse("");
+        call.admin()
+                .createDatabase(
+                        call.operand(0),
+                        new OwnedDatabase(call.operand(1), call.operand(1), secret));
+        return call.finish(call.store(call.operand(0)));
+    }
+}

@@ -1,0 +1,191 @@
+package io.aplomb.platform.plan;
+
+import io.aplomb.base.net.IpAddress;
+import io.aplomb.cluster.cib.CibWriter;
+import io.aplomb.cluster.model.Element;
+import io.aplomb.platform.model.SharedFiles;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A change of a cluster's members, secrets or configuration, for which the pcs grammar is the
+ * interface. Immutable.
+ */
+public sealed interface ClusterChange {
+    /** Returns the pcs commands that make the change. */
+    List<List<String>> commands();
+
+    /**
+     * Returns the texts of the files that the commands read, by name; {@code -} is standard input.
+     */
+    default Map<String, String> files() {
+        return Map.of();
+    }
+
+    /** Returns whether the output of the commands is shown only if they fail. */
+    default boolean isQuiet() {
+        return !files().isEmpty();
+    }
+
+    private static List<List<String>> command(String... words) {
+        return List.of(List.of(words));
+    }
+
+    private static List<List<String>> startingCommand(List<String> words) {
+        return List.of(
+                Stream.concat(words.stream(), Stream.of("--start", "--enable", "--wait=120"))
+                        .toList());
+    }
+
+    /** A machine and its address in the cluster. */
+    record Machine(String name, IpAddress address) {
+        private String option() {
+            return "addr=" + address;
+        }
+    }
+
+    /**
+     * Forms a cluster, and starts it.
+     *
+     * @param timing its timing profile, unless that is the default
+     */
+    record Form(String name, List<Machine> founders, Optional<String> timing)
+            implements ClusterChange {
+        @Override
+        public List<List<String>> commands() {
+            List<String> words = new ArrayList<>(List.of("cluster", "setup", name));
+            founders.forEach(each -> words.addAll(List.of(each.name(), each.option())));
+            timing.ifPresent(profile -> words.addAll(List.of("--timing", profile)));
+            return startingCommand(words);
+        }
+    }
+
+    /** Adds a node, and starts it. */
+    record AddNode(Machine machine) implements ClusterChange {
+        @Override
+        public List<List<String>> commands() {
+            return startingCommand(
+                    List.of("cluster", "node", "add", machine.name(), machine.option()));
+        }
+    }
+
+    /** Adds a witness, which then starts at boot. */
+    record AddWitness(Machine machine) implements ClusterChange {
+        @Override
+        public List<List<String>> commands() {
+            return List.of(
+                    List.of("quorum", "witness", "add", machine.name(), machine.option()),
+                    List.of("cluster", "enable", machine.name()));
+        }
+    }
+
+    /** Replaces the timing profile. */
+    record SetTiming(String previous, String profile) implements ClusterChange {
+        @Override
+        public List<List<String>> commands() {
+            return command("property", "set", "timing=" + profile);
+        }
+    }
+
+    /**
+     * Stores a secret.
+     *
+     * @param value without one, the administrator is asked
+     */
+    record SetSecret(String name, Optional<String> value) implements ClusterChange {
+        @Override
+        public List<List<String>> commands() {
+            return command("secret", "set", name);
+        }
+
+        @Override
+        public Map<String, String> files() {
+            return value.map(text -> Map.of("-", text)).orElse(Map.of());
+        }
+
+        @Override
+        public String toString() {
+            return "SetSecret[" + name + "]";
+        }
+    }
+
+    /**
+     * Commits the difference between two configurations at once, and preserves concurrent changes.
+     *
+     * @param waitS the longest wait for the actions that follow
+     */
+    record Push(Element before, Element after, int waitS) implements ClusterChange {
+        @Override
+        public List<List<String>> commands() {
+            return command(
+                    "cluster", "cib-push", "platform", "diff-against=before", "--wait=" + waitS);
+        }
+
+        @Override
+        public Map<String, String> files() {
+            return Map.of("before", CibWriter.write(before), "platform", CibWriter.write(after));
+        }
+    }
+
+    /** Stops a resource and removes it with its constraints, or removes an alert. */
+    record Delete(String id, boolean alert) implements ClusterChange {
+        @Override
+        public List<List<String>> commands() {
+            return command(alert ? "alert" : "resource", "delete", id);
+        }
+    }
+
+    /** Lets a disabled resource start. */
+    record Enable(String id) implements ClusterChange {
+        @Override
+        public List<List<String>> commands() {
+            return command("resource", "enable", id);
+        }
+    }
+
+    /** Forgets the failures of a resource. */
+    record CleanUp(String id) implements ClusterChange {
+        @Override
+        public List<List<String>> commands() {
+            return command("resource", "cleanup", id);
+        }
+
+        @Override
+        public boolean isQuiet() {
+            return true;
+        }
+    }
+
+    /** Moves a resource to another node. */
+    record Move(String id) implements ClusterChange {
+        @Override
+        public List<List<String>> commands() {
+            return command("resource", "move", id);
+        }
+    }
+
+    /** Orders a clone after the mounts of the shared files. */
+    record OrderAfterFiles(String name) implements ClusterChange {
+        @Override
+        public List<List<String>> commands() {
+            return command(
+                    "constraint", "order", SharedFiles.VOLUME + "-clone", "then", name + "-clone");
+        }
+
+        /** Returns whether a CIB has this constraint. */
+        public boolean isIn(Element cib) {
+            return cib
+                    .childOrEmpty("configuration")
+                    .childOrEmpty("constraints")
+                    .children("rsc_order")
+                    .stream()
+                    .anyMatch(
+                            each ->
+                                    (SharedFiles.VOLUME + "-clone").equals(each.attribute("first"))
+                                            && (name + "-clone").equals(each.attribute("then")));
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package io.aplomb.platform.plan;
+
+import io.aplomb.databases.model.Option;
+import io.aplomb.platform.compile.Operation;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The record of what {@code aplomb apply} has begun and done. Immutable.
+ *
+ * @param entries the last operation with each {@linkplain Operation#key key}
+ * @param pendingInstance the instance that is being started or replaced, and may be out of service;
+ *     empty if there is none
+ */
+public record Journal(Map<String, Entry> entries, String pendingInstance) {
+    /** The journal of a cluster to which no file has been applied. */
+    public static final Journal EMPTY = new Journal(Map.of(), "");
+
+    /**
+     * An operation and its progress.
+     *
+     * @param done false while it, or its removal, has begun and is not known to have ended
+     */
+    public record Entry(Operation operation, boolean done) {}
+
+    /** Sorts and copies the map. */
+    public Journal {
+        entries = Collections.unmodifiableMap(new TreeMap<>(entries));
+    }
+
+    /** Returns the entry with a key. */
+    public Optional<Entry> find(String key) {
+        return Optional.ofNullable(entries.get(key));
+    }
+
+    /** Returns a copy with an entry for an operation. */
+    public Journal with(Operation operation, boolean done) {
+        Map<String, Entry> all = new HashMap<>(entries);
+        all.put(operation.key(), new Entry(operation, done));
+        return new Journal(all, pendingInstance);
+    }
+
+    /** Returns a copy without the entry with a key. */
+    public Journal without(String key) {
+        Map<String, Entry> all = new HashMap<>(entries);
+        all.remove(key);
+        return new Journal(all, pendingInstance);
+    }
+
+    /** Returns a copy with another pending instance. */
+    public Journal withPending(String instance) {
+        return new Journal(entries, instance);
+    }
+
+    /** Returns the name of the secret with the password of the platform's own database. */
+    public Optional<String> databaseSecret() {
+        return find(Operation.CreateSet.KEY)
+                .map(Entry::operation)
+                .map(Operation.CreateSet.class::cast)
+                .map(set -> set.spec().options().get(Option.PASSWORD_SECRET.label()));
+    }
+}

@@ -1,0 +1,215 @@
+package io.aplomb.platform.plan;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.aplomb.api.admin.ReplicaSetSpec;
+import io.aplomb.platform.compile.Operation;
+import io.aplomb.platform.plan.proto.JournalProto;
+import io.aplomb.sites.model.Item;
+import io.aplomb.storage.backup.DestinationSpec;
+import io.aplomb.storage.backup.JobSpec;
+import io.aplomb.storage.volume.VolumeSpec;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Converts a {@link Journal} to and from the bytes in the cluster's store. */
+public final class JournalCodec {
+    private JournalCodec() {}
+
+    /** Encodes a journal. */
+    public static ByteString encode(Journal journal) {
+        return JournalProto.Journal.newBuilder()
+                .addAllEntries(
+                        journal.entries().values().stream()
+                                .map(each -> write(each.operation()).setDone(each.done()).build())
+                                .toList())
+                .setPendingInstance(journal.pendingInstance())
+                .build()
+                .toByteString();
+    }
+
+    /**
+     * Decodes a journal, without the operations that only a later release knows.
+     *
+     * @throws IllegalArgumentException if the bytes are not the result of {@link #encode}
+     */
+    public static Journal decode(ByteString bytes) {
+        try {
+            JournalProto.Journal stored = JournalProto.Journal.parseFrom(bytes);
+            Journal journal = Journal.EMPTY.withPending(stored.getPendingInstance());
+            for (JournalProto.Entry each : stored.getEntriesList()) {
+                Operation operation = read(each);
+                journal = operation == null ? journal : journal.with(operation, each.getDone());
+            }
+            return journal;
+        } catch (InvalidProtocolBufferException damaged) {
+            throw new IllegalArgumentException("not the journal of a platform", damaged);
+        }
+    }
+
+    private static JournalProto.Entry.Builder write(Operation operation) {
+        JournalProto.Entry.Builder out = JournalProto.Entry.newBuilder();
+        return switch (operation) {
+            case Operation.CreateSet it -> out.setCreateSet(write(it.spec()).setCopy(it.copy()));
+            case Operation.AddReplica it -> out.setAddReplica(it.node());
+            case Operation.CreateDatabase it ->
+                    out.setCreateDatabase(
+                            JournalProto.CreateDatabase.newBuilder()
+                                    .setName(it.name())
+                                    .setSecret(it.secret()));
+            case Operation.ConfigureSet it -> out.setConfigureSet(write(it.options()));
+            case Operation.CreateVolume it -> out.setCreateVolume(write(it.spec(), it.mount()));
+            case Operation.OwnDirectory it ->
+                    out.setOwnDirectory(
+                            JournalProto.OwnDirectory.newBuilder()
+                                    .setKey(it.key())
+                                    .setMachine(it.machine())
+                                    .setPath(it.path())
+                                    .addAllOwners(it.owners()));
+            case Operation.CreateFile it ->
+                    out.setCreateFile(
+                            JournalProto.CreateFile.newBuilder()
+                                    .setMachine(it.machine())
+                                    .setPath(it.path()));
+            case Operation.CreateDestination it -> out.setCreateDestination(write(it.spec()));
+            case Operation.CreateJob it ->
+                    out.setCreateJob(write(it.spec()).setSchedule(write(it.schedule())));
+            case Operation.ScheduleJob it -> out.setScheduleJob(write(it));
+            case Operation.Share it ->
+                    out.setShare(
+                            JournalProto.Share.newBuilder()
+                                    .setKind(write(it.item().kind()))
+                                    .setName(it.item().name())
+                                    .setEnd(it.end()));
+            case Operation.OrderMirror it -> out.setOrderMirror(it.mirror());
+            case Operation.ConfigureSite it -> out.setConfigureSite(write(it.options()));
+        };
+    }
+
+    private static JournalProto.CreateSet.Builder write(ReplicaSetSpec it) {
+        return JournalProto.CreateSet.newBuilder()
+                .setName(it.name())
+                .setEngine(it.engine())
+                .addAllNodes(it.nodes())
+                .setPrimary(it.primary())
+                .putAllOptions(it.options());
+    }
+
+    private static JournalProto.Options.Builder write(Map<String, String> options) {
+        return JournalProto.Options.newBuilder().putAllOptions(options);
+    }
+
+    private static JournalProto.CreateVolume.Builder write(VolumeSpec it, VolumeSpec.Mount mount) {
+        return JournalProto.CreateVolume.newBuilder()
+                .setName(it.name())
+                .addAllNodes(it.nodes())
+                .setDisk(it.disk())
+                .setRootDisk(it.rootDisk())
+                .setMountDirectory(mount.directory())
+                .addAllMountNodes(mount.nodes());
+    }
+
+    private static JournalProto.CreateDestination.Builder write(DestinationSpec it) {
+        return JournalProto.CreateDestination.newBuilder()
+                .setName(it.name())
+                .setLocation(it.access().location())
+                .setCredentialsSecret(it.access().credentialsSecret());
+    }
+
+    private static JournalProto.CreateJob.Builder write(JobSpec it) {
+        return JournalProto.CreateJob.newBuilder()
+                .setName(it.name())
+                .setSource(it.source())
+                .setDestination(it.destination())
+                .putAllOptions(it.options());
+    }
+
+    private static JournalProto.ScheduleJob.Builder write(Operation.ScheduleJob it) {
+        return JournalProto.ScheduleJob.newBuilder()
+                .setJob(it.job())
+                .setEvery(it.every())
+                .setKeep(it.keep());
+    }
+
+    private static JournalProto.Share.Kind write(Item.Kind kind) {
+        return switch (kind) {
+            case DATABASE -> JournalProto.Share.Kind.DATABASE;
+            case DIRECTORY -> JournalProto.Share.Kind.DIRECTORY;
+            case FILE -> JournalProto.Share.Kind.FILE;
+            case SECRET -> JournalProto.Share.Kind.SECRET;
+            case RESOURCE -> JournalProto.Share.Kind.RESOURCE;
+        };
+    }
+
+    private static @Nullable Operation read(JournalProto.Entry it) {
+        return switch (it.getOperationCase()) {
+            case CREATE_SET -> read(it.getCreateSet());
+            case ADD_REPLICA -> new Operation.AddReplica(it.getAddReplica());
+            case CREATE_DATABASE ->
+                    new Operation.CreateDatabase(
+                            it.getCreateDatabase().getName(), it.getCreateDatabase().getSecret());
+            case CONFIGURE_SET -> new Operation.ConfigureSet(it.getConfigureSet().getOptionsMap());
+            case CREATE_VOLUME -> read(it.getCreateVolume());
+            case OWN_DIRECTORY -> read(it.getOwnDirectory());
+            case CREATE_FILE ->
+                    new Operation.CreateFile(
+                            it.getCreateFile().getMachine(), it.getCreateFile().getPath());
+            case CREATE_DESTINATION -> read(it.getCreateDestination());
+            case CREATE_JOB -> read(it.getCreateJob());
+            case SCHEDULE_JOB -> read(it.getScheduleJob());
+            case SHARE -> read(it.getShare());
+            case ORDER_MIRROR -> new Operation.OrderMirror(it.getOrderMirror());
+            case CONFIGURE_SITE ->
+                    new Operation.ConfigureSite(it.getConfigureSite().getOptionsMap());
+            case OPERATION_NOT_SET -> null;
+        };
+    }
+
+    private static Operation read(JournalProto.CreateSet it) {
+        return new Operation.CreateSet(
+                new ReplicaSetSpec(
+                        it.getName(),
+                        it.getEngine(),
+                        it.getNodesList(),
+                        it.getPrimary(),
+                        it.getOptionsMap()),
+                it.getCopy());
+    }
+
+    private static Operation read(JournalProto.CreateVolume it) {
+        VolumeSpec.Mount mount =
+                new VolumeSpec.Mount(it.getMountDirectory(), it.getMountNodesList());
+        return new Operation.CreateVolume(
+                new VolumeSpec(
+                        it.getName(), it.getNodesList(), it.getDisk(), it.getRootDisk(), mount));
+    }
+
+    private static Operation read(JournalProto.OwnDirectory it) {
+        return new Operation.OwnDirectory(
+                it.getKey(), it.getMachine(), it.getPath(), it.getOwnersList());
+    }
+
+    private static Operation read(JournalProto.CreateDestination it) {
+        return new Operation.CreateDestination(
+                new DestinationSpec(it.getName(), it.getLocation(), it.getCredentialsSecret()));
+    }
+
+    private static Operation read(JournalProto.CreateJob it) {
+        return new Operation.CreateJob(
+                new JobSpec(it.getName(), it.getSource(), it.getDestination(), it.getOptionsMap()),
+                read(it.getSchedule()));
+    }
+
+    private static Operation.ScheduleJob read(JournalProto.ScheduleJob it) {
+        return new Operation.ScheduleJob(it.getJob(), it.getEvery(), it.getKeep());
+    }
+
+    private static @Nullable Operation read(JournalProto.Share it) {
+        return Stream.of(Item.Kind.values())
+                .filter(each -> write(each) == it.getKind())
+                .findFirst()
+                .map(kind -> new Operation.Share(new Item(kind, it.getName()), it.getEnd()))
+                .orElse(null);
+    }
+}

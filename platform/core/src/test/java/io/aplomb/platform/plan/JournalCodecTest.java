@@ -1,0 +1,85 @@
+package io.aplomb.platform.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.aplomb.api.admin.ReplicaSetSpec;
+import io.aplomb.platform.compile.Operation;
+import io.aplomb.sites.model.Item;
+import io.aplomb.storage.backup.DestinationSpec;
+import io.aplomb.storage.backup.JobSpec;
+import io.aplomb.storage.volume.VolumeSpec;
+import io.aplomb.testkit.RecordedBytes;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Tests the stored form of the journal. */
+class JournalCodecTest {
+    private static final Operation.ScheduleJob SCHEDULE =
+            new Operation.ScheduleJob("state", "6h", 7);
+    private static final List<Operation> ALL =
+            List.of(
+                    new Operation.CreateSet(
+                            new ReplicaSetSpec(
+                                    "database",
+                                    "mariadb",
+                                    List.of("a", "b"),
+                                    "b",
+                                    Map.of("password-secret", "secret")),
+                            true),
+                    new Operation.AddReplica("c"),
+                    new Operation.CreateDatabase("shop", "shop-secret"),
+                    new Operation.ConfigureSet(Map.of("max-lag", "3")),
+                    new Operation.CreateVolume(
+                            new VolumeSpec(
+                                    "files",
+                                    List.of("a", "b"),
+                                    "/disk",
+                                    true,
+                                    new VolumeSpec.Mount("/srv", List.of("c")))),
+                    new Operation.OwnDirectory("files-owner", "a", "/srv", List.of("www", "root")),
+                    new Operation.CreateFile("a", "/srv/first"),
+                    new Operation.CreateDestination(
+                            new DestinationSpec("vault", "sftp:u@h:/d", "login")),
+                    new Operation.CreateJob(
+                            new JobSpec(
+                                    "state", "cluster", "vault", Map.of("archive-every", "off")),
+                            SCHEDULE),
+                    SCHEDULE,
+                    new Operation.Share(new Item(Item.Kind.DIRECTORY, "documents"), "a:/srv"),
+                    new Operation.OrderMirror("documents"),
+                    new Operation.ConfigureSite(Map.of("entry-address", "192.0.2.1")));
+
+    private static Journal journal() {
+        Journal journal = Journal.EMPTY.withPending("web-a-8080");
+        for (int i = 0; i < ALL.size(); i++) {
+            journal = journal.with(ALL.get(i), i % 2 == 0);
+        }
+        return journal;
+    }
+
+    @Test
+    void everyOperation_keepsItsRecordedBytes() throws IOException {
+        assertThat(ALL)
+                .<Class<?>>map(Operation::getClass)
+                .containsExactlyInAnyOrder(Operation.class.getPermittedSubclasses());
+        assertThat(JournalCodec.decode(JournalCodec.encode(journal()))).isEqualTo(journal());
+        RecordedBytes.assertMessagesPinned(
+                "platform/core/src/test/resources/io/aplomb/platform/plan/journal.hex",
+                List.of(journal()),
+                each -> JournalCodec.encode(each).toByteArray(),
+                bytes -> JournalCodec.decode(ByteString.copyFrom(bytes)));
+        assertThat(journal().databaseSecret()).contains("secret");
+    }
+
+    @Test
+    void operationOfALaterRelease_isLeftOut() {
+        // An entry that is done, and has an empty field 99.
+        ByteString unknown = ByteString.fromHex("0a0508019a0600");
+
+        assertThat(JournalCodec.decode(JournalCodec.encode(journal()).concat(unknown)))
+                .isEqualTo(journal());
+    }
+}

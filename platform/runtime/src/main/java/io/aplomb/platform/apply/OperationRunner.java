@@ -1,0 +1,112 @@
+package io.aplomb.platform.apply;
+
+import io.aplomb.api.admin.Outcome;
+import io.aplomb.cluster.cli.AdminCalls;
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.databases.model.OwnedDatabase;
+import io.aplomb.platform.compile.Operation;
+import io.aplomb.platform.model.Database;
+import io.aplomb.platform.plan.ClusterChange;
+import io.aplomb.platform.plan.Journal;
+import io.aplomb.sites.model.Item;
+import io.aplomb.sites.model.ItemSpec;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * The execution and the removal of {@link Operation}s. The journal names each from before it
+ * begins, so that a later run repeats one that was interrupted.
+ *
+ * @param overwrite the data directories, as {@code NODE:DIRECTORY}, that a replica may replace
+ */
+record OperationRunner(Cluster cluster, List<String> overwrite) {
+    /**
+     * Carries out an operation. After a conflict the journal is as before, so that a rollback
+     * leaves the other object alone.
+     */
+    void perform(Operation operation) throws CommandFailure, IOException, InterruptedException {
+        Journal before = new Observer(cluster).journal();
+        cluster.local().record(journal -> journal.with(operation, false));
+        Outcome outcome = ensure(operation);
+        cluster.local()
+                .record(journal -> outcome.isConflict() ? before : journal.with(operation, true));
+        AdminCalls.withoutConflict(outcome);
+    }
+
+    private Outcome ensure(Operation operation)
+            throws CommandFailure, IOException, InterruptedException {
+        switch (operation) {
+            case Operation.CreateSet it -> {
+                return it.copy()
+                        ? cluster.sites().ensure(it.item(), overwrite)
+                        : cluster.databases().ensure(it.spec(), overwrite);
+            }
+            case Operation.CreateVolume it -> {
+                return cluster.volumes().ensure(it.spec());
+            }
+            case Operation.CreateDestination it -> {
+                return cluster.backups().ensureDestination(it.spec());
+            }
+            case Operation.CreateJob it -> {
+                return cluster.backups().ensureJob(it.scheduled());
+            }
+            case Operation.Share it -> {
+                return share(it);
+            }
+            case Operation.AddReplica it ->
+                    cluster.databases().addReplica(Database.SET, it.node(), overwrite);
+            case Operation.CreateDatabase it ->
+                    cluster.databases()
+                            .createDatabase(
+                                    Database.SET,
+                                    new OwnedDatabase(it.name(), it.name(), it.secret()));
+            case Operation.ConfigureSet it ->
+                    cluster.databases().configure(Database.SET, it.options());
+            case Operation.OwnDirectory it ->
+                    cluster.machine(it.machine()).own(it.path(), it.owners());
+            case Operation.CreateFile it -> cluster.machine(it.machine()).createFile(it.path());
+            case Operation.ScheduleJob it -> cluster.backups().configure(it.job(), it.options());
+            case Operation.OrderMirror it -> {
+                ClusterChange.OrderAfterFiles order =
+                        new ClusterChange.OrderAfterFiles(it.mirror());
+                if (!order.isIn(new Observer(cluster).cib())) {
+                    cluster.change(order);
+                }
+            }
+            case Operation.ConfigureSite it -> cluster.sites().configure(it.options());
+        }
+        return Outcome.of(true);
+    }
+
+    private Outcome share(Operation.Share share)
+            throws CommandFailure, IOException, InterruptedException {
+        Outcome outcome =
+                cluster.sites().ensure(new ItemSpec(share.item(), share.end()), List.of());
+        if (share.item().kind() == Item.Kind.RESOURCE && !outcome.isConflict()) {
+            cluster.change(new ClusterChange.Enable(share.item().name()));
+        }
+        return outcome;
+    }
+
+    /** Ends what an operation has set up, if the journal names it. */
+    void forget(Operation operation) throws CommandFailure, IOException, InterruptedException {
+        Journal before = new Observer(cluster).journal();
+        if (before.find(operation.key()).isEmpty()) {
+            return;
+        }
+        cluster.local().record(journal -> journal.with(operation, false));
+        try {
+            switch (operation) {
+                case Operation.CreateSet it -> cluster.databases().remove(it.spec().name());
+                case Operation.CreateVolume it -> cluster.volumes().remove(it.spec().name());
+                case Operation.CreateJob it -> cluster.backups().removeJob(it.spec().name());
+                case Operation.Share it -> cluster.sites().remove(it.item());
+                default -> throw new IllegalArgumentException(operation + " cannot be undone");
+            }
+        } catch (CommandFailure refused) {
+            cluster.local().record(_ -> before);
+            throw refused;
+        }
+        cluster.local().record(journal -> journal.without(operation.key()));
+    }
+}

@@ -1,0 +1,287 @@
+package io.aplomb.platform.apply;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.api.admin.Outcome;
+import io.aplomb.api.admin.ReplicaSetSpec;
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.databases.admin.DatabaseAdmin;
+import io.aplomb.databases.failover.Change;
+import io.aplomb.databases.model.OwnedDatabase;
+import io.aplomb.sites.model.Item;
+import io.aplomb.sites.model.ItemSpec;
+import io.aplomb.sites.model.Takeover;
+import io.aplomb.sites.node.SiteAdmin;
+import io.aplomb.storage.backup.Destination;
+import io.aplomb.storage.backup.DestinationSpec;
+import io.aplomb.storage.backup.JobSpec;
+import io.aplomb.storage.backup.node.BackupAdmin;
+import io.aplomb.storage.volume.VolumeSpec;
+import io.aplomb.storage.volume.node.VolumeAdmin;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The data layers of a {@link FakeCluster}, which keep the {@link AdminContract}. Like the real
+ * ones, they create an object in several changes, between which a run can die.
+ */
+final class FakeData {
+    final Map<String, ReplicaSetSpec> sets = new HashMap<>();
+    final Map<String, VolumeSpec> volumes = new HashMap<>();
+    final Map<String, JobSpec> jobs = new HashMap<>();
+
+    /** The jobs that have a backup. */
+    final Set<String> backedUp = new HashSet<>();
+
+    /** The locations that have a repository of which the cluster has no record. */
+    final Set<String> foreignRepositories = new HashSet<>();
+
+    final Map<Item, ItemSpec> items = new HashMap<>();
+
+    /** The address of the main site, or of the recovery site; empty without a link. */
+    String peer = "";
+
+    final DatabaseAdmin databaseAdmin = new Databases();
+    final VolumeAdmin volumeAdmin = new Volumes();
+    final BackupAdmin backupAdmin = new Backups();
+    final SiteAdmin siteAdmin = new Sites();
+
+    private final FakeCluster cluster;
+    private final Map<String, VolumeSpec.Mount> mounts = new HashMap<>();
+    private final Map<String, Destination.Access> destinations = new HashMap<>();
+
+    FakeData(FakeCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    private static void require(boolean condition, String refusal) throws CommandFailure {
+        if (!condition) {
+            throw CommandFailure.because(refusal);
+        }
+    }
+
+    private final class Databases implements DatabaseAdmin {
+        @Override
+        public Outcome ensure(ReplicaSetSpec spec, List<String> overwrite) throws IOException {
+            ReplicaSetSpec known = sets.get(spec.name());
+            if (known != null) {
+                return known.equals(spec)
+                        ? Outcome.of(false)
+                        : Outcome.conflict("the name is in use");
+            }
+            assertThat(cluster.secrets).contains(spec.options().get("password-secret"));
+            cluster.change("db setup " + spec.name(), () -> sets.put(spec.name(), spec));
+            return Outcome.of(true);
+        }
+
+        private ReplicaSetSpec set(String name) throws CommandFailure {
+            return Optional.ofNullable(sets.get(name))
+                    .orElseThrow(() -> CommandFailure.because("there is no replica set"));
+        }
+
+        @Override
+        public void addReplica(String name, String node, List<String> overwrite)
+                throws CommandFailure, IOException {
+            ReplicaSetSpec set = set(name);
+            List<String> nodes =
+                    Stream.concat(set.nodes().stream(), Stream.of(node)).distinct().toList();
+            cluster.change("db add " + node, () -> sets.put(name, set.on(nodes, set.primary())));
+        }
+
+        @Override
+        public void createDatabase(String name, OwnedDatabase database)
+                throws CommandFailure, IOException {
+            set(name);
+            require(cluster.secrets.contains(database.secret()), "there is no secret");
+            cluster.change("db create " + database.name(), () -> {});
+        }
+
+        @Override
+        public void configure(String name, Map<String, String> options)
+                throws CommandFailure, IOException {
+            set(name);
+            cluster.change("db set " + options, () -> {});
+        }
+
+        @Override
+        public void switchOver(String name, Change.Switchover request) throws CommandFailure {
+            require(set(name).nodes().contains(request.target()), "it is not a member");
+        }
+
+        @Override
+        public void remove(String name) throws IOException {
+            cluster.change("db remove " + name, () -> sets.remove(name));
+        }
+    }
+
+    private final class Volumes implements VolumeAdmin {
+        @Override
+        public Outcome ensure(VolumeSpec spec) throws IOException {
+            String name = spec.name();
+            VolumeSpec known = volumes.get(name);
+            Optional<VolumeSpec.Mount> mounted = Optional.ofNullable(mounts.get(name));
+            if (known != null
+                    && (!known.nodes().equals(spec.nodes())
+                            || !known.disk().equals(spec.disk())
+                            || (mounted.isPresent()
+                                    && spec.mount().isPresent()
+                                    && !mounted.equals(spec.mount())))) {
+                return Outcome.conflict("the volume exists");
+            }
+            if (known == null) {
+                cluster.change("volume create " + name, () -> volumes.put(name, spec));
+            }
+            Optional<VolumeSpec.Mount> missing = spec.mount().filter(_ -> mounted.isEmpty());
+            if (missing.isPresent()) {
+                cluster.change(
+                        "volume mount " + name,
+                        () -> {
+                            mounts.put(name, missing.get());
+                            cluster.mount(missing.get().nodes());
+                        });
+            }
+            return Outcome.of(known == null || missing.isPresent());
+        }
+
+        @Override
+        public void remove(String name) throws IOException {
+            cluster.change(
+                    "volume remove " + name,
+                    () -> {
+                        volumes.remove(name);
+                        mounts.remove(name);
+                    });
+        }
+    }
+
+    private final class Backups implements BackupAdmin {
+        @Override
+        public Outcome ensureDestination(DestinationSpec spec) throws CommandFailure, IOException {
+            Destination.Access known = destinations.get(spec.name());
+            if (known != null) {
+                return known.equals(spec.access())
+                        ? Outcome.of(false)
+                        : Outcome.conflict("the destination exists");
+            }
+            require(
+                    !foreignRepositories.contains(spec.access().location()),
+                    "config file already exists");
+            cluster.change(
+                    "backup destination " + spec.name(),
+                    () -> destinations.put(spec.name(), spec.access()));
+            return Outcome.of(true);
+        }
+
+        @Override
+        public Outcome ensureJob(JobSpec spec) throws CommandFailure, IOException {
+            String name = spec.name();
+            JobSpec known = jobs.get(name);
+            if (known == null) {
+                require(destinations.containsKey(spec.destination()), "there is no destination");
+                cluster.change(
+                        "backup schedule %s %s --to %s"
+                                .formatted(name, spec.source(), spec.destination()),
+                        () -> jobs.put(name, spec));
+            } else if (!known.equals(spec.with(known.options()).with(spec.options()))) {
+                return Outcome.conflict("the job exists");
+            } else if (backedUp.contains(name)) {
+                return Outcome.of(false);
+            }
+            cluster.change("backup create " + name, () -> backedUp.add(name));
+            return Outcome.of(true);
+        }
+
+        @Override
+        public void configure(String name, Map<String, String> options)
+                throws CommandFailure, IOException {
+            require(jobs.containsKey(name), "there is no job");
+            cluster.change(
+                    "backup set " + name,
+                    () -> jobs.computeIfPresent(name, (_, job) -> job.with(options)));
+        }
+
+        @Override
+        public void removeJob(String name) throws IOException {
+            cluster.change(
+                    "backup remove " + name,
+                    () -> {
+                        jobs.remove(name);
+                        backedUp.remove(name);
+                    });
+        }
+    }
+
+    private final class Sites implements SiteAdmin {
+        @Override
+        public Outcome ensureLink(String address) throws IOException {
+            if (!peer.isEmpty()) {
+                return peer.equals(address)
+                        ? Outcome.of(false)
+                        : Outcome.conflict("this cluster is already linked");
+            }
+            cluster.change("site link " + address, () -> peer = address);
+            return Outcome.of(true);
+        }
+
+        @Override
+        public Outcome ensure(ItemSpec spec, List<String> overwrite)
+                throws CommandFailure, IOException {
+            require(!peer.isEmpty(), "there is no link");
+            Item item = spec.item();
+            ItemSpec known = items.get(item);
+            if (known != null) {
+                return known.equals(spec)
+                        ? Outcome.of(false)
+                        : Outcome.conflict("the name is in use");
+            }
+            if (!spec.nodes().isEmpty() && !sets.containsKey(item.name())) {
+                ReplicaSetSpec copy =
+                        new ReplicaSetSpec(
+                                item.name(), "postgresql", spec.nodes(), "", spec.options());
+                cluster.change("db copy " + item.name(), () -> sets.put(item.name(), copy));
+            }
+            cluster.change(
+                    "site add " + item.label(),
+                    () -> {
+                        items.put(item, spec);
+                        if (item.kind() == Item.Kind.DIRECTORY) {
+                            cluster.pcs(
+                                    List.of(
+                                            "resource",
+                                            "create",
+                                            item.name(),
+                                            "aplomb:Mirror",
+                                            "clone",
+                                            "--force"));
+                        }
+                    });
+            return Outcome.of(true);
+        }
+
+        @Override
+        public void remove(Item item) throws IOException {
+            cluster.change("site remove " + item.label(), () -> items.remove(item));
+        }
+
+        @Override
+        public void configure(Map<String, String> options) throws IOException {
+            cluster.change("site set " + options, () -> {});
+        }
+
+        @Override
+        public void switchOver(String site) {
+            throw new AssertionError("apply moves no site");
+        }
+
+        @Override
+        public Takeover takeOver(Takeover.Consent consent) {
+            throw new AssertionError("apply moves no site");
+        }
+    }
+}

@@ -1,0 +1,134 @@
+package io.aplomb.sites.cli;
+
+import io.aplomb.api.admin.Outcome;
+import io.aplomb.base.Suggestions;
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.join.EnrolChannel;
+import io.aplomb.sites.model.Configuration;
+import io.aplomb.sites.model.Item;
+import io.aplomb.sites.model.ItemSpec;
+import io.aplomb.sites.model.Link;
+import io.aplomb.sites.model.Pairing;
+import io.aplomb.sites.model.Site;
+import io.aplomb.sites.model.SiteOption;
+import io.aplomb.sites.model.Takeover;
+import io.aplomb.sites.node.EntryPoint;
+import io.aplomb.sites.node.ForeignConnection;
+import io.aplomb.sites.node.SiteAdmin;
+import io.aplomb.sites.node.Sites;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The {@link SiteAdmin} inside the daemon. Not thread-safe.
+ *
+ * @param call receives the progress; its arguments are not read
+ */
+record LocalSiteAdmin(SiteCall call) implements SiteAdmin {
+    @Override
+    public Outcome ensureLink(String address)
+            throws CommandFailure, IOException, InterruptedException {
+        call.tool().cluster().committedState(); // lets this node catch up
+        Optional<Pairing> known = call.store().find();
+        if (known.isEmpty()) {
+            link(address);
+        } else if (known.get().link().main()
+                || known.get().link().peer().machines().stream()
+                        .noneMatch(each -> each.address().equals(address))) {
+            return Outcome.conflict("this cluster is already linked to " + known.get().peerName());
+        }
+        call.await(SiteCall.CONTACT_LIMIT, "the first report", this::isHeard);
+        return Outcome.of(known.isEmpty());
+    }
+
+    private void link(String address) throws CommandFailure, IOException, InterruptedException {
+        Site local = call.sites().localSite();
+        Link main;
+        try (EnrolChannel channel = call.enrolment().authenticate(address, call.tool())) {
+            main = ForeignConnection.call(channel, Sites.LINK, local);
+        }
+        call.store()
+                .create(
+                        Pairing.create(
+                                new Link(main.identity(), false, local, main.local()),
+                                System.currentTimeMillis()));
+    }
+
+    private boolean isHeard() {
+        try {
+            return !call.sites().status().peerStep().isEmpty();
+        } catch (IOException notStarted) {
+            return false;
+        }
+    }
+
+    @Override
+    public Outcome ensure(ItemSpec spec, List<String> overwrite)
+            throws CommandFailure, IOException, InterruptedException {
+        return new SiteItems(call).ensure(spec, overwrite);
+    }
+
+    @Override
+    public void remove(Item item) throws CommandFailure, IOException, InterruptedException {
+        SiteItems items = new SiteItems(call);
+        if (items.hasAnyOf(item)) {
+            items.remove(item);
+        }
+    }
+
+    @Override
+    public void configure(Map<String, String> values)
+            throws CommandFailure, IOException, InterruptedException {
+        Pairing site = call.pairing();
+        Map<String, String> options = new TreeMap<>(values);
+        for (Map.Entry<String, String> each : options.entrySet()) {
+            requireNone(option(each.getKey()).problem(each.getValue()));
+        }
+        Configuration changed = site.configuration().withOptions(options);
+        requireNone(EntryPoint.problem(changed));
+        if (!changed.text(SiteOption.DNS_SECRET).isEmpty()) {
+            String _ = call.sites().member().secrets().value(changed.text(SiteOption.DNS_SECRET));
+        }
+        call.configure(
+                known -> known.withOptions(options), "set " + String.join(", ", options.keySet()));
+    }
+
+    private static SiteOption option(String label) throws CommandFailure {
+        List<String> labels = Arrays.stream(SiteOption.values()).map(SiteOption::label).toList();
+        if (!labels.contains(label)) {
+            throw CommandFailure.because(
+                    "there is no option '%s'".formatted(label),
+                    "  " + Suggestions.advice(label, labels));
+        }
+        return SiteOption.values()[labels.indexOf(label)];
+    }
+
+    private static void requireNone(Optional<String> problem) throws CommandFailure {
+        if (problem.isPresent()) {
+            throw CommandFailure.because(problem.get());
+        }
+    }
+
+    @Override
+    public void switchOver(String destination)
+            throws CommandFailure, IOException, InterruptedException {
+        Pairing site = call.pairing();
+        List<String> names = List.of(site.name(), site.peerName());
+        if (!names.contains(destination)) {
+            throw CommandFailure.because(
+                    "there is no site '%s'".formatted(destination),
+                    "  " + Suggestions.advice(destination, names));
+        }
+        Moves.move(call, site, destination);
+    }
+
+    @Override
+    public Takeover takeOver(Takeover.Consent consent)
+            throws CommandFailure, IOException, InterruptedException {
+        return Moves.takeOver(call, consent);
+    }
+}

@@ -1,0 +1,260 @@
+package io.aplomb.storage.backup.cli;
+
+import io.aplomb.api.admin.Outcome;
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.cli.ResourceSetup;
+import io.aplomb.storage.backup.Destination;
+import io.aplomb.storage.backup.DestinationSpec;
+import io.aplomb.storage.backup.Job;
+import io.aplomb.storage.backup.JobOption;
+import io.aplomb.storage.backup.JobSettings;
+import io.aplomb.storage.backup.JobSpec;
+import io.aplomb.storage.backup.Location;
+import io.aplomb.storage.backup.Run;
+import io.aplomb.storage.backup.Source;
+import io.aplomb.storage.backup.node.BackupAdmin;
+import io.aplomb.storage.backup.node.Request;
+import io.aplomb.storage.backup.node.TaskStatus;
+import io.aplomb.storage.restic.GuardedDirectory;
+import io.aplomb.storage.restic.Repository;
+import io.aplomb.storage.restic.Restic;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * The {@link BackupAdmin} inside the daemon. Not thread-safe.
+ *
+ * @param call receives the progress; its arguments are not read
+ */
+record LocalBackupAdmin(BackupCall call) implements BackupAdmin {
+    private static final int PASSWORD_BYTES = 32;
+
+    @Override
+    public Outcome ensureDestination(DestinationSpec spec)
+            throws CommandFailure, IOException, InterruptedException {
+        String name = spec.name();
+        ResourceSetup.requireValidName(name);
+        String location = spec.access().location();
+        String secret = spec.access().credentialsSecret();
+        Optional<Destination.Access> known =
+                call.catalog().destination(name).map(Destination::access);
+        if (known.isPresent()) {
+            boolean same =
+                    known.get().location().equals(location)
+                            && known.get().credentialsSecret().equals(secret)
+                            && (spec.access().knownHosts().isEmpty()
+                                    || spec.access().knownHosts().equals(known.get().knownHosts()));
+            return same
+                    ? Outcome.of(false)
+                    : Outcome.conflict("the destination '%s' exists".formatted(name));
+        }
+        if (DestinationCommands.location(location) instanceof Location.Mounted
+                != secret.isEmpty()) {
+            throw CommandFailure.because(
+                    "--credentials is required for SFTP and S3, and does not apply to a directory");
+        }
+        String knownHosts = createRepository(name, spec.access());
+        if (spec.access().knownHosts().isEmpty() && !knownHosts.isEmpty()) {
+            call.progress(
+                    "This key of the server is trusted from now on: "
+                            + knownHosts.lines().findFirst().orElseThrow());
+        }
+        Destination destination =
+                DestinationCommands.attached(
+                        name, new Destination.Access(location, secret, knownHosts));
+        requireReachable(destination);
+        call.commit(catalog -> catalog.add(destination));
+        call.progress(
+                "Without its key, no backup can be read. Keep a copy outside the cluster: aplomb backup export-key "
+                        + name);
+        return Outcome.of(true);
+    }
+
+    /**
+     * Creates the repository, unless an interrupted run has done so, and returns the server's keys.
+     */
+    private String createRepository(String name, Destination.Access access)
+            throws CommandFailure, IOException, InterruptedException {
+        boolean hadKey =
+                call.site().node().state().secrets().containsKey(Destination.keySecret(name));
+        String secret = access.credentialsSecret();
+        Repository repository =
+                new Repository(
+                        name,
+                        access.location(),
+                        password(name),
+                        secret.isEmpty() ? "" : call.site().secrets().value(secret),
+                        access.knownHosts());
+        if (DestinationCommands.location(access.location())
+                instanceof Location.Mounted(String path)) {
+            GuardedDirectory.of(Path.of(path)).create();
+        }
+        try (Restic restic = call.site().open(repository)) {
+            if (!hadKey || !isEmptyRepository(restic)) {
+                restic.create();
+            }
+            return restic.knownHosts();
+        }
+    }
+
+    /** Returns whether the repository opens with the key, and has no snapshots. */
+    private static boolean isEmptyRepository(Restic restic) throws InterruptedException {
+        try {
+            return restic.snapshots().isEmpty();
+        } catch (IOException absent) {
+            return false;
+        }
+    }
+
+    /** A key is never replaced, because an earlier repository may depend on it. */
+    private String password(String name) throws IOException, InterruptedException {
+        String secret = Destination.keySecret(name);
+        if (!call.site().node().state().secrets().containsKey(secret)) {
+            byte[] bytes = new byte[PASSWORD_BYTES];
+            new SecureRandom().nextBytes(bytes);
+            call.site().storeSecret(secret, HexFormat.of().formatHex(bytes));
+        }
+        return call.site().secrets().value(secret);
+    }
+
+    /**
+     * Any node may have to continue a schedule, and a directory on one node's disk is lost with it.
+     */
+    private void requireReachable(Destination destination) throws CommandFailure, IOException {
+        Map<String, String> tasks = new LinkedHashMap<>();
+        for (String node : call.site().workers()) {
+            if (!node.equals(call.site().node().self())) {
+                tasks.put(node, call.site().peers().probe(node, destination));
+            }
+        }
+        for (Map.Entry<String, String> each : tasks.entrySet()) {
+            try {
+                String _ = call.await(each.getKey(), each.getValue());
+            } catch (CommandFailure failed) {
+                List<String> lines = new ArrayList<>(failed.lines());
+                lines.add(
+                        "  every node must reach the repository in "
+                                + destination.access().location());
+                throw new CommandFailure(failed.code(), lines);
+            }
+        }
+    }
+
+    @Override
+    public Outcome ensureJob(JobSpec spec)
+            throws CommandFailure, IOException, InterruptedException {
+        String name = spec.name();
+        ResourceSetup.requireValidName(name);
+        requireValid(spec.options());
+        Optional<Job> known = call.catalog().job(name);
+        if (known.isPresent() && !isAsRequested(known.get().settings(), spec)) {
+            return Outcome.conflict(
+                    "the job '%s' exists; to change its options, leave out the source"
+                            .formatted(name));
+        }
+        if (known.flatMap(Job::lastVerified).isPresent()) {
+            return new Outcome(
+                    Outcome.Kind.UNCHANGED,
+                    "the job '%s' exists, and has a backup".formatted(name));
+        }
+        Job job = known.isPresent() ? known.get() : Job.create(settings(spec));
+        String node = call.reader(job.settings().source());
+        call.commit(catalog -> catalog.add(job));
+        try {
+            return new Outcome(
+                    Outcome.Kind.CREATED, call.perform(node, Request.backup(name, Long.MAX_VALUE)));
+        } catch (CommandFailure failed) {
+            List<String> lines = new ArrayList<>(failed.lines());
+            lines.add(
+                    "  the job remains; see aplomb backup status, or: aplomb backup remove "
+                            + name);
+            throw new CommandFailure(failed.code(), lines);
+        }
+    }
+
+    private static boolean isAsRequested(JobSettings known, JobSpec spec) {
+        return !known.imported()
+                && Source.parse(spec.source()).equals(Optional.of(known.source()))
+                && known.destination().equals(spec.destination())
+                && known.options().entrySet().containsAll(spec.options().entrySet());
+    }
+
+    private static void requireValid(Map<String, String> options) throws CommandFailure {
+        for (JobOption option : JobOption.values()) {
+            Optional<String> problem =
+                    Optional.ofNullable(options.get(option.label())).flatMap(option::problem);
+            if (problem.isPresent()) {
+                throw CommandFailure.because(problem.get());
+            }
+        }
+    }
+
+    private JobSettings settings(JobSpec spec) throws CommandFailure {
+        Source source =
+                Source.parse(spec.source())
+                        .orElseThrow(
+                                () ->
+                                        CommandFailure.because(
+                                                "a source is cluster, db:SET, volume:NAME or NODE[,NODE...]:DIRECTORY"));
+        if (source instanceof Source.Directory directory) {
+            for (String node : directory.nodes()) {
+                if (call.site().node().state().membership().find(node).isEmpty()) {
+                    throw CommandFailure.because(
+                            "'%s' is not a node of the cluster".formatted(node));
+                }
+            }
+        }
+        if (spec.destination().isEmpty()) {
+            throw CommandFailure.because("--to is required for a new job");
+        }
+        return new JobSettings(
+                spec.name(),
+                UUID.randomUUID().toString(),
+                source,
+                call.destination(spec.destination()).name(),
+                spec.options(),
+                System.currentTimeMillis(),
+                false);
+    }
+
+    @Override
+    public void configure(String job, Map<String, String> options)
+            throws CommandFailure, IOException, InterruptedException {
+        requireValid(options);
+        String name = call.job(job).name();
+        long nowMs = System.currentTimeMillis();
+        call.commit(catalog -> catalog.withJob(name, known -> known.configured(options, nowMs)));
+    }
+
+    @Override
+    public void removeJob(String name) throws IOException, InterruptedException {
+        Optional<Job> job = call.catalog().job(name);
+        if (job.isPresent()) {
+            cancelRuns(job.get());
+            call.commit(catalog -> catalog.withoutJob(name));
+        }
+    }
+
+    /** Cancels the runs of a job, and returns their number. */
+    int cancelRuns(Job job) throws IOException {
+        int count = 0;
+        for (String node : ReportCommands.busyNodes(call, job)) {
+            for (TaskStatus task : call.site().peers().tasks(node)) {
+                if (task.request().kind() != Run.Kind.CLEAN
+                        && task.request().subject().equals(job.name())) {
+                    call.site().peers().cancel(node, task.id());
+                    count++;
+                }
+            }
+        }
+        return count;
+    }
+}

@@ -1,0 +1,24 @@
+package io.aplomb.storage.volume.node;
+
+import io.aplomb.api.admin.Outcome;
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.storage.volume.VolumeSpec;
+import java.io.IOException;
+
+/**
+ * The administration of a cluster's Gluster volumes. Each method blocks until its work is done, and
+ * can be repeated after an interruption.
+ */
+public interface VolumeAdmin {
+    /** The program that serves this interface. */
+    String PROGRAM = "volume";
+
+    /**
+     * Creates what is missing of a volume and its mounts, and waits for the mounts. A volume with
+     * that name is a conflict if it lacks one of the bricks, or is mounted elsewhere.
+     */
+    Outcome ensure(VolumeSpec spec) throws CommandFailure, IOException, InterruptedException;
+
+    /** Unmounts a volume and forgets it, if it exists. It keeps running, with all its files. */
+    void remove(String name) throws CommandFailure, IOException, InterruptedException;
+}
