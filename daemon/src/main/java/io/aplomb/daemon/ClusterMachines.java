@@ -42,6 +42,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,6 +63,7 @@ final class ClusterMachines implements MachineOperations {
     private final MachineCommands commands;
     private final InstantSource clock;
     private final ReentrantLock admitting = new ReentrantLock();
+    private final DetachedWork growth = new DetachedWork();
 
     ClusterMachines(
             LocalMachine machine,
@@ -99,7 +101,7 @@ final class ClusterMachines implements MachineOperations {
             case ClusterRequest.Nodes nodes -> nodes(nodes, call);
             case ClusterRequest.AddNode add -> add(add, call);
             case ClusterRequest.AddWitness add ->
-                    admit(add.host(), Member.Kind.WITNESS, true, call);
+                    addMember(add.host(), _ -> Member.Kind.WITNESS, true, add.enable(), call);
             case ClusterRequest.RemoveNodes remove -> {
                 for (String node : remove.nodes()) {
                     remove(node, remove.skipOffline(), call);
@@ -160,6 +162,14 @@ final class ClusterMachines implements MachineOperations {
 
     private void setup(ClusterRequest.Setup setup, ToolCall call)
             throws CommandFailure, InterruptedException {
+        List<Member> members = growth.run(() -> form(setup, call));
+        if (setup.start()) {
+            awaitStart(members, setup.waitSeconds());
+        }
+    }
+
+    private List<Member> form(ClusterRequest.Setup setup, ToolCall call)
+            throws CommandFailure, InterruptedException {
         List<ClusterRequest.Host> hosts = resolved(setup.hosts());
         if (hosts.stream().noneMatch(host -> host.name().equals(machine.name()))) {
             throw CommandFailure.because(
@@ -190,10 +200,11 @@ final class ClusterMachines implements MachineOperations {
             }
         }
         if (setup.start()) {
-            startAll(membership.members(), setup.waitSeconds(), call);
+            startAll(membership.members(), Optional.empty(), call);
         } else {
             call.print("Cluster has been successfully set up.\n");
         }
+        return membership.members();
     }
 
     /**
@@ -479,6 +490,11 @@ final class ClusterMachines implements MachineOperations {
             throws CommandFailure, InterruptedException {
         sendToEach(
                 members, new EnrolRequest.Start(), "Starting Cluster...", "Cluster Started", call);
+        awaitStart(members, waitSeconds);
+    }
+
+    private void awaitStart(List<Member> members, Optional<Long> waitSeconds)
+            throws CommandFailure, InterruptedException {
         if (waitSeconds.isPresent() && lifecycle.node().isPresent()) {
             ClusterNode node = running();
             InitialTiming timing = new InitialTiming(state);
@@ -504,15 +520,33 @@ final class ClusterMachines implements MachineOperations {
 
     private void add(ClusterRequest.AddNode add, ToolCall call)
             throws CommandFailure, InterruptedException {
-        Membership membership = running().state().membership();
-        Member.Kind kind = MemberRoles.forNewNode(membership.voters());
-        Member member = admit(add.host(), kind, add.start(), call);
-        if (add.enable()) {
-            send(member, new EnrolRequest.Enable(true));
-        }
+        addMember(add.host(), MemberRoles::forNewNode, add.start(), add.enable(), call);
         if (add.start() && add.waitSeconds().isPresent()) {
             ClusterWait.untilIdle(running(), add.waitSeconds().get());
         }
+    }
+
+    /** Adds and enables a member, whose kind is a function of the number of voters. */
+    private void addMember(
+            ClusterRequest.Host host,
+            IntFunction<Member.Kind> kind,
+            boolean start,
+            boolean enable,
+            ToolCall call)
+            throws CommandFailure, InterruptedException {
+        growth.run(
+                () -> {
+                    Member member =
+                            admit(
+                                    host,
+                                    kind.apply(running().state().membership().voters()),
+                                    start,
+                                    call);
+                    if (enable) {
+                        send(member, new EnrolRequest.Enable(true));
+                    }
+                    return member;
+                });
     }
 
     /** Adds a machine as a member. Its node must be running before the others count its vote. */

@@ -25,7 +25,9 @@ record BackupService(Backups backups, Databases databases, Path configuration)
         return programs.with(
                 "backup",
                 new BackupTool(
-                        backups, programs.find("pcs"), DatabaseService.tool(programs, daemon)::restore));
+                        backups,
+                        programs.find("pcs"),
+                        DatabaseService.tool(programs, daemon)::restore));
     }
 
     @Override

@@ -72,7 +72,13 @@ class ArchitectureTest {
                                     "storage/runtime",
                                     "monitoring/runtime")),
                     entry("daemon", List.of("doctor", "sites/runtime", "console")),
-                    entry("platform/core", List.of("cluster/core", "databases/core", "storage/core", "sites/core")),
+                    entry(
+                            "platform/core",
+                            List.of(
+                                    "cluster/core",
+                                    "databases/core",
+                                    "storage/core",
+                                    "sites/core")),
                     entry("platform/runtime", List.of("daemon", "platform/core")),
                     entry("lab/core", List.of(HOST)),
                     entry("lab/runtime", List.of("lab/core", "platform/runtime")),

@@ -257,7 +257,7 @@ public sealed interface ClusterRequest {
     record Unblock(boolean force) implements ClusterRequest {}
 
     /** {@code quorum witness add}: adds a voter that runs no resources. */
-    record AddWitness(Host host) implements ClusterRequest {}
+    record AddWitness(Host host, boolean enable) implements ClusterRequest {}
 
     /**
      * {@code quorum witness remove}: removes the named witness, or the only one if none is named.

@@ -62,9 +62,10 @@ final class QuorumCommands implements CommandSet {
     }
 
     private static PcsResult addWitness(Invocation call) {
-        call.options().only("--wait", "--force");
+        call.options().only("--wait", "--force", "--enable");
         ClusterRequest.Host host = HostArguments.host(call.arg(0), call.from(1).args());
-        return ClusterCommands.delegate(new ClusterRequest.AddWitness(host), call);
+        return ClusterCommands.delegate(
+                new ClusterRequest.AddWitness(host, call.options().has("--enable")), call);
     }
 
     private static PcsResult removeWitness(Invocation call) {

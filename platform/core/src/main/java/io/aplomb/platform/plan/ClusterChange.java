@@ -30,6 +30,16 @@ public sealed interface ClusterChange {
         return !files().isEmpty();
     }
 
+    /** Returns the machines that become members. */
+    default List<Machine> newMembers() {
+        return switch (this) {
+            case Form it -> it.founders();
+            case AddNode it -> List.of(it.machine());
+            case AddWitness it -> List.of(it.machine());
+            default -> List.of();
+        };
+    }
+
     private static List<List<String>> command(String... words) {
         return List.of(List.of(words));
     }
@@ -76,9 +86,8 @@ public sealed interface ClusterChange {
     record AddWitness(Machine machine) implements ClusterChange {
         @Override
         public List<List<String>> commands() {
-            return List.of(
-                    List.of("quorum", "witness", "add", machine.name(), machine.option()),
-                    List.of("cluster", "enable", machine.name()));
+            return command(
+                    "quorum", "witness", "add", machine.name(), machine.option(), "--enable");
         }
     }
 

@@ -1,8 +1,10 @@
 package io.aplomb.platform.apply;
 
+import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.cluster.cib.CibWriter;
 import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.plan.ClusterChange;
 import io.aplomb.platform.plan.Health;
 import io.aplomb.platform.plan.Observed;
 import io.aplomb.platform.plan.Plan;
@@ -24,6 +26,11 @@ public final class Applier {
     public static final String INDENT = "      ";
 
     private static final Duration JOIN_LIMIT = Duration.ofMinutes(2);
+
+    /** A snapshot can be a second old, and a node needs a moment to appear in it. */
+    private static final Duration REFRESH_LIMIT = Duration.ofSeconds(10);
+
+    private static final Duration START_LIMIT = Duration.ofSeconds(30);
     private static final Duration HEALTH_LIMIT = Duration.ofSeconds(30);
     private static final Pattern RELEASE =
             Pattern.compile(Pattern.quote(Artifact.RELEASES) + "/([0-9a-f]+)");
@@ -78,6 +85,7 @@ public final class Applier {
      * @throws IOException if it cannot, with the reason and the state in which it has left things
      */
     public void apply() throws IOException, InterruptedException {
+        cluster.poll(START_LIMIT, this::newClusterProblem);
         Observed observed = observe();
         Plan plan = plan(observed);
         if (!plan.membership().isEmpty()) {
@@ -97,6 +105,25 @@ public final class Applier {
             prune(observed);
         }
         report(plan);
+    }
+
+    /**
+     * The daemon finishes a change of the members that an interrupted run has begun, which takes a
+     * moment.
+     */
+    private Optional<String> newClusterProblem() throws IOException {
+        return Optional.ofNullable(cluster.snapshot().cluster())
+                .filter(each -> each.resources().isEmpty())
+                .filter(
+                        each ->
+                                !each.trouble().isEmpty()
+                                        || each.nodes().stream()
+                                                .anyMatch(
+                                                        node ->
+                                                                node.state()
+                                                                        != ClusterOverview.NodeState
+                                                                                .ONLINE))
+                .map(_ -> "the cluster is starting");
     }
 
     private Observed observe() throws IOException {
@@ -123,10 +150,30 @@ public final class Applier {
     private void formCluster(List<Step> steps) throws IOException, InterruptedException {
         for (Step step : steps) {
             out.accept("[cluster] " + step.description());
-            runner.run(step);
+            try {
+                runner.run(step);
+            } catch (IOException failed) {
+                // The daemon may just have finished this step for an interrupted run.
+                if (cluster.poll(REFRESH_LIMIT, () -> missingMember(step)).isPresent()) {
+                    throw failed;
+                }
+            }
         }
         cluster.await(
                 JOIN_LIMIT, () -> Health.clusterProblem(desired.platform(), cluster.snapshot()));
+    }
+
+    private Optional<String> missingMember(Step step) throws IOException {
+        List<String> members =
+                Optional.ofNullable(cluster.snapshot().cluster()).stream()
+                        .flatMap(each -> each.nodes().stream())
+                        .map(ClusterOverview.NodeStatus::name)
+                        .toList();
+        return ((Step.Change) step)
+                .change().newMembers().stream()
+                        .map(ClusterChange.Machine::name)
+                        .filter(each -> !members.contains(each))
+                        .findFirst();
     }
 
     private void change(List<Step> steps) throws IOException, InterruptedException {

@@ -1,10 +1,10 @@
 package io.aplomb.sites.cli;
 
-import io.aplomb.host.time.Poll;
 import io.aplomb.api.platform.SiteStatus;
 import io.aplomb.api.platform.SiteStatus.SiteCopy;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.host.rpc.Operation;
+import io.aplomb.host.time.Poll;
 import io.aplomb.sites.model.Item;
 import io.aplomb.sites.model.Pairing;
 import io.aplomb.sites.model.Progress;
@@ -25,7 +25,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
