@@ -19,8 +19,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A kind of {@link ReplicatedValue}: the prefix of its keys, its formats, and what the cluster is
- * told about its changes. Thread-safe.
+ * A kind of {@link ReplicatedValue}: the prefix of its keys, its formats, and the events and roles
+ * of its changes. Thread-safe.
  *
  * <p>A format's version is the cluster version that introduced it. A value is written in the latest
  * format that the cluster version allows. One in a format that this build does not know is read as

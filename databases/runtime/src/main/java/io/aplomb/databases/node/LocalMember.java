@@ -65,7 +65,7 @@ final class LocalMember {
     private final NodeEnvironment environment;
     private volatile @Nullable RoleEndpoint endpoint;
 
-    /** The state that the worker was last told of. Confined to the observer. */
+    /** The state for which the worker was last woken. Confined to the observer. */
     private @Nullable ReplicaSet known;
 
     // The number of consecutive probes without an answer, and the time before the first of them.
