@@ -1,6 +1,7 @@
 package io.aplomb.cluster.pcs;
 
 import io.aplomb.cluster.model.Element;
+import io.aplomb.cluster.pcs.rule.RuleDates;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

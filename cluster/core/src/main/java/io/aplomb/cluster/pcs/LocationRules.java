@@ -1,6 +1,9 @@
 package io.aplomb.cluster.pcs;
 
 import io.aplomb.cluster.model.Element;
+import io.aplomb.cluster.pcs.rule.RuleElements;
+import io.aplomb.cluster.pcs.rule.RuleParser;
+import io.aplomb.cluster.pcs.rule.RuleSyntaxException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

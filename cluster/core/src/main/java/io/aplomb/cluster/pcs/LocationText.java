@@ -1,6 +1,7 @@
 package io.aplomb.cluster.pcs;
 
 import io.aplomb.cluster.model.Element;
+import io.aplomb.cluster.pcs.rule.RuleExpiry;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Comparator;

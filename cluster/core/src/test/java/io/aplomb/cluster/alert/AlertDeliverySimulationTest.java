@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  * without knowing it, and offsets are lost. Every alert must be delivered in order, and duplicated
  * only across a leader change.
  */
-class TellerSimulationTest {
+class AlertDeliverySimulationTest {
     private static final int RUNS = 300;
     private static final int STEPS = 400;
     private static final long SECOND_NS = 1_000_000_000L;
@@ -185,7 +185,7 @@ class TellerSimulationTest {
                 .as("seed %d: events that were delivered", seed)
                 .containsAll(
                         simulation.all.stream()
-                                .filter(TellerSimulationTest::isDelivered)
+                                .filter(AlertDeliverySimulationTest::isDelivered)
                                 .map(AlertRecord::number)
                                 .toList());
         return twice;

@@ -1,7 +1,7 @@
-package io.aplomb.cluster.pcs;
+package io.aplomb.cluster.pcs.rule;
 
 /** Thrown if a rule is syntactically invalid. The message matches pcs's. */
-final class RuleSyntaxException extends RuntimeException {
+public final class RuleSyntaxException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
@@ -10,7 +10,7 @@ final class RuleSyntaxException extends RuntimeException {
     }
 
     /** Returns the error message, never null. */
-    String reason() {
+    public String reason() {
         String message = getMessage();
         return message == null ? "" : message;
     }

@@ -1,4 +1,4 @@
-package io.aplomb.cluster.pcs;
+package io.aplomb.cluster.pcs.rule;
 
 import java.text.ParsePosition;
 import java.time.DateTimeException;
@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
  * offset). Trailing text that Pacemaker would ignore ({@code 2026-11-21X}) is rejected. A time
  * without an offset is UTC, as in Pacemaker.
  */
-final class RuleDates {
+public final class RuleDates {
 
     private static final Pattern SHAPE =
             Pattern.compile(
@@ -53,12 +53,12 @@ final class RuleDates {
     private RuleDates() {}
 
     /** Returns whether the text is a valid date. */
-    static boolean isDate(String token) {
+    public static boolean isDate(String token) {
         return parse(token).isPresent();
     }
 
     /** Parses a date into UTC; empty if it is invalid. */
-    static Optional<LocalDateTime> parse(String token) {
+    public static Optional<LocalDateTime> parse(String token) {
         Matcher shape = SHAPE.matcher(token);
         if (!shape.matches()) {
             return Optional.empty();

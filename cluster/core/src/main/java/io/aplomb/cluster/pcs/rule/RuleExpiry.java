@@ -1,4 +1,4 @@
-package io.aplomb.cluster.pcs;
+package io.aplomb.cluster.pcs.rule;
 
 import io.aplomb.cluster.model.Element;
 import java.time.LocalDateTime;
@@ -20,7 +20,7 @@ import java.util.Optional;
  *
  * <p>Source: crm_rule(8), {@code --check}.
  */
-final class RuleExpiry {
+public final class RuleExpiry {
 
     /** In evaluation order: the first field that does not match decides. */
     private static final Map<String, TemporalField> FIELDS = fields();
@@ -55,7 +55,7 @@ final class RuleExpiry {
     }
 
     /** Returns whether the rule has expired. */
-    static boolean isExpired(Element rule, OffsetDateTime now) {
+    public static boolean isExpired(Element rule, OffsetDateTime now) {
         List<Element> dates = new ArrayList<>();
         collect(rule, dates);
         if (dates.size() != 1) {

@@ -1,4 +1,4 @@
-package io.aplomb.cluster.pcs;
+package io.aplomb.cluster.pcs.rule;
 
 import io.aplomb.cluster.model.Element;
 import java.util.ArrayList;
@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /** Converts rule syntax trees to CIB elements. */
-final class RuleElements {
+public final class RuleElements {
 
     private final UnaryOperator<String> idAllocator;
     private final boolean hasIntegerType;
@@ -19,7 +19,7 @@ final class RuleElements {
      * @param idAllocator reserves and returns an unused id based on the proposed one
      * @param hasIntegerType whether the schema is 3.5 or later and so has the type {@code integer}
      */
-    RuleElements(UnaryOperator<String> idAllocator, boolean hasIntegerType) {
+    public RuleElements(UnaryOperator<String> idAllocator, boolean hasIntegerType) {
         this.idAllocator = idAllocator;
         this.hasIntegerType = hasIntegerType;
     }
@@ -30,7 +30,7 @@ final class RuleElements {
      * @param id the proposed id
      * @throws RuleSyntaxException if a date is invalid
      */
-    Element rule(RuleTerm term, String id) {
+    public Element rule(RuleTerm term, String id) {
         String taken = idAllocator.apply(id);
         Map<String, String> attributes = new LinkedHashMap<>();
         attributes.put("id", taken);

@@ -1,4 +1,4 @@
-package io.aplomb.cluster.pcs;
+package io.aplomb.cluster.pcs.rule;
 
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.aplomb.cluster.pcs;
+package io.aplomb.cluster.pcs.rule;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  *
  * <p>Source: Pratt, Top Down Operator Precedence, 1973; pcs(8), constraint location rule.
  */
-final class RuleParser {
+public final class RuleParser {
 
     private static final List<String> COMPARISONS =
             List.of("eq", "ne", "lt", "gt", "lte", "gte", "in_range");
@@ -63,7 +63,7 @@ final class RuleParser {
      *
      * @throws RuleSyntaxException if the arguments are not a valid rule
      */
-    static RuleTerm parse(List<String> args) {
+    public static RuleTerm parse(List<String> args) {
         RuleParser parser = new RuleParser(tokens(joinDates(separateParentheses(args))));
         RuleTerm rule = parser.expression(0);
         if (!parser.current().symbol().equals(END)) {
