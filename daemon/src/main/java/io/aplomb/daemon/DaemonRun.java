@@ -1,5 +1,6 @@
 package io.aplomb.daemon;
 
+import io.aplomb.daemon.machine.DaemonSettings;
 import io.aplomb.daemon.service.Components;
 import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.process.ProcessSignals;

@@ -9,6 +9,7 @@ import io.aplomb.daemon.capability.Capabilities;
 import io.aplomb.daemon.capability.DaemonService;
 import io.aplomb.daemon.console.AplombPlatform;
 import io.aplomb.daemon.console.ConsoleRpcServices;
+import io.aplomb.daemon.machine.DaemonSettings;
 import io.aplomb.daemon.service.ComponentStatus;
 import io.aplomb.daemon.service.Components;
 import io.aplomb.daemon.service.DaemonStatus;

@@ -1,0 +1,101 @@
+package io.aplomb.daemon.command;
+
+import io.aplomb.cluster.cli.Arguments;
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.cli.Tool;
+import io.aplomb.cluster.cli.ToolCall;
+import io.aplomb.cluster.join.EnrolChannel;
+import io.aplomb.cluster.join.EnrolReply;
+import io.aplomb.cluster.join.EnrolRequest;
+import io.aplomb.daemon.machine.LocalMachine;
+import io.aplomb.daemon.machine.NodeLifecycle;
+import io.aplomb.daemon.machine.RemoteMachineClient;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The command {@code cluster join MEMBER [addr=ADDRESS]... [-p TOKEN] [--enable] [--force]}, with
+ * which this machine asks a member to admit it as a node. It replaces an offline member of the same
+ * name. With {@code --force}, a stopped node discards its cluster data, once it has been admitted.
+ */
+public final class JoinCommand implements Tool {
+    private static final String ADDRESS = "addr=";
+
+    private final LocalMachine machine;
+    private final RemoteMachineClient others;
+    private final NodeLifecycle lifecycle;
+
+    public JoinCommand(LocalMachine machine, RemoteMachineClient others, NodeLifecycle lifecycle) {
+        this.machine = machine;
+        this.others = others;
+        this.lifecycle = lifecycle;
+    }
+
+    @Override
+    public int run(ToolCall call) throws CommandFailure {
+        Arguments arguments =
+                Arguments.of(call.arguments(), Set.of("--enable", "--force"), Set.of("-p"));
+        List<String> addresses = new ArrayList<>();
+        List<String> members = new ArrayList<>();
+        for (String argument : arguments.operands()) {
+            if (argument.startsWith(ADDRESS)) {
+                addresses.add(argument.substring(ADDRESS.length()));
+            } else {
+                members.add(argument);
+            }
+        }
+        if (members.size() != 1 || addresses.contains("")) {
+            throw CommandFailure.because(
+                    "specify one member: aplomb cluster join MEMBER [addr=ADDRESS]... [-p TOKEN]",
+                    "  MEMBER is its name or address; create the token there: aplomb cluster token");
+        }
+        try {
+            EnrolReply.Status status = machine.status();
+            if (!status.cluster().isEmpty() && (status.running() || !arguments.has("--force"))) {
+                throw CommandFailure.because(
+                        "this machine is already a member of the cluster '%s'"
+                                .formatted(status.cluster()),
+                        "  to discard its cluster data and join: aplomb cluster stop, then use --force");
+            }
+            join(members.getFirst(), addresses, arguments.value("-p"), call);
+            if (arguments.has("--enable") || status.enabled()) {
+                lifecycle.enable(true);
+            }
+            return 0;
+        } catch (IOException failed) {
+            throw RemoteMachineClient.failure(members.getFirst(), failed);
+        }
+    }
+
+    private void join(String member, List<String> addresses, Optional<String> token, ToolCall call)
+            throws CommandFailure, IOException {
+        try (EnrolChannel channel = others.authenticated(member, List.of(), token, call)) {
+            List<String> own =
+                    addresses.isEmpty()
+                            ? List.of(channel.localAddress().getHostAddress())
+                            : addresses;
+            EnrolReply reply =
+                    others.client()
+                            .join(
+                                    channel,
+                                    new EnrolRequest.Join(
+                                            machine.name(),
+                                            own,
+                                            ClusterMachines.LINK_PORT,
+                                            ClusterMachines.LINK_PORT + 1),
+                                    machine);
+            if (reply instanceof EnrolReply.Refused refused) {
+                throw CommandFailure.because(refused.reason());
+            }
+        }
+        EnrolReply.Status now = machine.status();
+        if (!now.running()) {
+            throw CommandFailure.because(
+                    member + " did not complete the admission of this machine; see its log");
+        }
+        call.print("%s: joined the cluster '%s'%n".formatted(machine.name(), now.cluster()));
+    }
+}

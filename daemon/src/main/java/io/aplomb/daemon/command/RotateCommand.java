@@ -1,0 +1,122 @@
+package io.aplomb.daemon.command;
+
+import io.aplomb.cluster.cli.Arguments;
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.cli.LiveCluster;
+import io.aplomb.cluster.cli.Tool;
+import io.aplomb.cluster.cli.ToolCall;
+import io.aplomb.cluster.controller.ClusterState;
+import io.aplomb.cluster.controller.Command;
+import io.aplomb.cluster.controller.Member;
+import io.aplomb.cluster.controller.Membership;
+import io.aplomb.cluster.controller.StoredSecret;
+import io.aplomb.cluster.join.EnrolReply;
+import io.aplomb.cluster.join.EnrolRequest;
+import io.aplomb.cluster.pki.AuthorityRotation;
+import io.aplomb.cluster.pki.AuthorityRotation.Step;
+import io.aplomb.cluster.pki.SecretCipher;
+import io.aplomb.daemon.machine.LocalMachine;
+import io.aplomb.daemon.machine.RemoteMachineClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The command {@code cluster rotate}, which replaces the cluster CA, the key and the certificate of
+ * every node, and the key of the secrets. See {@link AuthorityRotation} for the steps.
+ */
+public final class RotateCommand implements Tool {
+    private final LocalMachine machine;
+    private final RemoteMachineClient others;
+    private final Path state;
+    private final InstantSource clock;
+
+    public RotateCommand(
+            LocalMachine machine, RemoteMachineClient others, Path state, InstantSource clock) {
+        this.machine = machine;
+        this.others = others;
+        this.state = state;
+        this.clock = clock;
+    }
+
+    @Override
+    public int run(ToolCall call) throws CommandFailure, InterruptedException {
+        if (!Arguments.of(call.arguments(), Set.of(), Set.of()).operands().isEmpty()) {
+            throw CommandFailure.because("aplomb cluster rotate takes no arguments");
+        }
+        Membership membership = requireAllOnline(call).membership();
+        try {
+            byte[] next =
+                    new AuthorityRotation(state)
+                            .successor(membership.cluster(), clock.instant())
+                            .encoded();
+            onAll(call, membership, new EnrolRequest.Rotate(Step.TRUST, next), "trusts the new CA");
+            onAll(
+                    call,
+                    membership,
+                    new EnrolRequest.Rotate(Step.SWITCH, next),
+                    "has a new key and certificate");
+            encryptSecretsAgain(call);
+            onAll(
+                    call,
+                    membership,
+                    new EnrolRequest.Rotate(Step.RETIRE, next),
+                    "no longer trusts the old CA");
+            return 0;
+        } catch (IOException | GeneralSecurityException failed) {
+            throw CommandFailure.because(String.valueOf(failed.getMessage()));
+        } catch (CommandFailure failure) {
+            call.warn(List.of("The rotation is not complete. Run this command again."));
+            throw failure;
+        }
+    }
+
+    /** Each step restarts a node's store, which must not be the one that the majority needs. */
+    private static ClusterState requireAllOnline(ToolCall call)
+            throws CommandFailure, InterruptedException {
+        ClusterState now = LiveCluster.await(call.cluster().node().currentState());
+        for (Member member : now.membership().members()) {
+            if (!now.isUp(member.name())) {
+                throw CommandFailure.because(
+                        member.name() + " is not online, and would be locked out",
+                        "  start it, or remove it from the cluster");
+            }
+        }
+        return now;
+    }
+
+    private void onAll(ToolCall call, Membership membership, EnrolRequest step, String done)
+            throws CommandFailure, InterruptedException {
+        for (Member member : membership.members()) {
+            if (!requireAllOnline(call).membership().equals(membership)) {
+                throw CommandFailure.because("the membership has changed");
+            }
+            EnrolReply reply =
+                    member.name().equals(machine.name())
+                            ? machine.handle(step, machine.name())
+                            : others.send(member.name(), member.addresses(), step);
+            if (reply instanceof EnrolReply.Refused refused) {
+                throw CommandFailure.because(refused.reason());
+            }
+            call.print(member.name() + ": " + done + "\n");
+            call.caller().out().flush();
+        }
+    }
+
+    private void encryptSecretsAgain(ToolCall call)
+            throws IOException, CommandFailure, InterruptedException {
+        SecretCipher cipher = SecretCipher.load(state);
+        for (Map.Entry<String, StoredSecret> each : requireAllOnline(call).secrets().entrySet()) {
+            String name = each.getKey();
+            StoredSecret old = each.getValue();
+            String ciphertext = cipher.encrypt(name, cipher.decrypt(name, old.ciphertext()));
+            StoredSecret renewed = new StoredSecret(ciphertext, old.author(), old.atMs());
+            LiveCluster.submit(
+                    call.cluster().node(), new Command.SetSecret(name, renewed, old.ciphertext()));
+        }
+    }
+}

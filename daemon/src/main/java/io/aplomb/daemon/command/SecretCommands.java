@@ -1,0 +1,137 @@
+package io.aplomb.daemon.command;
+
+import io.aplomb.base.TextTable;
+import io.aplomb.cluster.cli.Arguments;
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.cli.LiveCluster;
+import io.aplomb.cluster.cli.Tool;
+import io.aplomb.cluster.cli.ToolCall;
+import io.aplomb.cluster.controller.ClusterState;
+import io.aplomb.cluster.controller.Command;
+import io.aplomb.cluster.controller.SecretReferences;
+import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.cluster.node.SecretStore;
+import io.aplomb.host.rpc.Caller;
+import io.aplomb.storage.backup.Catalog;
+import io.aplomb.storage.backup.Destination;
+import io.aplomb.storage.backup.node.CatalogStore;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The command {@code aplomb secret}. No subcommand takes a value as an argument or prints one. */
+final class SecretCommands {
+    /** Enough for a private key; a value must fit into an agent's environment. */
+    private static final int MAX_CHARS = 16 << 10;
+
+    private final Path state;
+
+    SecretCommands(Path state) {
+        this.state = state;
+    }
+
+    /** Returns the commands, keyed by their leading arguments. */
+    Map<String, Tool> commands() {
+        return Map.of(
+                "secret set", this::set,
+                "secret list", SecretCommands::list,
+                "secret remove", SecretCommands::remove);
+    }
+
+    private int set(ToolCall call) throws CommandFailure, InterruptedException {
+        String name = name(call);
+        ClusterNode node = call.cluster().node();
+        Optional<Destination> encrypted = catalog(call).encryptedWith(name);
+        if (encrypted.isPresent()) {
+            throw CommandFailure.because(
+                    "secret '%s' is the key of the backup destination %s, whose backups no other value opens"
+                            .formatted(name, encrypted.get().name()),
+                    "  for a new key, create another destination: aplomb backup destination NAME LOCATION");
+        }
+        try {
+            String author = LiveCluster.author(call.caller().request(), Optional.of(node));
+            new SecretStore(node, state).set(name, value(call.caller(), name), author);
+            return 0;
+        } catch (IOException failed) {
+            throw CommandFailure.because(String.valueOf(failed.getMessage()));
+        }
+    }
+
+    private static String value(Caller caller, String name) throws IOException, CommandFailure {
+        Optional<String> typed = caller.ask("Value of %s: ".formatted(name), true);
+        String value =
+                typed.isPresent()
+                        ? typed.get()
+                        : new String(caller.readFile("-"), StandardCharsets.UTF_8)
+                                .replaceFirst("\r?\n\\z", "");
+        if (value.isEmpty() || value.length() > MAX_CHARS || value.indexOf('\0') >= 0) {
+            throw CommandFailure.because(
+                    "a secret is a text of 1 to %d characters".formatted(MAX_CHARS));
+        }
+        return value;
+    }
+
+    private static int list(ToolCall call) throws CommandFailure, InterruptedException {
+        Arguments _ = Arguments.of(call.arguments(), Set.of(), Set.of());
+        ClusterState now = call.cluster().committedState();
+        Catalog catalog = catalog(call);
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("NAME", "SINCE", "BY", "USED BY"));
+        now.secrets()
+                .forEach(
+                        (name, secret) ->
+                                rows.add(
+                                        List.of(
+                                                name,
+                                                Instant.ofEpochMilli(secret.atMs())
+                                                        .truncatedTo(ChronoUnit.SECONDS)
+                                                        .toString(),
+                                                secret.author(),
+                                                users(now, catalog, name))));
+        call.print(TextTable.of(rows));
+        return 0;
+    }
+
+    private static String users(ClusterState state, Catalog catalog, String name) {
+        List<String> users = new ArrayList<>(SecretReferences.users(state.configuration(), name));
+        catalog.usersOf(name).forEach(each -> users.add("backup destination " + each));
+        return String.join(", ", users);
+    }
+
+    private static int remove(ToolCall call) throws CommandFailure, InterruptedException {
+        String name = name(call);
+        List<String> destinations = catalog(call).usersOf(name);
+        if (!destinations.isEmpty()) {
+            throw CommandFailure.because(
+                    "secret '%s' is used by the backup destination %s"
+                            .formatted(name, String.join(", ", destinations)),
+                    "  if its backups are no longer needed: aplomb backup remove-destination "
+                            + destinations.getFirst());
+        }
+        LiveCluster.submit(call.cluster().node(), new Command.RemoveSecret(name));
+        return 0;
+    }
+
+    /** Returns the backups, including every change that was committed before the call. */
+    private static Catalog catalog(ToolCall call) throws CommandFailure, InterruptedException {
+        ClusterState _ = call.cluster().committedState();
+        return new CatalogStore(call.cluster().node()).catalog();
+    }
+
+    /** The message does not repeat the arguments, because a user may have put the value there. */
+    private static String name(ToolCall call) throws CommandFailure {
+        List<String> arguments = call.arguments();
+        if (arguments.size() != 1 || !SecretReferences.isName(arguments.getFirst())) {
+            throw CommandFailure.because(
+                    "specify one name of up to 64 letters, digits, '_', '.' and '-', and no value");
+        }
+        return arguments.getFirst();
+    }
+}

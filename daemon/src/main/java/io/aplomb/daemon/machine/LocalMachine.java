@@ -1,0 +1,260 @@
+package io.aplomb.daemon.machine;
+
+import io.aplomb.cluster.agent.Mounts;
+import io.aplomb.cluster.controller.IncompatibleVersionException;
+import io.aplomb.cluster.controller.Member;
+import io.aplomb.cluster.controller.Membership;
+import io.aplomb.cluster.controller.MembershipCodec;
+import io.aplomb.cluster.controller.VersionRange;
+import io.aplomb.cluster.join.EnrolHandler;
+import io.aplomb.cluster.join.EnrolReply;
+import io.aplomb.cluster.join.EnrolRequest;
+import io.aplomb.cluster.join.KnownHosts;
+import io.aplomb.cluster.node.NodeFiles;
+import io.aplomb.cluster.pki.CertificateRequest;
+import io.aplomb.cluster.pki.ClusterAuthority;
+import io.aplomb.cluster.pki.ClusterIdentity;
+import io.aplomb.cluster.pki.Keys;
+import io.aplomb.host.control.RuntimeDirectory;
+import io.aplomb.host.events.EventHistory;
+import io.aplomb.host.process.StateDirectory;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Executes requests from a local operator or a trusted machine to configure, start, stop or destroy
+ * this machine's node. Thread-safe; requests run one at a time.
+ */
+public final class LocalMachine implements EnrolHandler {
+    private static final Logger LOG = LoggerFactory.getLogger("aplomb.daemon");
+    private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(90);
+
+    /**
+     * Entries of the state directory that belong to the machine and survive the removal of the
+     * cluster.
+     */
+    private static final Set<String> PRESERVED_ENTRIES =
+            Set.of(
+                    "admin.sock",
+                    "pki",
+                    "known-hosts",
+                    "tokens",
+                    "enrol.token",
+                    "events",
+                    RuntimeDirectory.NODE_SUBDIRECTORY,
+                    "console",
+                    "mon",
+                    "documents");
+
+    /** The sockets of a watchdog process, which may be running the virtual IPs. */
+    private static final String WATCHDOG_SOCKETS = "(guard|vrrp)\\.\\d+";
+
+    private final String name;
+    private final String version;
+    private final StateDirectory state;
+    private final Map<String, String> environment;
+    private final NodeLifecycle lifecycle;
+    private @Nullable KeyPair pendingKey;
+
+    public LocalMachine(DaemonSettings settings, NodeLifecycle lifecycle) {
+        this.name = settings.name();
+        this.version = settings.version();
+        this.state = settings.state();
+        this.environment = settings.environment();
+        this.lifecycle = lifecycle;
+    }
+
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public synchronized EnrolReply handle(EnrolRequest request, String host) {
+        try {
+            LOG.info("request from {}: {}", host, request.getClass().getSimpleName());
+            return switch (request) {
+                case EnrolRequest.Status _ -> status();
+                case EnrolRequest.NewKey key -> newKey(key.node());
+                case EnrolRequest.Prepare prepare -> prepare(prepare);
+                case EnrolRequest.Start _ -> {
+                    lifecycle.node().ifPresent(ClusterShutdown::cancel);
+                    lifecycle.start();
+                    yield new EnrolReply.Done();
+                }
+                case EnrolRequest.Stop _ -> {
+                    boolean _ = lifecycle.stop(LEAVE_TIMEOUT);
+                    yield new EnrolReply.Done();
+                }
+                case EnrolRequest.Enable enable -> {
+                    lifecycle.enable(enable.on());
+                    yield new EnrolReply.Done();
+                }
+                case EnrolRequest.Rotate rotate -> {
+                    new LocalRotation(state.path(), lifecycle).perform(rotate);
+                    yield new EnrolReply.Done();
+                }
+                case EnrolRequest.Destroy _ -> {
+                    destroy();
+                    yield new EnrolReply.Done();
+                }
+                case EnrolRequest.Introduce(Map<String, String> hosts, List<String> replaced) -> {
+                    Map<String, String> others = new HashMap<>(hosts);
+                    others.remove(name);
+                    KnownHosts known = new KnownHosts(state.path());
+                    for (String each : replaced) {
+                        boolean _ = known.remove(each);
+                    }
+                    known.addNew(others);
+                    yield new EnrolReply.Done();
+                }
+                case EnrolRequest.Events _ ->
+                        new EnrolReply.Output(0, EventHistory.lines(environment), "");
+                case EnrolRequest.StopResources _ ->
+                        ClusterShutdown.stopResources(lifecycle.node());
+                case EnrolRequest.Invoke _,
+                        EnrolRequest.Foreign _,
+                        EnrolRequest.Stream _,
+                        EnrolRequest.Join _ ->
+                        new EnrolReply.Refused("this request is not supported by " + name);
+            };
+        } catch (IOException | GeneralSecurityException | IncompatibleVersionException failed) {
+            return new EnrolReply.Refused(name + ": " + failed.getMessage());
+        }
+    }
+
+    @Override
+    public Optional<Set<String>> members() throws IOException {
+        return new NodeFiles(state.path())
+                .membership()
+                .map(
+                        known ->
+                                known.members().stream()
+                                        .map(Member::name)
+                                        .collect(Collectors.toSet()));
+    }
+
+    public EnrolReply.Status status() throws IOException {
+        return new EnrolReply.Status(
+                name,
+                version,
+                new NodeFiles(state.path()).membership().map(Membership::cluster).orElse(""),
+                lifecycle.node().isPresent(),
+                lifecycle.isEnabled());
+    }
+
+    private EnrolReply newKey(String node) throws GeneralSecurityException {
+        KeyPair pair = Keys.generate();
+        pendingKey = pair;
+        return new EnrolReply.Key(CertificateRequest.of(pair, node));
+    }
+
+    private EnrolReply prepare(EnrolRequest.Prepare prepare)
+            throws IOException, GeneralSecurityException {
+        VersionRange.SUPPORTED.require(prepare.clusterVersion());
+        KeyPair pair = pendingKey;
+        if (pair == null) {
+            return new EnrolReply.Refused(name + " has not generated a key for the certificate");
+        }
+        if (lifecycle.node().isPresent()) {
+            return new EnrolReply.Refused(
+                    name + " is already running a node; first run: aplomb cluster destroy " + name);
+        }
+        configure(
+                ClusterIdentity.of(
+                        pair.getPrivate(),
+                        certificate(prepare.certificate()),
+                        certificate(prepare.authority())),
+                MembershipCodec.decode(prepare.membership()));
+        if (prepare.authorityKey().isPresent()) {
+            ClusterAuthority.decoded(prepare.authorityKey().get()).save(state.path());
+        }
+        pendingKey = null;
+        return new EnrolReply.Done();
+    }
+
+    private static X509Certificate certificate(byte[] der) throws GeneralSecurityException {
+        return (X509Certificate)
+                CertificateFactory.getInstance("X.509")
+                        .generateCertificate(new ByteArrayInputStream(der));
+    }
+
+    /** Configures this machine as a node, after deleting the state of any previous cluster. */
+    public synchronized void configure(ClusterIdentity identity, Membership membership)
+            throws IOException {
+        lifecycle.cancelRetries();
+        deleteClusterState();
+        identity.save(state.path());
+        new NodeFiles(state.path()).write(membership);
+    }
+
+    synchronized void destroy() throws IOException {
+        boolean _ = lifecycle.stop(LEAVE_TIMEOUT);
+        lifecycle.enable(false);
+        deleteClusterState();
+    }
+
+    private void deleteClusterState() throws IOException {
+        lifecycle.clearRoutes();
+        ClusterIdentity.delete(state.path());
+        new NodeFiles(state.path()).deleteMembership();
+        try (var entries = Files.newDirectoryStream(state.path())) {
+            for (Path entry : entries) {
+                String file = entry.getFileName() == null ? "" : entry.getFileName().toString();
+                // A mount leads to the user's data, such as a directory of a site.
+                if (!PRESERVED_ENTRIES.contains(file)
+                        && !file.matches(WATCHDOG_SOCKETS)
+                        && !containsMount(entry)) {
+                    remove(entry);
+                }
+            }
+        }
+    }
+
+    private static boolean containsMount(Path entry) throws IOException {
+        return !Mounts.read().under(entry.toAbsolutePath()).isEmpty();
+    }
+
+    private static void remove(Path tree) throws IOException {
+        Path _ =
+                Files.walkFileTree(
+                        tree,
+                        new SimpleFileVisitor<>() {
+                            @Override
+                            public FileVisitResult visitFile(
+                                    Path file, BasicFileAttributes attributes) throws IOException {
+                                Files.delete(file);
+                                return FileVisitResult.CONTINUE;
+                            }
+
+                            @Override
+                            public FileVisitResult postVisitDirectory(
+                                    Path directory, @Nullable IOException failed)
+                                    throws IOException {
+                                if (failed != null) {
+                                    throw failed;
+                                }
+                                Files.delete(directory);
+                                return FileVisitResult.CONTINUE;
+                            }
+                        });
+    }
+}

@@ -1,0 +1,239 @@
+package io.aplomb.daemon.machine;
+
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.cli.StartingDaemon;
+import io.aplomb.cluster.cli.ToolCall;
+import io.aplomb.cluster.join.EnrolChannel;
+import io.aplomb.cluster.join.EnrolClient;
+import io.aplomb.cluster.join.EnrolException;
+import io.aplomb.cluster.join.EnrolReply;
+import io.aplomb.cluster.join.EnrolRequest;
+import io.aplomb.cluster.join.EnrolTokens;
+import io.aplomb.cluster.join.KnownHosts;
+import io.aplomb.host.rpc.Call;
+import io.aplomb.host.rpc.CallFailedException;
+import io.aplomb.host.rpc.Caller;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Client for other machines: maintains the known hosts, authenticates new ones and sends requests.
+ */
+public final class RemoteMachineClient {
+    /** Request timeout. It allows a stopping node to move its resources first. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(100);
+
+    private static final String STANDARD_INPUT = "-";
+
+    private final EnrolClient client;
+    private final EnrolTokens tokens;
+    private final KnownHosts known;
+
+    public RemoteMachineClient(String self, Path state, EnrolTokens tokens) throws IOException {
+        this.client = new EnrolClient(self, state);
+        this.tokens = tokens;
+        this.known = new KnownHosts(state);
+    }
+
+    /**
+     * Authenticates a host, unless it is already known and no token is given.
+     *
+     * @param explicitToken a token, or {@code -} for standard input; if none is given or
+     *     configured, the user is prompted
+     */
+    public void authenticate(
+            String host, List<String> addresses, Optional<String> explicitToken, ToolCall call)
+            throws CommandFailure {
+        try {
+            if (explicitToken.isEmpty() && known.fingerprint(host).isPresent()) {
+                return;
+            }
+            authenticated(host, addresses, explicitToken, call).close();
+        } catch (IOException failed) {
+            throw failure(host, failed);
+        }
+    }
+
+    /** Authenticates a host and returns the connection, which the caller must close. */
+    public EnrolChannel authenticated(
+            String host, List<String> addresses, Optional<String> explicitToken, ToolCall call)
+            throws CommandFailure {
+        try {
+            Optional<String> token = token(host, explicitToken, call.caller());
+            if (token.isEmpty() || token.get().isBlank()) {
+                throw CommandFailure.because(
+                        "%s is not known, and there is no token for it".formatted(host),
+                        "  create one there: aplomb cluster token",
+                        "  and pass it here: echo TOKEN | aplomb host auth %s -p -"
+                                .formatted(host));
+            }
+            String secret = token.get().strip();
+            return StartingDaemon.retry(
+                    ConnectException.class,
+                    () -> call.warn(List.of(host + ": waiting for the daemon to start...")),
+                    () -> client.authenticate(host, socketAddress(host, addresses), secret));
+        } catch (IOException failed) {
+            throw failure(host, failed);
+        }
+    }
+
+    /**
+     * Proves a token to a machine of another site, and returns the connection, which the caller
+     * must close.
+     */
+    public EnrolChannel authenticatedForeign(String host, ToolCall call) throws CommandFailure {
+        try {
+            String token = token(host, Optional.empty(), call.caller()).orElse("").strip();
+            if (token.isEmpty()) {
+                token =
+                        new String(call.caller().readFile(STANDARD_INPUT), StandardCharsets.UTF_8)
+                                .strip();
+            }
+            return client.authenticateForeign(host, socketAddress(host, List.of()), token);
+        } catch (IOException failed) {
+            throw failure(host, failed);
+        }
+    }
+
+    private Optional<String> token(String host, Optional<String> explicit, Caller caller)
+            throws IOException {
+        boolean fromInput = explicit.equals(Optional.of(STANDARD_INPUT));
+        Optional<String> token = fromInput ? Optional.empty() : tokens.outgoing(explicit, host);
+        if (token.isEmpty()) {
+            String prompt =
+                    "Token of %s (create it there with: aplomb cluster token): ".formatted(host);
+            token = caller.ask(prompt, true);
+        }
+        return token.isEmpty() && fromInput
+                ? Optional.of(new String(caller.readFile(STANDARD_INPUT), StandardCharsets.UTF_8))
+                : token;
+    }
+
+    /** Removes a host from the known hosts. */
+    public void deauthenticate(String host) throws CommandFailure {
+        try {
+            if (!known.remove(host)) {
+                throw CommandFailure.because("host '%s' is not known".formatted(host));
+            }
+        } catch (IOException failed) {
+            throw failure(host, failed);
+        }
+    }
+
+    /** Returns the fingerprints of the known hosts by name. */
+    public Map<String, String> fingerprints() throws CommandFailure {
+        try {
+            return known.all();
+        } catch (IOException failed) {
+            throw failure("the known hosts", failed);
+        }
+    }
+
+    /** Returns the names of the known hosts. */
+    public List<String> names() throws CommandFailure {
+        try {
+            return List.copyOf(known.all().keySet());
+        } catch (IOException failed) {
+            throw failure("the known hosts", failed);
+        }
+    }
+
+    /** Connects to a known host. */
+    public EnrolChannel connect(String host, List<String> addresses) throws CommandFailure {
+        try {
+            return client.connect(host, socketAddress(host, addresses));
+        } catch (IOException failed) {
+            throw failure(host, failed);
+        }
+    }
+
+    /** Sends a request on a connection and converts a refusal into a failure. */
+    public static EnrolReply send(EnrolChannel channel, EnrolRequest request)
+            throws CommandFailure {
+        try {
+            EnrolReply reply = channel.call(request, TIMEOUT);
+            if (reply instanceof EnrolReply.Refused refused) {
+                throw CommandFailure.because(refused.reason());
+            }
+            return reply;
+        } catch (IOException failed) {
+            throw failure(channel.host(), failed);
+        }
+    }
+
+    /**
+     * Calls an operation on a connection, and returns the response as JSON.
+     *
+     * @throws CommandFailure if the machine does not answer
+     */
+    public static String invoke(EnrolChannel channel, Call call)
+            throws CallFailedException, CommandFailure {
+        EnrolReply reply;
+        try {
+            reply = channel.call(new EnrolRequest.Invoke(call), TIMEOUT);
+        } catch (IOException failed) {
+            throw failure(channel.host(), failed);
+        }
+        return reply.response();
+    }
+
+    /** Sends a single request on a new connection. */
+    public EnrolReply send(String host, List<String> addresses, EnrolRequest request)
+            throws CommandFailure {
+        try (EnrolChannel channel = connect(host, addresses)) {
+            return send(channel, request);
+        } catch (IOException failed) {
+            throw failure(host, failed);
+        }
+    }
+
+    /** Opens a byte stream on a new connection, which the caller must close. */
+    public Socket openStream(String host, List<String> addresses, Call request)
+            throws CommandFailure, IOException {
+        EnrolChannel channel = connect(host, addresses);
+        try {
+            EnrolReply _ = send(channel, new EnrolRequest.Stream(request));
+            return channel.socket();
+        } catch (CommandFailure refused) {
+            channel.close();
+            throw refused;
+        }
+    }
+
+    public EnrolClient client() {
+        return client;
+    }
+
+    static InetSocketAddress socketAddress(String host, List<String> addresses)
+            throws UnknownHostException {
+        String address = addresses.isEmpty() ? host : addresses.getFirst();
+        return new InetSocketAddress(InetAddress.getByName(address), EnrolClient.PORT);
+    }
+
+    public static CommandFailure failure(String host, IOException failed) {
+        return switch (failed) {
+            case EnrolException enrolFailure ->
+                    CommandFailure.because(String.valueOf(enrolFailure.getMessage()));
+            case UnknownHostException _ ->
+                    CommandFailure.because(
+                            "the name '%s' cannot be resolved".formatted(host),
+                            "  specify its address: %s addr=ADDRESS".formatted(host));
+            case ConnectException _ ->
+                    CommandFailure.because(
+                            "%s: no daemon is listening there: %s"
+                                    .formatted(host, failed.getMessage()),
+                            "  start it there: systemctl start aplomb, or: aplomb daemon");
+            default -> CommandFailure.because("%s: %s".formatted(host, failed.getMessage()));
+        };
+    }
+}
