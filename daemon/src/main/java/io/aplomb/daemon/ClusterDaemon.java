@@ -137,7 +137,8 @@ final class ClusterDaemon implements AutoCloseable {
                 enrolment(
                         settings,
                         tokens,
-                        new RemoteRequestHandler(machine, machines, platform, capabilities));
+                        new RemoteRequestHandler(
+                                machine, machines.membershipChanges(), platform, capabilities));
         try {
             this.server =
                     AdminServer.open(state.socket(), this::execute, platform.adminOperations());

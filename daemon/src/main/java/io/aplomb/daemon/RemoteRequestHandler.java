@@ -8,7 +8,7 @@ import io.aplomb.cluster.join.EnrolReply;
 import io.aplomb.cluster.join.EnrolRequest;
 import io.aplomb.cluster.join.ForeignMachines;
 import io.aplomb.daemon.capability.DaemonService;
-import io.aplomb.daemon.command.ClusterMachines;
+import io.aplomb.daemon.command.MembershipChanges;
 import io.aplomb.daemon.machine.LocalMachine;
 import io.aplomb.daemon.rpc.NodeRpcRouter;
 import io.aplomb.host.control.MachineStreams;
@@ -32,14 +32,14 @@ final class RemoteRequestHandler implements EnrolHandler {
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.daemon");
 
     private final LocalMachine machine;
-    private final ClusterMachines cluster;
+    private final MembershipChanges cluster;
     private final NodeRpcRouter platform;
     private final ForeignMachines foreign;
     private final Map<String, MachineStreams.Service> streams;
 
     RemoteRequestHandler(
             LocalMachine machine,
-            ClusterMachines cluster,
+            MembershipChanges cluster,
             NodeRpcRouter platform,
             List<DaemonService> capabilities) {
         List<ForeignMachines> policies =

@@ -84,8 +84,8 @@ public final class JoinCommand implements Tool {
                                     new EnrolRequest.Join(
                                             machine.name(),
                                             own,
-                                            ClusterMachines.LINK_PORT,
-                                            ClusterMachines.LINK_PORT + 1),
+                                            Enrolment.LINK_PORT,
+                                            Enrolment.LINK_PORT + 1),
                                     machine);
             if (reply instanceof EnrolReply.Refused refused) {
                 throw CommandFailure.because(refused.reason());

@@ -1,0 +1,175 @@
+package io.aplomb.daemon.command;
+
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.cli.ToolCall;
+import io.aplomb.cluster.controller.Member;
+import io.aplomb.cluster.controller.Membership;
+import io.aplomb.cluster.controller.MembershipCodec;
+import io.aplomb.cluster.join.EnrolChannel;
+import io.aplomb.cluster.join.EnrolReply;
+import io.aplomb.cluster.join.EnrolRequest;
+import io.aplomb.cluster.pcs.ClusterRequest;
+import io.aplomb.cluster.pki.CertificateRequest;
+import io.aplomb.cluster.pki.ClusterAuthority;
+import io.aplomb.cluster.pki.NodeSubject;
+import io.aplomb.daemon.machine.LocalMachine;
+import io.aplomb.daemon.machine.RemoteMachineClient;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The steps that make a machine a member, and the requests to this and other machines that they
+ * consist of. Thread-safe; its calls block.
+ */
+final class Enrolment {
+    private static final Logger LOG = LoggerFactory.getLogger(Enrolment.class);
+
+    /** Port of the links, the same as Corosync's. The store uses the next port. */
+    static final int LINK_PORT = 5405;
+
+    private final LocalMachine machine;
+    private final RemoteMachineClient others;
+    private final InstantSource clock;
+
+    Enrolment(LocalMachine machine, RemoteMachineClient others, InstantSource clock) {
+        this.machine = machine;
+        this.others = others;
+        this.clock = clock;
+    }
+
+    /**
+     * Distributes the fingerprints that this machine knows to all members, so that any of them can
+     * manage the cluster if this one fails.
+     */
+    void introduce(Membership membership, List<String> replaced) throws CommandFailure {
+        Map<String, String> known = new HashMap<>(others.fingerprints());
+        known.keySet().retainAll(membership.members().stream().map(Member::name).toList());
+        EnrolRequest introduction = new EnrolRequest.Introduce(known, replaced);
+        for (Member member : membership.members()) {
+            if (known.containsKey(member.name())) {
+                try {
+                    send(member, introduction);
+                } catch (CommandFailure failures) {
+                    LOG.warn(
+                            "cannot send the known hosts to {}: {}",
+                            member.name(),
+                            failures.lines());
+                }
+            }
+        }
+    }
+
+    /** Resolves the hosts to IP addresses, so that all nodes always use the same ones. */
+    static List<ClusterRequest.Host> resolved(List<ClusterRequest.Host> hosts)
+            throws CommandFailure {
+        List<ClusterRequest.Host> all = new ArrayList<>();
+        for (ClusterRequest.Host host : hosts) {
+            List<String> specified =
+                    host.addresses().isEmpty() ? List.of(host.name()) : host.addresses();
+            all.add(new ClusterRequest.Host(host.name(), Networks.resolved(specified)));
+        }
+        return all;
+    }
+
+    /**
+     * Ensures that a machine is not in a cluster. With {@code force}, its existing cluster
+     * configuration is destroyed.
+     */
+    void ensureUnconfigured(ClusterRequest.Host host, boolean force, ToolCall call)
+            throws CommandFailure {
+        boolean here = host.name().equals(machine.name());
+        if (!here) {
+            others.authenticate(host.name(), host.addresses(), Optional.empty(), call);
+        }
+        EnrolReply.Status status = status(host.name(), host.addresses());
+        if (status.cluster().isEmpty()) {
+            return;
+        }
+        if (!force) {
+            throw CommandFailure.because(
+                    "%s: already a member of the cluster '%s'"
+                            .formatted(host.name(), status.cluster()),
+                    "  run aplomb cluster destroy there, or use --force");
+        }
+        EnrolReply _ = call(host.name(), host.addresses(), new EnrolRequest.Destroy());
+    }
+
+    private EnrolReply.Status status(String host, List<String> addresses) throws CommandFailure {
+        return call(host, addresses, new EnrolRequest.Status()) instanceof EnrolReply.Status status
+                ? status
+                : new EnrolReply.Status(host, "", "", false, false);
+    }
+
+    /** Sends a request to a machine, which may be this one. */
+    EnrolReply call(String host, List<String> addresses, EnrolRequest request)
+            throws CommandFailure {
+        if (!host.equals(machine.name())) {
+            return others.send(host, addresses, request);
+        }
+        EnrolReply reply = machine.handle(request, machine.name());
+        if (reply instanceof EnrolReply.Refused refused) {
+            throw CommandFailure.because(refused.reason());
+        }
+        return reply;
+    }
+
+    void send(Member member, EnrolRequest request) throws CommandFailure {
+        EnrolReply _ = call(member.name(), member.addresses(), request);
+    }
+
+    void prepare(
+            EnrolChannel channel,
+            Member member,
+            Membership membership,
+            ClusterAuthority authority,
+            int clusterVersion)
+            throws CommandFailure, GeneralSecurityException {
+        EnrolReply key = RemoteMachineClient.send(channel, new EnrolRequest.NewKey(member.name()));
+        if (!(key instanceof EnrolReply.Key generated)) {
+            throw CommandFailure.because(member.name() + " did not generate a key");
+        }
+        X509Certificate certificate =
+                authority.issue(
+                        subject(member, membership),
+                        CertificateRequest.verified(generated.request()),
+                        addresses(member),
+                        clock.instant());
+        EnrolReply _ =
+                RemoteMachineClient.send(
+                        channel,
+                        new EnrolRequest.Prepare(
+                                certificate.getEncoded(),
+                                authority.certificate().getEncoded(),
+                                Optional.of(authority.encoded()),
+                                MembershipCodec.encode(membership),
+                                clusterVersion));
+    }
+
+    static NodeSubject subject(Member member, Membership membership) {
+        return new NodeSubject(
+                membership.cluster(), member.name(), UUID.fromString(member.certificateId()));
+    }
+
+    static List<InetAddress> addresses(Member member) throws CommandFailure {
+        List<InetAddress> addresses = new ArrayList<>();
+        for (String address : member.addresses()) {
+            try {
+                addresses.add(InetAddress.getByName(address));
+            } catch (UnknownHostException unknown) {
+                throw RemoteMachineClient.failure(address, unknown);
+            }
+        }
+        return addresses;
+    }
+}
