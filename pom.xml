@@ -32,6 +32,7 @@
         <module>platform/core</module>
         <module>platform/runtime</module>
         <module>lab/core</module>
+        <module>tests/lab-fixture</module>
         <module>virtual-ip/runtime</module>
         <module>cluster/core</module>
         <module>cluster/runtime</module>
@@ -182,6 +183,11 @@
             <dependency>
                 <groupId>io.aplomb</groupId>
                 <artifactId>aplomb-lab-core</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.aplomb</groupId>
+                <artifactId>aplomb-lab-fixture</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

@@ -72,7 +72,7 @@
         </dependency>
         <dependency>
             <groupId>io.aplomb</groupId>
-            <artifactId>aplomb-lab-core</artifactId>
+            <artifactId>aplomb-lab-fixture</artifactId>
             <scope>test</scope>
         </dependency>
     </dependencies>
