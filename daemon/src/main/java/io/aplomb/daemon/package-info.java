@@ -1,4 +1,4 @@
-/** The cluster daemon of a machine, which runs the node and serves the admin socket. */
+/** The command {@code aplomb daemon}, which composes, starts and stops the parts of the daemon. */
 @NullMarked
 package io.aplomb.daemon;
 

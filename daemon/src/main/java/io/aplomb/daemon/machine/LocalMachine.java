@@ -83,6 +83,7 @@ public final class LocalMachine implements EnrolHandler {
         this.lifecycle = lifecycle;
     }
 
+    /** Returns this machine's node name. */
     public String name() {
         return name;
     }
@@ -152,6 +153,7 @@ public final class LocalMachine implements EnrolHandler {
                                         .collect(Collectors.toSet()));
     }
 
+    /** Returns this machine's version and cluster, and whether its node runs and starts at boot. */
     public EnrolReply.Status status() throws IOException {
         return new EnrolReply.Status(
                 name,

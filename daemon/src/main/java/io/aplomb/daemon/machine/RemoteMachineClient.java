@@ -28,6 +28,7 @@ import java.util.Optional;
 
 /**
  * Client for other machines: maintains the known hosts, authenticates new ones and sends requests.
+ * Its calls block, and report a refusal or an unreachable machine as a {@link CommandFailure}.
  */
 public final class RemoteMachineClient {
     /** Request timeout. It allows a stopping node to move its resources first. */
@@ -210,6 +211,7 @@ public final class RemoteMachineClient {
         }
     }
 
+    /** Returns the underlying client, which reports failures as {@link IOException}. */
     public EnrolClient client() {
         return client;
     }
@@ -220,6 +222,7 @@ public final class RemoteMachineClient {
         return new InetSocketAddress(InetAddress.getByName(address), EnrolClient.PORT);
     }
 
+    /** Converts a failure to reach a host into an error for the user. */
     public static CommandFailure failure(String host, IOException failed) {
         return switch (failed) {
             case EnrolException enrolFailure ->

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  * Parser for rule dates in ISO 8601, as Pacemaker accepts them ({@code 2026-11-21}, {@code
  * 20261121}, {@code 2026-325}, {@code 2026-W47-6}, {@code 2026-11}, each with an optional time and
  * offset). Trailing text that Pacemaker would ignore ({@code 2026-11-21X}) is rejected. A time
- * without an offset is UTC, as in Pacemaker.
+ * without an offset is UTC, as in Pacemaker. Thread-safe.
  */
 public final class RuleDates {
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/** Converts rule syntax trees to CIB elements. */
+/** Converts rule syntax trees to CIB elements. Not thread-safe. */
 public final class RuleElements {
 
     private final UnaryOperator<String> idAllocator;

@@ -16,7 +16,7 @@ import java.util.Optional;
 /**
  * Determines whether a rule has expired. Only rules with exactly one date expression can expire. A
  * date specification must name years and no moon phase, because only then is there a time after
- * which it never matches.
+ * which it never matches. Thread-safe.
  *
  * <p>Source: crm_rule(8), {@code --check}.
  */

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * eq|ne|lt|gt|lte|gte [TYPE] VALUE}, {@code date gt|lt DATE}, {@code date in_range DATE to DATE},
  * {@code date in_range DATE to duration PARTS} and {@code date-spec PARTS}. Terms are joined by
  * {@code and} and {@code or}, which have equal precedence and associate to the left, and grouped by
- * parentheses.
+ * parentheses. Thread-safe.
  *
  * <p>It is a top-down operator precedence parser: each symbol has a binding power, a meaning at the
  * start of an expression (null denotation) and one after an expression (left denotation). The

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A node in the syntax tree of a location rule.
+ * A node in the syntax tree of a location rule. Immutable.
  *
  * @param symbol the operator or type, or {@link #LITERAL}
  * @param text the text of a literal; otherwise empty
@@ -13,14 +13,14 @@ import java.util.TreeMap;
  * @param dateParts the fields of a date specification or duration, in input order, such as {@code
  *     hours} to {@code 8-17}
  */
-record RuleTerm(
+public record RuleTerm(
         String symbol, String text, List<RuleTerm> operands, Map<String, String> dateParts) {
 
     static final String LITERAL = "";
     static final String DATE_SPEC = "date-spec";
     static final String DURATION = "duration";
 
-    RuleTerm {
+    public RuleTerm {
         operands = List.copyOf(operands);
     }
 
