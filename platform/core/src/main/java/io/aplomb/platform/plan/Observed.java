@@ -51,6 +51,15 @@ public record Observed(
         return cluster().map(ClusterOverview::nodes).orElse(List.of());
     }
 
+    /** Returns whether a node that the cluster has online has not answered. */
+    public boolean lacksOnlineMachine() {
+        return nodes().stream()
+                .anyMatch(
+                        each ->
+                                each.state() == ClusterOverview.NodeState.ONLINE
+                                        && !machines.containsKey(each.name()));
+    }
+
     Optional<DatabaseStatus> database() {
         return Health.database(snapshot);
     }

@@ -126,8 +126,14 @@ public final class Applier {
                 .map(_ -> "the cluster is starting");
     }
 
-    private Observed observe() throws IOException {
+    private Observed observe() throws IOException, InterruptedException {
         Observed observed = new Observer(cluster).observe(desired);
+        // A machine that is online can be too busy to answer, such as while it starts a balancer.
+        long endMs = cluster.nowMs() + START_LIMIT.toMillis();
+        while (observed.lacksOnlineMachine() && cluster.nowMs() < endMs) {
+            cluster.pause();
+            observed = new Observer(cluster).observe(desired);
+        }
         for (String machine : observed.machines().keySet()) {
             if (!machine.equals(observed.snapshot().self())
                     && cluster.machine(machine).isApplying()) {
