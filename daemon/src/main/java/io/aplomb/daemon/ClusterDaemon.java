@@ -233,7 +233,7 @@ final class ClusterDaemon implements AutoCloseable {
         return new AplombPlatform(environment, new LocalNodeClient(platform));
     }
 
-    /** Tells the capabilities that the resources are about to stop. */
+    /** Notifies the capabilities that the resources are about to stop. */
     void announceStop() {
         capabilities.forEach(DaemonService::stopping);
     }

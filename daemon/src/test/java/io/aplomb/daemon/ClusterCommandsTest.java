@@ -570,7 +570,7 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void capability_isServedAndToldOfEachStage_inOrder() throws Exception {
+    void capability_isServedAndNotifiedOfEachStage_inOrder() throws Exception {
         Operation<String, String> greet = new Operation<>("test.greet", String.class, String.class);
         List<String> stages = new CopyOnWriteArrayList<>();
         DaemonService capability =

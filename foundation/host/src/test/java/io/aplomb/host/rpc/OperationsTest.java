@@ -75,17 +75,17 @@ class OperationsTest {
                                 ECHO,
                                 request -> {
                                     throw new CallFailedException(
-                                            Code.named(request.value()), "two words");
+                                            Code.named(request.value()), "not here");
                                 });
         try (AdminServer _ = AdminServer.open(socket, operations)) {
             for (Code code : Code.values()) {
                 Text request = new Text(code.name());
                 assertThatThrownBy(() -> RpcClient.of(socket).call(ECHO, request))
-                        .hasMessage("two words")
+                        .hasMessage("not here")
                         .hasFieldOrPropertyWithValue("code", code);
                 assertThatThrownBy(
                                 () -> operations.local().namingMachine().call("n1", ECHO, request))
-                        .hasMessage("n1: two words")
+                        .hasMessage("n1: not here")
                         .hasFieldOrPropertyWithValue("code", code);
             }
         }
