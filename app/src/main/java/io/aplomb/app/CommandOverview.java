@@ -17,14 +17,15 @@ final class CommandOverview {
 
     private static final List<Group> GROUPS =
             List.of(
-                    new Group("Try it on this computer", "demo lab"),
                     new Group("Build a whole platform", "init plan apply drill"),
-                    new Group(
-                            "Run and configure", "daemon config secret system console completion"),
+                    new Group("Try it on this computer", "demo lab"),
                     new Group("See what is happening", "status top logs timeline availability"),
                     new Group("Find a problem", "doctor explain probe simulate report"),
+                    new Group("Protect data", "db volume mirror backup site"),
+                    new Group("Keep services running", "resource constraint tag ticket alert"),
                     new Group("Form a cluster", "cluster host node quorum stonith property acl"),
-                    new Group("Keep services running", "resource db constraint tag ticket alert"),
+                    new Group(
+                            "Run and configure", "daemon config secret system console completion"),
                     new Group("Run one component alone", "proxy cache vrrp mon moncmd links"));
 
     private CommandOverview() {}

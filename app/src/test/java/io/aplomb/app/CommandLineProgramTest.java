@@ -87,6 +87,16 @@ class CommandLineProgramTest {
     }
 
     @Test
+    void help_groupsEveryCommand_andBeginsWithThePlatform() {
+        PrintStream both = new PrintStream(out, true, StandardCharsets.UTF_8);
+        assertThat(Main.run(new String[] {"--help"}, Map.of(), both, both)).isZero();
+        assertThat(text(out))
+                .containsPattern("Commands:\\s+Build a whole platform")
+                .containsPattern("Protect data +db volume mirror backup site")
+                .doesNotContain("Other");
+    }
+
+    @Test
     void help_existsForNestedSubcommands() {
         assertThat(run("lab", "logs", "--help")).isZero();
         assertThat(text(out)).contains("Usage: aplomb lab logs", "--follow");
