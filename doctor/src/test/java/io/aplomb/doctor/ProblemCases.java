@@ -2,8 +2,12 @@ package io.aplomb.doctor;
 
 import io.aplomb.api.platform.BackupStatus;
 import io.aplomb.api.platform.DatabaseStatus;
+import io.aplomb.api.platform.DatabaseStatus.DatabasePhase;
+import io.aplomb.api.platform.DatabaseStatus.MemberState;
 import io.aplomb.api.platform.MirrorStatus;
+import io.aplomb.api.platform.MirrorStatus.MirrorState;
 import io.aplomb.api.platform.SiteStatus;
+import io.aplomb.api.platform.SiteStatus.SiteStep;
 import io.aplomb.api.platform.VolumeStatus;
 import io.aplomb.api.platform.VolumeStatus.VolumeProblem;
 import io.aplomb.base.net.IpAddress;
@@ -463,8 +467,11 @@ final class ProblemCases {
         return ClusterChecks.of(read(script).clusters().getFirst(), NOW);
     }
 
-    private static List<DetectedProblem> database(String phase, boolean safe, String problem) {
-        var member = new DatabaseStatus.DatabaseMember("a", phase, false, "", 0, "", problem);
+    private static List<DetectedProblem> database(
+            DatabasePhase phase, boolean safe, String problem) {
+        var member =
+                new DatabaseStatus.DatabaseMember(
+                        "a", MemberState.valueOf(phase.name()), false, "", 0, "", problem);
         return DatabaseChecks.of(
                 List.of(
                         new DatabaseStatus(
@@ -491,7 +498,7 @@ final class ProblemCases {
                         new VolumeStatus(
                                 "files",
                                 "gluster",
-                                "",
+                                VolumeStatus.VolumeState.DEGRADED,
                                 "",
                                 "",
                                 List.of(),
@@ -503,9 +510,9 @@ final class ProblemCases {
         return SiteChecks.of(
                 new SiteStatus(
                         "mesrs",
-                        "active",
+                        SiteStep.ACTIVE,
                         "cerist",
-                        "standby",
+                        SiteStep.STANDBY,
                         0,
                         "mesrs",
                         1,
@@ -520,7 +527,7 @@ final class ProblemCases {
                         new MirrorStatus(
                                 "home",
                                 1,
-                                "following",
+                                MirrorState.FOLLOWING,
                                 "a:/srv",
                                 "b:/srv",
                                 "b",
@@ -549,10 +556,13 @@ final class ProblemCases {
         add(Problem.SITE_AT_RISK, site("cerist does not answer"), site());
         add(Problem.BACKUP_AT_RISK, backup("there is no verified backup"), backup());
         add(Problem.MIRROR_BEHIND, mirror("b:/srv is offline"), mirror());
-        List<DetectedProblem> serving = database("serving", true, "");
-        add(Problem.DATABASE_NO_PRIMARY, database("electing", true, ""), serving);
-        add(Problem.DATABASE_NO_FAILOVER, database("serving", false, ""), serving);
-        add(Problem.DATABASE_SERVER, database("serving", true, "the disk is full"), serving);
+        List<DetectedProblem> serving = database(DatabasePhase.SERVING, true, "");
+        add(Problem.DATABASE_NO_PRIMARY, database(DatabasePhase.ELECTING, true, ""), serving);
+        add(Problem.DATABASE_NO_FAILOVER, database(DatabasePhase.SERVING, false, ""), serving);
+        add(
+                Problem.DATABASE_SERVER,
+                database(DatabasePhase.SERVING, true, "the disk is full"),
+                serving);
         add(Problem.HEARTBEATS_BLOCKED, heartbeats(true, false, 0), heartbeats(false, false, 0));
         add(Problem.HEARTBEAT_GAP, heartbeats(true, true, 801), heartbeats(true, true, 800));
         add(Problem.HEARTBEATS_TIMELY, heartbeats(true, true, 800), heartbeats(true, true, 801));

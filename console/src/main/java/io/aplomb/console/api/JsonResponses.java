@@ -4,12 +4,14 @@ import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
+import com.google.gson.JsonPrimitive;
 import com.google.gson.JsonSerializationContext;
 import com.google.gson.JsonSerializer;
 import com.google.gson.TypeAdapter;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonWriter;
 import io.aplomb.api.platform.ActionOutcome;
+import io.aplomb.api.platform.StatusValue;
 import io.aplomb.console.access.Role;
 import io.aplomb.console.http.HttpStatusException;
 import io.aplomb.console.http.Reply;
@@ -25,6 +27,10 @@ public final class JsonResponses {
     /** The Gson instance for all console output. */
     public static final Gson GSON =
             new GsonBuilder()
+                    .registerTypeHierarchyAdapter(
+                            StatusValue.class,
+                            (JsonSerializer<StatusValue>)
+                                    (value, _, _) -> new JsonPrimitive(value.toString()))
                     .disableHtmlEscaping()
                     .registerTypeAdapter(Role.class, new RoleAdapter())
                     .registerTypeAdapter(float[].class, new PlotValuesAdapter())

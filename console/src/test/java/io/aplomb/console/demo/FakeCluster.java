@@ -11,10 +11,16 @@ import io.aplomb.api.platform.ClusterOverview.NodeStatus;
 import io.aplomb.api.platform.ClusterOverview.ResourceStatus;
 import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.DatabaseStatus.DatabaseMember;
+import io.aplomb.api.platform.DatabaseStatus.DatabasePhase;
+import io.aplomb.api.platform.DatabaseStatus.MemberState;
 import io.aplomb.api.platform.MirrorStatus;
+import io.aplomb.api.platform.MirrorStatus.MirrorState;
 import io.aplomb.api.platform.SiteStatus;
+import io.aplomb.api.platform.SiteStatus.SiteStep;
 import io.aplomb.api.platform.VolumeStatus;
 import io.aplomb.api.platform.VolumeStatus.BrickStatus;
+import io.aplomb.api.platform.VolumeStatus.CopyState;
+import io.aplomb.api.platform.VolumeStatus.VolumeState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -124,7 +130,7 @@ final class FakeCluster {
                         new MirrorStatus(
                                 "documents",
                                 1,
-                                "following",
+                                MirrorState.FOLLOWING,
                                 "app1:/srv/documents",
                                 "dr1:/srv/documents",
                                 "dr1",
@@ -143,9 +149,9 @@ final class FakeCluster {
                                 List.of())),
                 new SiteStatus(
                         "mesrs",
-                        "active",
+                        SiteStep.ACTIVE,
                         "cerist",
-                        "standby",
+                        SiteStep.STANDBY,
                         500,
                         "mesrs",
                         1,
@@ -164,7 +170,7 @@ final class FakeCluster {
                                                 name,
                                                 "/srv/disk/documents",
                                                 name.equals(names.getLast()),
-                                                "online",
+                                                CopyState.ONLINE,
                                                 0,
                                                 100L << 30,
                                                 75L << 30))
@@ -172,7 +178,7 @@ final class FakeCluster {
         return new VolumeStatus(
                 "documents",
                 "gluster",
-                "healthy",
+                VolumeState.HEALTHY,
                 "2 copies and an arbiter",
                 "",
                 List.of(),
@@ -189,7 +195,9 @@ final class FakeCluster {
                                 name ->
                                         new DatabaseMember(
                                                 name,
-                                                name.equals(primary) ? "serving" : "streaming",
+                                                name.equals(primary)
+                                                        ? MemberState.SERVING
+                                                        : MemberState.STREAMING,
                                                 !name.equals(primary),
                                                 "0/3000060",
                                                 400,
@@ -205,7 +213,7 @@ final class FakeCluster {
                 "database",
                 "postgresql",
                 1,
-                "serving",
+                DatabasePhase.SERVING,
                 primary,
                 false,
                 true,

@@ -189,10 +189,10 @@ final class StatusText {
                         each ->
                                 List.of(
                                         volume.name(),
-                                        volume.state(),
+                                        volume.state().toString(),
                                         each.node(),
                                         each.path(),
-                                        each.state(),
+                                        each.state().toString(),
                                         Long.toString(each.pendingHeals())));
     }
 
@@ -225,12 +225,12 @@ final class StatusText {
         String epoch = Long.toString(it.epoch());
         boolean holds = it.holder().equals(it.name());
         return Stream.of(
-                List.of(it.name(), it.step(), epoch, holds ? "" : lags),
+                List.of(it.name(), it.step().toString(), epoch, holds ? "" : lags),
                 List.of(it.peer(), it.currentPeerStep(), epoch, holds ? lags : ""));
     }
 
     private static List<String> mirror(MirrorStatus it) {
-        return List.of(it.name(), it.phase(), it.source(), it.target(), it.lagText());
+        return List.of(it.name(), it.phase().toString(), it.source(), it.target(), it.lagText());
     }
 
     private Stream<DatabaseStatus> databases() {
@@ -247,7 +247,7 @@ final class StatusText {
                 database.name(),
                 member.node(),
                 primary ? "primary" : "replica",
-                member.state(),
+                member.state().toString(),
                 member.position(),
                 primary || member.lagMs() < 0
                         ? NONE

@@ -8,6 +8,8 @@ import io.aplomb.api.platform.ClusterOverview.NodeStatus;
 import io.aplomb.api.platform.ClusterOverview.ResourceStatus;
 import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.DatabaseStatus.DatabaseMember;
+import io.aplomb.api.platform.DatabaseStatus.DatabasePhase;
+import io.aplomb.api.platform.DatabaseStatus.MemberState;
 import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.MachineStatus.MonitorStatus;
 import io.aplomb.api.platform.MachineStatus.VirtualIpStatus;
@@ -57,14 +59,17 @@ class StatusTextTest {
     private static String unprotectedDatabase(String... nodes) {
         List<DatabaseMember> members =
                 Stream.of(nodes)
-                        .map(node -> new DatabaseMember(node, "serving", true, "", 0, "", ""))
+                        .map(
+                                node ->
+                                        new DatabaseMember(
+                                                node, MemberState.SERVING, true, "", 0, "", ""))
                         .toList();
         var database =
                 new DatabaseStatus(
                         "db",
                         "mariadb",
                         1,
-                        "serving",
+                        DatabasePhase.SERVING,
                         "a",
                         false,
                         false,

@@ -49,7 +49,7 @@ public final class DrbdResourceFiles {
                             return new VolumeStatus(
                                     name,
                                     "drbd",
-                                    "unmanaged",
+                                    VolumeStatus.VolumeState.UNMANAGED,
                                     "",
                                     "",
                                     List.of(),

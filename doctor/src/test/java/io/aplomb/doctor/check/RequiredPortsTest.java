@@ -3,6 +3,8 @@ package io.aplomb.doctor.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.api.platform.DatabaseStatus;
+import io.aplomb.api.platform.DatabaseStatus.DatabasePhase;
+import io.aplomb.api.platform.DatabaseStatus.MemberState;
 import io.aplomb.doctor.facts.Configurations;
 import io.aplomb.host.control.PlatformJson;
 import java.io.IOException;
@@ -20,13 +22,14 @@ class RequiredPortsTest {
 
     @Test
     void replicatedDatabase_needsItsPortsOnMembersAndTheArbitratorOnly() {
-        var member = new DatabaseStatus.DatabaseMember("db1", "serving", false, "", 0, "", "");
+        var member =
+                new DatabaseStatus.DatabaseMember("db1", MemberState.SERVING, false, "", 0, "", "");
         var database =
                 new DatabaseStatus(
                         "app",
                         "galera",
                         1,
-                        "serving",
+                        DatabasePhase.SERVING,
                         "db1",
                         false,
                         true,

@@ -3,6 +3,7 @@ package io.aplomb.doctor.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.api.platform.VolumeStatus;
+import io.aplomb.api.platform.VolumeStatus.VolumeState;
 import io.aplomb.doctor.facts.Firewall;
 import io.aplomb.doctor.facts.Firewall.Chain;
 import io.aplomb.doctor.facts.Firewall.Verdict;
@@ -15,13 +16,20 @@ class VolumeChecksTest {
                     new VolumeStatus(
                             "files",
                             "gluster",
-                            "healthy",
+                            VolumeState.HEALTHY,
                             "",
                             "/srv/files",
                             List.of("web"),
                             List.of(
                                     new VolumeStatus.BrickStatus(
-                                            1, "fs1", "/srv/disk", false, "online", 0, 0, 0)),
+                                            1,
+                                            "fs1",
+                                            "/srv/disk",
+                                            false,
+                                            VolumeStatus.CopyState.ONLINE,
+                                            0,
+                                            0,
+                                            0)),
                             List.of()));
     private static final Firewall CLOSED =
             new Firewall(

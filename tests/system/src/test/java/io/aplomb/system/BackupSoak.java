@@ -3,6 +3,7 @@ package io.aplomb.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.api.platform.BackupStatus;
+import io.aplomb.api.platform.DatabaseStatus.DatabasePhase;
 import io.aplomb.databases.model.Engine;
 import io.aplomb.host.control.PlatformJson;
 import io.aplomb.lab.machine.LabProcess;
@@ -52,7 +53,9 @@ class BackupSoak {
             lab.databases()
                     .await(
                             "db2 serves",
-                            set -> set.primary().equals("db2") && set.phase().equals("serving"));
+                            set ->
+                                    set.primary().equals("db2")
+                                            && set.phase() == DatabasePhase.SERVING);
             target = markAround(lab);
             lab.awaitArchive("main");
             lab.await(
@@ -187,7 +190,7 @@ class BackupSoak {
                                 && !lab.backup("status main").contains("Progress"));
         lab.machine("db1").powerOff();
         long lostMs = System.currentTimeMillis();
-        lab.databases().await("the loss is noticed", set -> set.phase().equals("electing"));
+        lab.databases().await("the loss is noticed", set -> set.phase() == DatabasePhase.ELECTING);
         lab.await(
                 "db2 is promoted",
                 () -> lab.databases().tryDb("failover main db2 --force --confirm db2").succeeded());

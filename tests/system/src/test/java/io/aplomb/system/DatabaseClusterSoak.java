@@ -3,6 +3,7 @@ package io.aplomb.system;
 import static io.aplomb.system.database.CommonScenarios.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.api.platform.DatabaseStatus.DatabasePhase;
 import io.aplomb.databases.admin.SetStatus;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.LabProcess;
@@ -103,7 +104,7 @@ class DatabaseClusterSoak {
         SetStatus before =
                 lab.await(
                         "the second serves",
-                        now -> now.phase().equals("serving") && now.protectedByReplica());
+                        now -> now.phase() == DatabasePhase.SERVING && now.protectedByReplica());
 
         lab.signalServer(second, "KILL");
 
@@ -141,10 +142,9 @@ class DatabaseClusterSoak {
                 now ->
                         now.epoch() > before.epoch()
                                 && now.phase()
-                                        .equals(
-                                                now.primary().equals(victim.name())
-                                                        ? "electing"
-                                                        : "serving"));
+                                        == (now.primary().equals(victim.name())
+                                                ? DatabasePhase.ELECTING
+                                                : DatabasePhase.SERVING));
     }
 
     private LabMachine awaitStep(String step, Map<LabMachine, Integer> logged) throws Exception {

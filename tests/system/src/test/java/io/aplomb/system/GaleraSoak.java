@@ -3,6 +3,7 @@ package io.aplomb.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aplomb.api.platform.DatabaseStatus.MemberState;
 import io.aplomb.databases.admin.SetStatus;
 import io.aplomb.databases.model.Engine;
 import io.aplomb.lab.machine.LabMachine;
@@ -315,7 +316,7 @@ class GaleraSoak {
         try {
             lab.await(
                     "it gets no reads",
-                    now -> CommonScenarios.member(now, cut).state().equals("joining"));
+                    now -> CommonScenarios.member(now, cut).state() == MemberState.JOINING);
             assertThat(check(cut, "/replica")).isEqualTo("503");
             assertThat(lab.awaitWrite()).isEqualTo(before.primary());
         } finally {
@@ -365,7 +366,7 @@ class GaleraSoak {
         assertThat(lab.awaitWrite()).isEqualTo(before.primary());
         lab.await(
                 "it is killed",
-                now -> !CommonScenarios.member(now, stopped).state().equals("streaming"));
+                now -> CommonScenarios.member(now, stopped).state() != MemberState.STREAMING);
         assertThat(lab.awaitHealthy().epoch()).isEqualTo(before.epoch());
     }
 
@@ -375,7 +376,7 @@ class GaleraSoak {
         lab.cluster().pcs(absent, "node standby " + absent.name());
         lab.await(
                 "it is offline",
-                now -> CommonScenarios.member(now, absent).state().equals("offline"));
+                now -> CommonScenarios.member(now, absent).state() == MemberState.OFFLINE);
         lab.execute(lab.primary(), "CREATE TABLE unindexed SELECT seq AS n FROM seq_1_to_12000");
         // Without a key, the replica scans the table for each row.
         lab.execute(lab.primary(), "UPDATE unindexed SET n = n + 12000");

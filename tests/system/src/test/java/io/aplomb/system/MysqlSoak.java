@@ -4,6 +4,8 @@ import static io.aplomb.system.database.CommonScenarios.member;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aplomb.api.platform.DatabaseStatus.DatabasePhase;
+import io.aplomb.api.platform.DatabaseStatus.MemberState;
 import io.aplomb.databases.admin.SetStatus;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.system.database.CommonScenarios;
@@ -121,7 +123,7 @@ class MysqlSoak {
             mysql.sql(replica, "SET GLOBAL super_read_only = OFF");
         }
         mysql.sql(replica, insert);
-        lab.await("it is reported", now -> !member(now, replica).state().equals("streaming"));
+        lab.await("it is reported", now -> member(now, replica).state() != MemberState.STREAMING);
         lab.awaitHealthy();
         assertThat(lab.db("history main")).contains("errant");
         assertThat(mysql.savedWrites(replica)).contains("@2='errant'");
@@ -159,7 +161,7 @@ class MysqlSoak {
         killPrimary();
         lab.cluster().await("a commit waits again", () -> mysql.hasWaitingCommit(primary));
         Polling.pause(3_000);
-        assertThat(lab.status().phase()).isEqualTo("promoting");
+        assertThat(lab.status().phase()).isEqualTo(DatabasePhase.PROMOTING);
         mysql.reconnectReplicas();
         assertThat(lab.awaitHealthy().primary()).isEqualTo(primary.name());
     }
@@ -200,7 +202,7 @@ class MysqlSoak {
                 .await(
                         "a forced failover is offered",
                         () -> lab.db("explain main").contains("--force"));
-        assertThat(lab.status().phase()).isEqualTo("electing");
+        assertThat(lab.status().phase()).isEqualTo(DatabasePhase.ELECTING);
         assertThat(lab.tryDb("failover main --force").errors()).contains("nothing was changed");
         mysql.hideData(voter, false);
         mysql.boot(primary);
@@ -221,7 +223,7 @@ class MysqlSoak {
             lab.cluster().loseFrames(each, old);
         }
         Polling.pause(43_000);
-        assertThat(lab.status().phase()).isEqualTo("electing");
+        assertThat(lab.status().phase()).isEqualTo(DatabasePhase.ELECTING);
         String target = remote.getFirst().name();
         long forcedNs = System.nanoTime();
         lab.db("failover main %1$s --force --confirm %1$s".formatted(target));
@@ -279,7 +281,7 @@ class MysqlSoak {
         LabMachine absent = lab.replicas().getFirst();
         String copy = mysql.copyOf(absent);
         lab.cluster().pcs(primary, "node standby " + absent.name());
-        lab.await("it is offline", now -> member(now, absent).state().equals("offline"));
+        lab.await("it is offline", now -> member(now, absent).state() == MemberState.OFFLINE);
         List<LabMachine> others = lab.servers().stream().filter(each -> each != absent).toList();
         List<String> needed = new ArrayList<>();
         for (LabMachine each : others) {
@@ -337,7 +339,7 @@ class MysqlSoak {
         assertThat(now.epoch()).isEqualTo(before.epoch());
         assertThat(member(now, lab.primary()).problem()).contains(problem);
         for (LabMachine replica : lab.replicas()) {
-            assertThat(member(now, replica).state()).isEqualTo("streaming");
+            assertThat(member(now, replica).state()).isEqualTo(MemberState.STREAMING);
         }
     }
 

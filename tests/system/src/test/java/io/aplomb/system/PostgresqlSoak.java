@@ -4,6 +4,7 @@ import static io.aplomb.system.database.CommonScenarios.member;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aplomb.api.platform.DatabaseStatus.DatabasePhase;
 import io.aplomb.databases.admin.SetStatus;
 import io.aplomb.databases.model.Engine;
 import io.aplomb.lab.machine.LabMachine;
@@ -182,7 +183,7 @@ class PostgresqlSoak {
             lab.signalServer(primary, "KILL");
             lab.await(
                     "another node serves",
-                    now -> now.epoch() > before.epoch() && now.phase().equals("serving"));
+                    now -> now.epoch() > before.epoch() && now.phase() == DatabasePhase.SERVING);
             assertThat(count(lab.primary(), -4)).isZero();
         } finally {
             lab.db("set main replica-timeout=5");
@@ -219,12 +220,12 @@ class PostgresqlSoak {
                 lab.await(
                         "it runs again",
                         now ->
-                                now.phase().equals("promoting")
+                                now.phase() == DatabasePhase.PROMOTING
                                         && !member(now, primary).position().isEmpty());
 
                 assertThat(count(primary, -9)).as("visible to a direct connection").isOne();
                 Polling.pause(3_000);
-                assertThat(lab.status().phase()).isEqualTo("promoting");
+                assertThat(lab.status().phase()).isEqualTo(DatabasePhase.PROMOTING);
             }
             assertThat(lab.awaitHealthy().primary()).isEqualTo(primary.name());
         } finally {
@@ -298,7 +299,9 @@ class PostgresqlSoak {
 
             lab.await(
                     "the third node serves",
-                    now -> now.phase().equals("serving") && !now.primary().equals(old.name()));
+                    now ->
+                            now.phase() == DatabasePhase.SERVING
+                                    && !now.primary().equals(old.name()));
             assertThat(lab.awaitWrite()).isNotIn(old.name(), replica.name());
             assertThat(replica.hasFile(Path.of(DATA, "PG_VERSION")))
                     .as("the old data is kept")
@@ -462,7 +465,7 @@ class PostgresqlSoak {
         lab.cluster().pcs(stale, "node unstandby " + stale.name());
         lab.cluster()
                 .await("a position is known", () -> lab.db("explain main").contains("--force"));
-        assertThat(lab.status().phase()).isEqualTo("electing");
+        assertThat(lab.status().phase()).isEqualTo(DatabasePhase.ELECTING);
 
         Result shown = lab.tryDb("failover main --force");
         assertThat(shown.exitCode()).isEqualTo(1);

@@ -2,6 +2,7 @@ package io.aplomb.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.api.platform.SiteStatus.SiteStep;
 import io.aplomb.databases.admin.SetStatus;
 import io.aplomb.host.control.PlatformJson;
 import io.aplomb.lab.machine.LabMachine;
@@ -137,7 +138,7 @@ class SiteSoak {
         Thread command =
                 Thread.ofVirtual()
                         .start(new FutureTask<>(() -> lab.attempt("b1", "site failback")));
-        lab.await("b1", "the failback has begun", it -> !it.step().equals("active"));
+        lab.await("b1", "the failback has begun", it -> it.step() != SiteStep.ACTIVE);
         lab.cluster().restartDaemon(lab.cluster().machine("b1"), Signal.KILL);
         command.join();
         lab.await("a2", "the main site has the ticket", it -> it.holder().equals("mesrs"));
@@ -265,7 +266,7 @@ class SiteSoak {
                                         != 0);
         long protectedNs = System.nanoTime();
         lab.cluster().startDaemons(main.subList(0, 2));
-        lab.await("a1", "the suspension", it -> it.step().equals("suspended"));
+        lab.await("a1", "the suspension", it -> it.step() == SiteStep.SUSPENDED);
         awaitStartupCheck();
         long silentMs = lab.status("b1").silentMs();
         lab.await("b1", "the time for a start", it -> it.silentMs() >= silentMs + 15_000);
@@ -299,7 +300,7 @@ class SiteSoak {
         lab.cluster().restartDaemon(lab.cluster().machine("a1"), Signal.KILL);
         lab.cluster().machine("a3").powerOff();
         lab.cluster().bootAgain(lab.cluster().machine("a3"));
-        lab.await("a3", "the return of a3", it -> it.step().equals("active"));
+        lab.await("a3", "the return of a3", it -> it.step() == SiteStep.ACTIVE);
         awaitStartupCheck();
         writes.awaitWrites(true);
         assertThat(lab.run("a1", "site history")).containsOnlyOnce("suspended");
@@ -377,9 +378,9 @@ class SiteSoak {
         assertThat(writes.all()).allMatch(Write::atMainSite);
 
         lab.cutMainSiteFrom("b1", "arbiter");
-        lab.await("b1", "the automatic takeover", it -> it.step().equals("active"));
+        lab.await("b1", "the automatic takeover", it -> it.step() == SiteStep.ACTIVE);
         writes.awaitWrites(false);
-        assertThat(lab.status("a1").step()).isEqualTo("suspended");
+        assertThat(lab.status("a1").step()).isEqualTo(SiteStep.SUSPENDED);
         assertThat(List.of(writes.moves(true), writes.moves(false))).containsOnly(1L);
 
         lab.cluster().heal();
@@ -420,7 +421,7 @@ class SiteSoak {
         FutureTask<String> command =
                 new FutureTask<>(() -> lab.attempt("a1", "site switchover --to cerist").text());
         Thread _ = Thread.ofVirtual().start(command);
-        lab.await("a1", "the freeze", it -> it.step().equals("freezing"));
+        lab.await("a1", "the freeze", it -> it.step() == SiteStep.FREEZING);
         applyFile("a3", text);
         holder.killAll();
         assertThat(command.get()).contains("a file or a secret has not been copied");

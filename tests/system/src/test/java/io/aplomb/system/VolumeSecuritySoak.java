@@ -4,6 +4,8 @@ import static io.aplomb.system.storage.VolumeLab.DISK;
 import static io.aplomb.system.storage.VolumeLab.MOUNT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.api.platform.VolumeStatus.CopyState;
+import io.aplomb.api.platform.VolumeStatus.VolumeState;
 import io.aplomb.system.storage.FileChecker;
 import io.aplomb.system.storage.UnprivilegedUser;
 import io.aplomb.system.storage.VolumeLab;
@@ -99,7 +101,7 @@ class VolumeSecuritySoak {
         System.out.printf("%s, a write paused for %d ms%n", setting, pause.toMillis());
         assertThat(pause).isLessThan(MAX_PAUSE);
         lab.sh("fs2", "nft delete table ip cut");
-        lab.awaitStatus("files", "it is healed", status -> status.state().equals("healthy"));
+        lab.awaitStatus("files", "it is healed", status -> status.state() == VolumeState.HEALTHY);
     }
 
     /** Afterwards, running clients and new bricks must accept each other. */
@@ -110,8 +112,9 @@ class VolumeSecuritySoak {
         assertThat(lab.sh("app", trusted)).doesNotContain(before);
         for (String machine : List.of("fs1", "fs2")) {
             lab.signalBrick(machine, "files", "KILL");
-            lab.awaitBrick(machine, "stopped");
-            lab.awaitStatus("files", "it is healed", status -> status.state().equals("healthy"));
+            lab.awaitBrick(machine, CopyState.STOPPED);
+            lab.awaitStatus(
+                    "files", "it is healed", status -> status.state() == VolumeState.HEALTHY);
         }
         lab.awaitWrite("fs1");
         awaitRead(lab, "app");

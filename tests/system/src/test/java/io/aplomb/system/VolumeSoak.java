@@ -5,6 +5,8 @@ import static io.aplomb.system.storage.VolumeLab.DISK;
 import static io.aplomb.system.storage.VolumeLab.MOUNT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.api.platform.VolumeStatus.CopyState;
+import io.aplomb.api.platform.VolumeStatus.VolumeState;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.system.cluster.ClusterLab;
 import io.aplomb.system.storage.UnprivilegedUser;
@@ -114,7 +116,9 @@ class VolumeSoak {
         assertThat(lab.sh("fs1", "cat /srv/disk/brick.kept/*/marks")).isEqualTo("one\n");
         assertThat(lab.sh("fs2", "cat /srv/disk/brick.kept/*/new")).isEqualTo("22\n");
         lab.awaitStatus(
-                "glustervol1", "the files are healed", status -> status.state().equals("healthy"));
+                "glustervol1",
+                "the files are healed",
+                status -> status.state() == VolumeState.HEALTHY);
 
         oneSideIsRefusedAfterFix();
         lab.volume("secure");
@@ -175,8 +179,8 @@ class VolumeSoak {
         }
         cluster.repair();
 
-        lab.awaitBrick("fs1", "no-disk");
-        lab.awaitBrick("fs2", "no-disk");
+        lab.awaitBrick("fs1", CopyState.NO_DISK);
+        lab.awaitBrick("fs2", CopyState.NO_DISK);
         cluster.awaitStatus(first, "cannot mount files");
         assertThat(ClusterLab.status(first)).containsPattern("app\\s.*Stopped");
         assertThat(lab.sh("fs1", "ls -A %s; ls -A %s".formatted(DISK, MOUNT))).isEmpty();
@@ -213,7 +217,7 @@ class VolumeSoak {
                         + " add rule ip cut out ip daddr 192.168.1.12 tcp flags syn tcp dport 49152-60999 reject with tcp reset'");
         lab.cluster().repair();
         lab.mountDisk("fs2", DISK);
-        lab.awaitBrick("fs2", "online");
+        lab.awaitBrick("fs2", CopyState.ONLINE);
 
         assertThat(lab.ask("pcs node standby fs1").errors())
                 .contains("Error: fs1 has the only good copy", "fs2 is still catching up");

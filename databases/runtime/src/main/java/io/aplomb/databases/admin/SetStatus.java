@@ -4,6 +4,8 @@ import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.DatabaseStatus.DatabaseArbitrator;
 import io.aplomb.api.platform.DatabaseStatus.DatabaseLoad;
 import io.aplomb.api.platform.DatabaseStatus.DatabaseMember;
+import io.aplomb.api.platform.DatabaseStatus.DatabasePhase;
+import io.aplomb.api.platform.DatabaseStatus.MemberState;
 import io.aplomb.base.TextTable;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.databases.model.Engine;
@@ -20,7 +22,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -31,7 +32,6 @@ import java.util.stream.Stream;
 /**
  * The status of a replica set, whose components are the fields of the JSON output. Immutable.
  *
- * @param phase initializing, promoting, serving, switching-over, electing, suspended or standby
  * @param primary the primary, which during an election is the former one
  * @param protectedByReplica whether a replica can take over automatically
  * @param ports the TCP ports on which the members must be reachable
@@ -40,7 +40,7 @@ public record SetStatus(
         String name,
         String engine,
         long epoch,
-        String phase,
+        DatabasePhase phase,
         String primary,
         boolean paused,
         boolean protectedByReplica,
@@ -53,7 +53,6 @@ public record SetStatus(
     /**
      * The status of one node.
      *
-     * @param state the phase for the primary, and otherwise a {@link Member.State} in lower case
      * @param voter whether it may have acknowledged a write
      * @param position the end of its log; empty if unknown
      * @param lagMs the age of its last heartbeat row, which is written once a second; -1 if unknown
@@ -61,7 +60,7 @@ public record SetStatus(
     public record MemberStatus(
             String node,
             String role,
-            String state,
+            MemberState state,
             boolean voter,
             String position,
             long lagMs,
@@ -129,10 +128,11 @@ public record SetStatus(
 
     private static MemberStatus member(ReplicaSet set, Member member, ServerStatus live) {
         boolean primary = member.node().equals(set.primary());
-        String state =
-                primary && member.state() != Member.State.OFFLINE
-                        ? phase(set)
-                        : member.state().name().toLowerCase(Locale.ROOT);
+        MemberState state =
+                MemberState.valueOf(
+                        primary && member.state() != Member.State.OFFLINE
+                                ? phase(set).name()
+                                : member.state().name());
         String role = set.phase() instanceof Phase.Electing ? "former primary" : "primary";
         return new MemberStatus(
                 member.node(),
@@ -146,15 +146,15 @@ public record SetStatus(
                 member.tags());
     }
 
-    private static String phase(ReplicaSet set) {
+    private static DatabasePhase phase(ReplicaSet set) {
         return switch (set.phase()) {
-            case Phase.Initializing _ -> "initializing";
-            case Phase.Promoting _ -> "promoting";
-            case Phase.Serving _ -> "serving";
-            case Phase.SwitchingOver _ -> "switching-over";
-            case Phase.Electing _ -> "electing";
-            case Phase.Suspended _ -> "suspended";
-            case Phase.Standby _ -> "standby";
+            case Phase.Initializing _ -> DatabasePhase.INITIALIZING;
+            case Phase.Promoting _ -> DatabasePhase.PROMOTING;
+            case Phase.Serving _ -> DatabasePhase.SERVING;
+            case Phase.SwitchingOver _ -> DatabasePhase.SWITCHING_OVER;
+            case Phase.Electing _ -> DatabasePhase.ELECTING;
+            case Phase.Suspended _ -> DatabasePhase.SUSPENDED;
+            case Phase.Standby _ -> DatabasePhase.STANDBY;
         };
     }
 
@@ -222,7 +222,7 @@ public record SetStatus(
                     List.of(
                             each.node(),
                             each.role(),
-                            each.state(),
+                            each.state().toString(),
                             each.voter() ? "yes" : "-",
                             each.position().isEmpty() ? "-" : each.position(),
                             showsLag ? each.lagMs() / 1000 + " s" : "-",
@@ -233,7 +233,7 @@ public record SetStatus(
                         ? "another server can take over"
                         : "every write is on a replica";
         String safety = protectedByReplica ? protection : "NO AUTOMATIC FAILOVER";
-        if (phase.equals("standby") || phase.equals("suspended")) {
+        if (phase == DatabasePhase.STANDBY || phase == DatabasePhase.SUSPENDED) {
             safety = "this site does not hold the ticket";
         }
         return "%s (%s): %s in epoch %d; %s\n%s"

@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Immutable status of a replicated database.
  *
- * @param phase initializing, promoting, serving, switching-over, electing, suspended or standby
  * @param primary the primary, which during an election is the former one
  * @param protectedByReplica whether a replica can take over automatically
  * @param ports the TCP ports on which the members must be reachable
@@ -18,7 +17,7 @@ public record DatabaseStatus(
         String name,
         String engine,
         long epoch,
-        String phase,
+        DatabasePhase phase,
         String primary,
         boolean paused,
         boolean protectedByReplica,
@@ -36,8 +35,6 @@ public record DatabaseStatus(
     /**
      * Status of one node's server.
      *
-     * @param state the phase for the primary; offline, stopped, joining, lagging or streaming for a
-     *     replica
      * @param voter whether it may have acknowledged a write
      * @param position the end of its log in the engine's notation; empty if unknown
      * @param lagMs the age of its last heartbeat row, which is written once a second; -1 if unknown
@@ -47,7 +44,7 @@ public record DatabaseStatus(
      */
     public record DatabaseMember(
             String node,
-            String state,
+            MemberState state,
             boolean voter,
             String position,
             long lagMs,
@@ -58,7 +55,7 @@ public record DatabaseStatus(
         /** Creates the status of a server whose load is unknown. */
         public DatabaseMember(
                 String node,
-                String state,
+                MemberState state,
                 boolean voter,
                 String position,
                 long lagMs,
@@ -82,12 +79,12 @@ public record DatabaseStatus(
 
     /** Returns whether the primary accepts writes, or is handing over on request. */
     public boolean hasPrimary() {
-        return phase.equals("serving") || phase.equals("switching-over");
+        return phase == DatabasePhase.SERVING || phase == DatabasePhase.SWITCHING_OVER;
     }
 
     /** Returns whether the set is meant to have no primary, because its site is not active. */
     public boolean isPassive() {
-        return phase.equals("standby") || phase.equals("suspended");
+        return phase == DatabasePhase.STANDBY || phase == DatabasePhase.SUSPENDED;
     }
 
     /** Returns a copy with other members. */
@@ -103,5 +100,44 @@ public record DatabaseStatus(
                 ports,
                 arbitrator,
                 changed);
+    }
+
+    /** The phase of a replica set. */
+    public enum DatabasePhase implements StatusValue {
+        INITIALIZING,
+        PROMOTING,
+        SERVING,
+        SWITCHING_OVER,
+        ELECTING,
+        SUSPENDED,
+        STANDBY;
+
+        @Override
+        public String toString() {
+            return StatusValue.label(this);
+        }
+    }
+
+    /**
+     * The state of a replica, or the {@link DatabasePhase} of the set for a primary that is online.
+     */
+    public enum MemberState implements StatusValue {
+        OFFLINE,
+        STOPPED,
+        JOINING,
+        LAGGING,
+        STREAMING,
+        INITIALIZING,
+        PROMOTING,
+        SERVING,
+        SWITCHING_OVER,
+        ELECTING,
+        SUSPENDED,
+        STANDBY;
+
+        @Override
+        public String toString() {
+            return StatusValue.label(this);
+        }
     }
 }

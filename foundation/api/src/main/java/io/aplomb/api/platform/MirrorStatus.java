@@ -7,7 +7,6 @@ import java.util.stream.Stream;
 /**
  * Immutable status of a one-way copy of a directory.
  *
- * @param phase following, rejoining, held, switching-over or failing-over
  * @param source the nodes and the directory, as {@code NODE[,NODE...]:DIRECTORY}
  * @param receiver the node that writes to the target; empty if there is none
  * @param lagMs the age of the last complete run; -1 if unknown, or if there has been none
@@ -17,7 +16,7 @@ import java.util.stream.Stream;
 public record MirrorStatus(
         String name,
         long epoch,
-        String phase,
+        MirrorState phase,
         String source,
         String target,
         String receiver,
@@ -52,5 +51,19 @@ public record MirrorStatus(
     /** Returns the lag as users read it. */
     public String lagText() {
         return lagMs < 0 ? "unknown" : String.format(Locale.ROOT, "%.1f s", lagMs / 1000.0);
+    }
+
+    /** The phase of a mirror. */
+    public enum MirrorState implements StatusValue {
+        FOLLOWING,
+        REJOINING,
+        HELD,
+        SWITCHING_OVER,
+        FAILING_OVER;
+
+        @Override
+        public String toString() {
+            return StatusValue.label(this);
+        }
     }
 }

@@ -6,8 +6,7 @@ import java.util.Locale;
 /**
  * Immutable status of a site that is linked to another.
  *
- * @param step active or standby, or a step between them
- * @param peerStep the other site's last reported step; empty if it has never reported
+ * @param peerStep the other site's last reported step
  * @param silentMs the age of that report; -1 if there has been none
  * @param holder the site that has the ticket
  * @param lease a description of the ticket's terms
@@ -16,9 +15,9 @@ import java.util.Locale;
  */
 public record SiteStatus(
         String name,
-        String step,
+        SiteStep step,
         String peer,
-        String peerStep,
+        SiteStep peerStep,
         long silentMs,
         String holder,
         long epoch,
@@ -42,7 +41,7 @@ public record SiteStatus(
 
     /** Returns the other site's step, or {@code silent}. */
     public String currentPeerStep() {
-        return isPeerSilent() ? "silent" : peerStep;
+        return isPeerSilent() ? "silent" : peerStep.toString();
     }
 
     /**
@@ -57,6 +56,27 @@ public record SiteStatus(
         /** Returns the lag as users read it. */
         public String lagText() {
             return lagMs < 0 ? "unknown" : String.format(Locale.ROOT, "%.1f s", lagMs / 1000.0);
+        }
+    }
+
+    /** The role of a site, which is active or standby, or a step between them. */
+    public enum SiteStep implements StatusValue {
+        ACTIVATING,
+        STARTING,
+        ACTIVE,
+        STOPPING,
+        FREEZING,
+        SUSPENDED,
+        STANDBY,
+        DRAINED,
+        CLAIMING,
+        REQUESTING,
+        /** The site has never reported. Its name is empty. */
+        UNREPORTED;
+
+        @Override
+        public String toString() {
+            return this == UNREPORTED ? "" : StatusValue.label(this);
         }
     }
 }

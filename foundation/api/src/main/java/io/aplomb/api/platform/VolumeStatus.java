@@ -6,8 +6,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Immutable status of a replicated volume.
  *
- * @param state {@code healthy}, {@code healing}, {@code degraded}, {@code split-brain}, {@code
- *     unavailable} or {@code stopped}
  * @param layout the kind of replication, such as {@code 2 copies and an arbiter}
  * @param directory the mount point; empty if the cluster does not mount the volume
  * @param mountedOn the nodes on which the cluster has mounted it
@@ -16,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public record VolumeStatus(
         String name,
         String engine,
-        String state,
+        VolumeState state,
         String layout,
         String directory,
         List<String> mountedOn,
@@ -34,7 +32,7 @@ public record VolumeStatus(
     public VolumeStatus(
             String name,
             String engine,
-            String state,
+            VolumeState state,
             String layout,
             String directory,
             List<String> mountedOn,
@@ -60,9 +58,6 @@ public record VolumeStatus(
      *
      * @param set the number of the replica set, from 1; the bricks of a set hold the same files
      * @param arbiter whether it holds only names and attributes
-     * @param state {@code online}, {@code stopped}, {@code unconnected}, {@code no-disk} or {@code
-     *     unknown}; for DRBD, {@code primary}, {@code secondary}, {@code syncing} or {@code
-     *     outdated} in place of the first and third
      * @param pendingHeals the files and directories with changes that another brick lacks
      * @param sizeBytes the size of its file system; 0 if unknown
      */
@@ -71,7 +66,7 @@ public record VolumeStatus(
             String node,
             String path,
             boolean arbiter,
-            String state,
+            CopyState state,
             long pendingHeals,
             long sizeBytes,
             long freeBytes) {}
@@ -84,4 +79,39 @@ public record VolumeStatus(
      * @param advice what to do about it
      */
     public record VolumeProblem(String kind, boolean severe, String text, String advice) {}
+
+    /** The state of a volume. */
+    public enum VolumeState implements StatusValue {
+        HEALTHY,
+        HEALING,
+        DEGRADED,
+        SPLIT_BRAIN,
+        UNAVAILABLE,
+        STOPPED,
+        /** A DRBD resource that was found in a file, and that the cluster does not manage. */
+        UNMANAGED;
+
+        @Override
+        public String toString() {
+            return StatusValue.label(this);
+        }
+    }
+
+    /** The state of a brick. The last four replace the first two for DRBD. */
+    public enum CopyState implements StatusValue {
+        ONLINE,
+        UNCONNECTED,
+        STOPPED,
+        NO_DISK,
+        UNKNOWN,
+        PRIMARY,
+        SECONDARY,
+        SYNCING,
+        OUTDATED;
+
+        @Override
+        public String toString() {
+            return StatusValue.label(this);
+        }
+    }
 }

@@ -16,12 +16,14 @@ import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
 import com.google.gson.stream.JsonWriter;
 import io.aplomb.api.platform.Action;
+import io.aplomb.api.platform.StatusValue;
 import io.aplomb.base.Bytes;
 import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
@@ -29,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * JSON codec for the platform records exchanged between processes and machines. Components and enum
- * constants are written by name, and actions carry a {@code kind}. Thread-safe.
+ * constants are written by name, a {@link StatusValue} by its label, and actions carry a {@code
+ * kind}. Thread-safe.
  */
 public final class Json {
 
@@ -40,6 +43,7 @@ public final class Json {
                     .disableHtmlEscaping()
                     .serializeNulls()
                     .registerTypeAdapterFactory(new OptionalAdapterFactory())
+                    .registerTypeAdapterFactory(Json::statusValue)
                     .registerTypeAdapter(Action.class, new ActionAdapter())
                     .registerTypeHierarchyAdapter(Path.class, text(Path::toString, Path::of))
                     .registerTypeAdapter(
@@ -91,6 +95,23 @@ public final class Json {
                     "invalid %s: %s".formatted(type.getSimpleName(), refused.getMessage()),
                     refused);
         }
+    }
+
+    /** Returns the adapter for a {@link StatusValue}, or null for any other type. */
+    private static <T> @Nullable TypeAdapter<T> statusValue(Gson unused, TypeToken<T> type) {
+        if (!StatusValue.class.isAssignableFrom(type.getRawType())) {
+            return null;
+        }
+        @SuppressWarnings("unchecked") // The raw type of an enum is the type itself.
+        List<T> constants = (List<T>) List.of(type.getRawType().getEnumConstants());
+        return text(
+                String::valueOf,
+                label ->
+                        constants.stream()
+                                .filter(each -> label.equals(String.valueOf(each)))
+                                .findFirst()
+                                .orElseThrow(
+                                        () -> new JsonParseException("unknown value " + label)));
     }
 
     /** Returns an adapter for a type that is written as a string. */

@@ -3,12 +3,16 @@ package io.aplomb.platform.plan;
 import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.ClusterOverview.NodeState;
 import io.aplomb.api.platform.DatabaseStatus;
+import io.aplomb.api.platform.DatabaseStatus.DatabasePhase;
+import io.aplomb.api.platform.DatabaseStatus.MemberState;
 import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.api.platform.ProxyStatus;
 import io.aplomb.api.platform.ProxyStatus.ServerStatus;
 import io.aplomb.api.platform.SiteStatus;
+import io.aplomb.api.platform.SiteStatus.SiteStep;
 import io.aplomb.api.platform.VolumeStatus;
+import io.aplomb.api.platform.VolumeStatus.VolumeState;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.model.Database;
@@ -83,7 +87,7 @@ public final class Health {
     public static boolean isServingSite(PlatformSnapshot snapshot) {
         return cluster(snapshot)
                 .map(ClusterOverview::site)
-                .filter(site -> site.step().equals("active"))
+                .filter(site -> site.step() == SiteStep.ACTIVE)
                 .isPresent();
     }
 
@@ -97,8 +101,9 @@ public final class Health {
         if (site == null) {
             return Optional.of("the sites are not linked");
         }
-        if (!List.of(site.step(), site.currentPeerStep())
-                .containsAll(List.of("active", "standby"))) {
+        if (site.isPeerSilent()
+                || !List.of(site.step(), site.peerStep())
+                        .containsAll(List.of(SiteStep.ACTIVE, SiteStep.STANDBY))) {
             return Optional.of(
                     "%s is %s, and %s is %s"
                             .formatted(
@@ -163,14 +168,14 @@ public final class Health {
      */
     public static Optional<String> databaseProblem(PlatformSnapshot snapshot) {
         DatabaseStatus status = database(snapshot).orElse(null);
-        if (status == null || !(status.phase().equals("serving") || status.isPassive())) {
+        if (status == null || !(status.phase() == DatabasePhase.SERVING || status.isPassive())) {
             return Optional.of("the database has no primary");
         }
         return status.members().stream()
                 .filter(
                         each ->
                                 !each.node().equals(status.primary())
-                                        && !each.state().equals("streaming"))
+                                        && each.state() != MemberState.STREAMING)
                 .map(
                         each ->
                                 "the database's replica on %s is %s"
@@ -206,7 +211,7 @@ public final class Health {
         }
         platform.database().flatMap(_ -> databaseProblem(snapshot)).ifPresent(problems::add);
         volume(snapshot)
-                .filter(each -> !each.state().equals("healthy"))
+                .filter(each -> each.state() != VolumeState.HEALTHY)
                 .ifPresent(each -> problems.add("the shared files are " + each.state()));
         return problems;
     }

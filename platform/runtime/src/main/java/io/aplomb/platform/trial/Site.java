@@ -1,6 +1,7 @@
 package io.aplomb.platform.trial;
 
 import io.aplomb.api.platform.DatabaseStatus;
+import io.aplomb.api.platform.DatabaseStatus.MemberState;
 import io.aplomb.platform.apply.Cluster;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.model.Application;
@@ -56,7 +57,7 @@ record Site(Desired desired, Cluster cluster, Optional<Power> power) {
     String replica() throws IOException {
         return Health.database(cluster.snapshot()).stream()
                 .flatMap(each -> each.members().stream())
-                .filter(each -> each.state().equals("streaming"))
+                .filter(each -> each.state() == MemberState.STREAMING)
                 .max(Comparator.comparing(DatabaseStatus.DatabaseMember::voter))
                 .orElseThrow(() -> new IOException("no replica of the database is streaming"))
                 .node();

@@ -9,6 +9,8 @@ import io.aplomb.api.platform.ClusterOverview.NodeState;
 import io.aplomb.api.platform.ClusterOverview.NodeStatus;
 import io.aplomb.api.platform.ClusterOverview.ResourceStatus;
 import io.aplomb.api.platform.DatabaseStatus;
+import io.aplomb.api.platform.DatabaseStatus.DatabasePhase;
+import io.aplomb.api.platform.DatabaseStatus.MemberState;
 import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.api.platform.ProxyStatus;
@@ -17,6 +19,7 @@ import io.aplomb.api.platform.ProxyStatus.ServerStatus;
 import io.aplomb.api.platform.ProxyStatus.Traffic;
 import io.aplomb.api.platform.SiteStatus;
 import io.aplomb.api.platform.VolumeStatus;
+import io.aplomb.api.platform.VolumeStatus.VolumeState;
 import io.aplomb.base.Diagnostics;
 import io.aplomb.cluster.cib.CibReader;
 import io.aplomb.cluster.cib.CibWriter;
@@ -244,16 +247,22 @@ final class FakeCluster implements Cluster {
                                 !data.volumes.isEmpty()
                                         ? List.of(
                                                 new VolumeStatus(
-                                                        "files", "gluster", "healthy", "", "",
-                                                        List.of(), List.of(), List.of()))
+                                                        "files",
+                                                        "gluster",
+                                                        VolumeState.HEALTHY,
+                                                        "",
+                                                        "",
+                                                        List.of(),
+                                                        List.of(),
+                                                        List.of()))
                                         : List.of())
                         .withSite(
                                 !data.peer.isEmpty()
                                         ? new SiteStatus(
                                                 name,
-                                                "",
+                                                SiteStatus.SiteStep.UNREPORTED,
                                                 "other",
-                                                "",
+                                                SiteStatus.SiteStep.UNREPORTED,
                                                 0,
                                                 active ? name : "other",
                                                 1,
@@ -285,13 +294,13 @@ final class FakeCluster implements Cluster {
                         .map(
                                 each ->
                                         new DatabaseStatus.DatabaseMember(
-                                                each, "streaming", true, "", 0, "", ""))
+                                                each, MemberState.STREAMING, true, "", 0, "", ""))
                         .toList();
         return new DatabaseStatus(
                 "database",
                 "postgresql",
                 1,
-                "serving",
+                DatabasePhase.SERVING,
                 set.nodes().getFirst(),
                 false,
                 true,

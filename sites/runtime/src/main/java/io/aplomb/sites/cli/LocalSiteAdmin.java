@@ -1,5 +1,6 @@
 package io.aplomb.sites.cli;
 
+import io.aplomb.api.platform.SiteStatus.SiteStep;
 import io.aplomb.api.admin.Outcome;
 import io.aplomb.base.Suggestions;
 import io.aplomb.cluster.cli.CommandFailure;
@@ -60,7 +61,7 @@ record LocalSiteAdmin(SiteCall call) implements SiteAdmin {
 
     private boolean isHeard() {
         try {
-            return !call.sites().status().peerStep().isEmpty();
+            return call.sites().status().peerStep() != SiteStep.UNREPORTED;
         } catch (IOException notStarted) {
             return false;
         }

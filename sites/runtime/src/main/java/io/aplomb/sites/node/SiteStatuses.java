@@ -2,6 +2,7 @@ package io.aplomb.sites.node;
 
 import io.aplomb.api.platform.SiteStatus;
 import io.aplomb.api.platform.SiteStatus.SiteCopy;
+import io.aplomb.api.platform.SiteStatus.SiteStep;
 import io.aplomb.sites.model.Arbitration;
 import io.aplomb.sites.model.Divergence;
 import io.aplomb.sites.model.Item;
@@ -54,15 +55,20 @@ public final class SiteStatuses {
         }
         return new SiteStatus(
                 site.name(),
-                site.step().label(),
+                step(site.step()),
                 site.peerName(),
-                report.map(each -> each.value().state().progress().step().label()).orElse(""),
+                report.map(each -> step(each.value().state().progress().step()))
+                        .orElse(SiteStep.UNREPORTED),
                 report.map(SiteMember.Timed::ageMs).orElse(-1L),
                 site.ticket().holder(),
                 site.ticket().epoch(),
                 terms(site),
                 copies,
                 problems);
+    }
+
+    private static SiteStep step(Step step) {
+        return SiteStep.valueOf(step.name());
     }
 
     static String notAdded(Item item, String site) {

@@ -2,8 +2,10 @@ package io.aplomb.storage.drbd;
 
 import io.aplomb.api.platform.VolumeStatus;
 import io.aplomb.api.platform.VolumeStatus.BrickStatus;
+import io.aplomb.api.platform.VolumeStatus.CopyState;
 import io.aplomb.api.platform.VolumeStatus.Resync;
 import io.aplomb.api.platform.VolumeStatus.VolumeProblem;
+import io.aplomb.api.platform.VolumeStatus.VolumeState;
 import io.aplomb.base.Diagnostics;
 import io.aplomb.storage.drbd.DeviceState.Disk;
 import io.aplomb.storage.drbd.DeviceState.Role;
@@ -80,46 +82,46 @@ public final class DrbdDiagnosis {
                                         .formatted(node, volume.name()));
     }
 
-    private static String state(DrbdVolume volume, List<String> promotedOn) {
+    private static VolumeState state(DrbdVolume volume, List<String> promotedOn) {
         if (volume.isSplit()) {
-            return "split-brain";
+            return VolumeState.SPLIT_BRAIN;
         }
         if (isStopped(volume)) {
-            return "stopped";
+            return VolumeState.STOPPED;
         }
         if (promotedOn.stream()
                 .map(volume::state)
                 .noneMatch(each -> each.isPrimary() && !each.suspended())) {
-            return "unavailable";
+            return VolumeState.UNAVAILABLE;
         }
         if (resync(volume).isPresent()) {
-            return "healing";
+            return VolumeState.HEALING;
         }
         return volume.outdated().isEmpty()
                         && volume.nodes().stream().allMatch(node -> volume.state(node).isInSync())
-                ? "healthy"
-                : "degraded";
+                ? VolumeState.HEALTHY
+                : VolumeState.DEGRADED;
     }
 
     private static boolean isStopped(DrbdVolume volume) {
         return volume.nodes().stream().allMatch(node -> volume.state(node).role() == Role.DOWN);
     }
 
-    private static String copyState(DrbdVolume volume, String node) {
+    private static CopyState copyState(DrbdVolume volume, String node) {
         DeviceState device = volume.state(node);
         if (device.role() == Role.DOWN) {
-            return volume.reports().containsKey(node) ? "stopped" : "unknown";
+            return volume.reports().containsKey(node) ? CopyState.STOPPED : CopyState.UNKNOWN;
         }
         if (device.disk() == Disk.NONE) {
-            return "no-disk";
+            return CopyState.NO_DISK;
         }
         if (device.link() == DeviceState.Link.SYNC_TARGET) {
-            return "syncing";
+            return CopyState.SYNCING;
         }
         if (volume.isOutdated(node) || device.disk().isBehind()) {
-            return "outdated";
+            return CopyState.OUTDATED;
         }
-        return device.isPrimary() ? "primary" : "secondary";
+        return device.isPrimary() ? CopyState.PRIMARY : CopyState.SECONDARY;
     }
 
     private static Optional<Resync> resync(DrbdVolume volume) {
@@ -164,7 +166,7 @@ public final class DrbdDiagnosis {
                             "check the disks and the link, then: aplomb volume heal " + name));
         }
         for (DrbdVolume.Copy copy : volume.copies()) {
-            if (copyState(volume, copy.node()).equals("no-disk")) {
+            if (copyState(volume, copy.node()) == CopyState.NO_DISK) {
                 found.add(
                         new VolumeProblem(
                                 "no-disk",

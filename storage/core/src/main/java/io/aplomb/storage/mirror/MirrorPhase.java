@@ -1,5 +1,6 @@
 package io.aplomb.storage.mirror;
 
+import io.aplomb.api.platform.MirrorStatus.MirrorState;
 import java.util.List;
 
 /**
@@ -46,14 +47,14 @@ public sealed interface MirrorPhase {
     /** The target becomes the source as it is, once its receiver has stopped. */
     record FailingOver() implements MirrorPhase {}
 
-    /** Returns the name that status output shows. */
-    default String label() {
+    /** Returns the phase that the status shows. */
+    default MirrorState status() {
         return switch (this) {
-            case Following _ -> "following";
-            case Rejoining _ -> "rejoining";
-            case Held _ -> "held";
-            case SwitchingOver _, Drained _ -> "switching-over";
-            case FailingOver _ -> "failing-over";
+            case Following _ -> MirrorState.FOLLOWING;
+            case Rejoining _ -> MirrorState.REJOINING;
+            case Held _ -> MirrorState.HELD;
+            case SwitchingOver _, Drained _ -> MirrorState.SWITCHING_OVER;
+            case FailingOver _ -> MirrorState.FAILING_OVER;
         };
     }
 }

@@ -254,7 +254,7 @@ public final class MirrorTransitions {
         }
         require(
                 phase instanceof Following,
-                "the mirror is %s; it must be following".formatted(phase.label()));
+                "the mirror is %s; it must be following".formatted(phase.status()));
         require(hasReceiver(), "no node is receiving at " + target.label());
         record(Kind.SWITCHOVER_STARTED, "to " + target.label());
         phase = new SwitchingOver(history.getLast().number(), timeoutSeconds, List.of());

@@ -1,6 +1,6 @@
 package io.aplomb.storage.volume;
 
-import java.util.Locale;
+import io.aplomb.api.platform.VolumeStatus.CopyState;
 
 /** The state of a brick, as its server observes it. */
 public enum BrickState {
@@ -22,8 +22,13 @@ public enum BrickState {
         return this == MISSING || this == EMPTY;
     }
 
+    /** Returns the state that the status shows. */
+    CopyState status() {
+        return lacksDisk() ? CopyState.NO_DISK : CopyState.valueOf(name());
+    }
+
     /** Returns the name in the status. */
     public String label() {
-        return lacksDisk() ? "no-disk" : name().toLowerCase(Locale.ROOT);
+        return status().toString();
     }
 }

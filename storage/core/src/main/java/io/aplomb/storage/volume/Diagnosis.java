@@ -3,6 +3,7 @@ package io.aplomb.storage.volume;
 import io.aplomb.api.platform.VolumeStatus;
 import io.aplomb.api.platform.VolumeStatus.BrickStatus;
 import io.aplomb.api.platform.VolumeStatus.VolumeProblem;
+import io.aplomb.api.platform.VolumeStatus.VolumeState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -30,11 +31,11 @@ public final class Diagnosis {
      */
     public static VolumeStatus of(Volume volume, String directory, List<String> mountedOn) {
         Diagnosis it = new Diagnosis(volume);
-        String state = it.state();
-        if (state.equals("stopped")) {
+        VolumeState state = it.state();
+        if (state == VolumeState.STOPPED) {
             it.add("stopped", true, "the volume is stopped", "gluster volume start %s");
         } else {
-            if (state.equals("unavailable")) {
+            if (state == VolumeState.UNAVAILABLE) {
                 it.add(
                         "no-quorum",
                         true,
@@ -57,23 +58,23 @@ public final class Diagnosis {
                 it.problems);
     }
 
-    private String state() {
+    private VolumeState state() {
         if (!definition.started()) {
-            return "stopped";
+            return VolumeState.STOPPED;
         }
         Predicate<Brick> online = each -> volume.report(each).isOnline();
         if (!definition.sets().stream().allMatch(set -> definition.hasQuorum(set, online))) {
-            return "unavailable";
+            return VolumeState.UNAVAILABLE;
         }
         if (!files(BrickReport::splitFiles).isEmpty()) {
-            return "split-brain";
+            return VolumeState.SPLIT_BRAIN;
         }
         if (!definition.bricks().stream().allMatch(online)) {
-            return "degraded";
+            return VolumeState.DEGRADED;
         }
         return definition.bricks().stream().anyMatch(each -> volume.report(each).pending() > 0)
-                ? "healing"
-                : "healthy";
+                ? VolumeState.HEALING
+                : VolumeState.HEALTHY;
     }
 
     private String layout() {
@@ -91,7 +92,7 @@ public final class Diagnosis {
                 volume.node(brick),
                 brick.path(),
                 brick.arbiter(),
-                report.state().label(),
+                report.state().status(),
                 report.pending(),
                 report.sizeBytes(),
                 report.freeBytes());

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.api.platform.VolumeStatus;
 import io.aplomb.api.platform.VolumeStatus.VolumeProblem;
+import io.aplomb.api.platform.VolumeStatus.VolumeState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -64,12 +65,14 @@ class VolumeDecisionsTest {
 
     @Test
     void state_followsTheBricks() {
-        assertThat(status(HEALTHY).state()).isEqualTo("healthy");
+        assertThat(status(HEALTHY).state()).isEqualTo(VolumeState.HEALTHY);
         assertThat(status(HEALTHY).problems()).isEmpty();
-        assertThat(status(with(HEALTHY, A, ONLINE, 2)).state()).isEqualTo("healing");
-        assertThat(status(with(HEALTHY, A, MISSING, 0)).state()).isEqualTo("degraded");
-        assertThat(status(with(HEALTHY, A, ONLINE, 1, "/f")).state()).isEqualTo("split-brain");
-        assertThat(status(HEALTHY.reportedBy("a"::equals)).state()).isEqualTo("unavailable");
+        assertThat(status(with(HEALTHY, A, ONLINE, 2)).state()).isEqualTo(VolumeState.HEALING);
+        assertThat(status(with(HEALTHY, A, MISSING, 0)).state()).isEqualTo(VolumeState.DEGRADED);
+        assertThat(status(with(HEALTHY, A, ONLINE, 1, "/f")).state())
+                .isEqualTo(VolumeState.SPLIT_BRAIN);
+        assertThat(status(HEALTHY.reportedBy("a"::equals)).state())
+                .isEqualTo(VolumeState.UNAVAILABLE);
     }
 
     @Test

@@ -49,7 +49,7 @@ public final class MirrorStatuses {
         return new MirrorStatus(
                 mirror.name(),
                 mirror.epoch(),
-                mirror.phase().label(),
+                mirror.phase().status(),
                 mirror.source().label(),
                 mirror.target().label(),
                 view.receiver().orElse(""),

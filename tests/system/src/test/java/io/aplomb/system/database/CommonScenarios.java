@@ -2,6 +2,8 @@ package io.aplomb.system.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.api.platform.DatabaseStatus.DatabasePhase;
+import io.aplomb.api.platform.DatabaseStatus.MemberState;
 import io.aplomb.databases.admin.SetStatus;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.Signal;
@@ -97,7 +99,9 @@ public record CommonScenarios(DatabaseLab lab) {
         lab.cluster().pcs(old, "node standby " + old.name());
         lab.await(
                 "another node serves",
-                now -> now.phase().equals("serving") && member(now, old).state().equals("offline"));
+                now ->
+                        now.phase() == DatabasePhase.SERVING
+                                && member(now, old).state() == MemberState.OFFLINE);
         lab.cluster().pcs(old, "node unstandby " + old.name());
         lab.awaitHealthy();
     }
@@ -126,7 +130,9 @@ public record CommonScenarios(DatabaseLab lab) {
             lab.signalServer(old, "KILL");
             lab.await(
                     "the third node serves",
-                    now -> now.phase().equals("serving") && !now.primary().equals(old.name()));
+                    now ->
+                            now.phase() == DatabasePhase.SERVING
+                                    && !now.primary().equals(old.name()));
             assertThat(lab.awaitWrite()).isNotIn(old.name(), recovering.name());
             Polling.pause(25_000); // longer than the hang timeout
             assertThat(recovering.runChecked("cat", "/proc/" + pid + "/status"))

@@ -2,6 +2,8 @@ package io.aplomb.system.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.api.platform.DatabaseStatus.DatabasePhase;
+import io.aplomb.api.platform.DatabaseStatus.MemberState;
 import io.aplomb.databases.admin.SetStatus;
 import io.aplomb.databases.model.Engine;
 import io.aplomb.host.control.PlatformJson;
@@ -130,7 +132,7 @@ public final class DatabaseLab implements AutoCloseable {
     public String switchover() throws IOException {
         return "switchover main "
                 + status().members().stream()
-                        .filter(each -> each.state().equals("streaming"))
+                        .filter(each -> each.state() == MemberState.STREAMING)
                         .findFirst()
                         .orElseThrow()
                         .node();
@@ -372,7 +374,7 @@ public final class DatabaseLab implements AutoCloseable {
     }
 
     private static boolean isHealthy(SetStatus status) {
-        return status.phase().equals("serving")
+        return status.phase() == DatabasePhase.SERVING
                 && status.protectedByReplica()
                 && status.members().stream()
                         .allMatch(
@@ -380,7 +382,7 @@ public final class DatabaseLab implements AutoCloseable {
                                         each.node().equals(status.primary())
                                                 ? !each.position().isEmpty()
                                                 : each.voter()
-                                                        && each.state().equals("streaming")
+                                                        && each.state() == MemberState.STREAMING
                                                         && !each.position().isEmpty());
     }
 

@@ -3,6 +3,7 @@ package io.aplomb.system.site;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.api.platform.SiteStatus;
+import io.aplomb.api.platform.SiteStatus.SiteStep;
 import io.aplomb.databases.model.Engine;
 import io.aplomb.host.control.PlatformJson;
 import io.aplomb.lab.machine.LabMachine;
@@ -147,7 +148,7 @@ public final class SiteLab implements AutoCloseable {
                 activeNode,
                 "the other site follows",
                 it ->
-                        it.step().equals("active")
+                        it.step() == SiteStep.ACTIVE
                                 && it.currentPeerStep().equals("standby")
                                 && it.problems().isEmpty()
                                 && it.copies().size() >= 2

@@ -3,6 +3,7 @@ package io.aplomb.system.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.api.platform.VolumeStatus;
+import io.aplomb.api.platform.VolumeStatus.VolumeState;
 import io.aplomb.host.control.PlatformJson;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.system.cluster.AdminSocket;
@@ -206,7 +207,7 @@ public final class DrbdLab implements AutoCloseable {
 
     /** Waits until the volume is healthy, and returns its primary. */
     public String awaitHealthy() throws Exception {
-        return awaitStatus("the volume is healthy", status -> status.state().equals("healthy"))
+        return awaitStatus("the volume is healthy", status -> status.state() == VolumeState.HEALTHY)
                 .mountedOn()
                 .getFirst();
     }

@@ -3,6 +3,8 @@ package io.aplomb.system.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.api.platform.VolumeStatus;
+import io.aplomb.api.platform.VolumeStatus.CopyState;
+import io.aplomb.api.platform.VolumeStatus.VolumeState;
 import io.aplomb.host.control.PlatformJson;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.ProgramResult;
@@ -180,16 +182,14 @@ public final class VolumeLab implements AutoCloseable {
     }
 
     /** Waits until the first brick of a node in the volume {@code files} has a state. */
-    public void awaitBrick(String node, String state) throws Exception {
+    public void awaitBrick(String node, CopyState state) throws Exception {
         awaitStatus(
                 "files",
                 "the brick of %s is %s".formatted(node, state),
                 status ->
                         status.bricks().stream()
                                 .anyMatch(
-                                        each ->
-                                                each.node().equals(node)
-                                                        && each.state().equals(state)));
+                                        each -> each.node().equals(node) && each.state() == state));
     }
 
     /** Waits until an alert has been delivered that contains all of some texts. */
@@ -237,7 +237,7 @@ public final class VolumeLab implements AutoCloseable {
         awaitStatus(
                 "files",
                 "the volume is healthy and mounted",
-                status -> status.state().equals("healthy") && status.mountedOn().size() == 2);
+                status -> status.state() == VolumeState.HEALTHY && status.mountedOn().size() == 2);
         for (String machine : List.of("fs1", "fs2")) {
             awaitWrite(machine);
             awaitFiles(machine, MOUNT);

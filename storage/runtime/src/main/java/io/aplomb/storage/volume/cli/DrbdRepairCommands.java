@@ -1,6 +1,7 @@
 package io.aplomb.storage.volume.cli;
 
 import io.aplomb.api.platform.VolumeStatus;
+import io.aplomb.api.platform.VolumeStatus.VolumeState;
 import io.aplomb.base.Suggestions;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.storage.drbd.CopyReport;
@@ -206,7 +207,7 @@ final class DrbdRepairCommands {
     static int grow(VolumeCall call) throws CommandFailure, IOException, InterruptedException {
         String name = call.operand(0);
         DrbdVolume volume = DrbdResources.volume(call, name);
-        if (!call.status(name).state().equals("healthy")) {
+        if (call.status(name).state() != VolumeState.HEALTHY) {
             throw CommandFailure.because(
                     "the volume is not healthy", "  see: aplomb volume status " + name);
         }

@@ -2,13 +2,15 @@ package io.aplomb.storage.volume.cli;
 
 import io.aplomb.api.platform.VolumeStatus;
 import io.aplomb.api.platform.VolumeStatus.BrickStatus;
+import io.aplomb.api.platform.VolumeStatus.CopyState;
 import io.aplomb.host.metrics.PrometheusWriter;
 import java.util.List;
 
 /** The Prometheus metrics of volumes. */
 final class VolumeMetrics {
     private static final String PREFIX = "aplomb_volume_";
-    private static final List<String> SERVING = List.of("online", "primary", "secondary");
+    private static final List<CopyState> SERVING =
+            List.of(CopyState.ONLINE, CopyState.PRIMARY, CopyState.SECONDARY);
 
     private VolumeMetrics() {}
 
@@ -35,7 +37,7 @@ final class VolumeMetrics {
                 remaining.add((double) resync.remainingBytes(), List.of("volume", volume.name()));
                 rate.add((double) resync.bytesPerSecond(), List.of("volume", volume.name()));
             }
-            state.add(1, List.of("volume", volume.name(), "state", volume.state()));
+            state.add(1, List.of("volume", volume.name(), "state", volume.state().toString()));
             problems.add(volume.problems().size(), List.of("volume", volume.name()));
             for (BrickStatus brick : volume.bricks()) {
                 List<String> labels =

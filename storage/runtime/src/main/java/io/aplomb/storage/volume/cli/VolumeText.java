@@ -84,7 +84,13 @@ final class VolumeText {
         if (volume.engine().equals(VolumeEngine.DRBD.label())) {
             rows.add(List.of("NODE", "DISK", "STATE"));
             volume.bricks()
-                    .forEach(each -> rows.add(List.of(each.node(), each.path(), each.state())));
+                    .forEach(
+                            each ->
+                                    rows.add(
+                                            List.of(
+                                                    each.node(),
+                                                    each.path(),
+                                                    each.state().toString())));
         } else {
             rows.add(List.of("SET", "NODE", "BRICK", "ROLE", "STATE", "PENDING HEALS", "FREE"));
             volume.bricks().forEach(each -> rows.add(row(each)));
@@ -99,7 +105,7 @@ final class VolumeText {
                 brick.node(),
                 brick.path(),
                 brick.arbiter() ? "arbiter" : "copy",
-                brick.state(),
+                brick.state().toString(),
                 known ? Long.toString(brick.pendingHeals()) : "",
                 known ? size(brick.freeBytes()) + " of " + size(brick.sizeBytes()) : "");
     }
