@@ -64,21 +64,10 @@ public record BpfProgram(List<Instruction> instructions) {
 
     /** Returns a filter that accepts packets whose byte at {@code offset} equals {@code value}. */
     public static BpfProgram matchByte(int offset, int value) {
-        return equality(LOAD_BYTE, offset, value);
-    }
 
-    /**
-     * Returns a filter that accepts packets whose big-endian 16 bits at {@code offset} equal {@code
-     * value}.
-     */
-    public static BpfProgram matchShort(int offset, int value) {
-        return equality(LOAD_HALF, offset, value);
-    }
-
-    private static BpfProgram equality(int load, int offset, int value) {
         return new BpfProgram(
                 List.of(
-                        new Instruction(load, 0, 0, offset),
+                        new Instruction(LOAD_BYTE, 0, 0, offset),
                         new Instruction(JUMP_IF_EQUAL, 0, 1, value),
                         new Instruction(RETURN, 0, 0, WHOLE_PACKET),
                         new Instruction(RETURN, 0, 0, 0)));

@@ -1,5 +1,7 @@
 package io.aplomb.balancer.site;
 
+import static io.aplomb.base.MarkupText.escape;
+
 import io.aplomb.balancer.expr.value.ByteStrings;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -25,7 +27,7 @@ public final class DirectoryPage {
 
     /** Returns the page, with directories first and without names that start with a dot. */
     public static String of(String uri, List<Entry> entries, boolean exactSizes, ZoneId zone) {
-        String title = "Index of " + escaped(uri);
+        String title = "Index of " + escape(uri);
         StringBuilder page = new StringBuilder();
         page.append("<html>\r\n<head><title>").append(title).append("</title></head>\r\n");
         page.append("<body>\r\n<h1>").append(title).append("</h1>");
@@ -46,11 +48,11 @@ public final class DirectoryPage {
         String label;
         if (columns > NAME_COLUMNS) {
             String start = name.substring(0, name.offsetByCodePoints(0, NAME_COLUMNS - 3));
-            label = escaped(start) + "..&gt;</a>";
+            label = escape(start) + "..&gt;</a>";
         } else {
             String mark = columns < NAME_COLUMNS ? slash : "";
             label =
-                    escaped(name)
+                    escape(name)
                             + mark
                             + "</a>"
                             + " ".repeat(NAME_COLUMNS - columns - mark.length());
@@ -82,12 +84,5 @@ public final class DirectoryPage {
             out.append(unreserved ? String.valueOf(c) : "%%%02X".formatted((int) c));
         }
         return out.toString();
-    }
-
-    private static String escaped(String text) {
-        return text.replace("&", "&amp;")
-                .replace("<", "&lt;")
-                .replace(">", "&gt;")
-                .replace("\"", "&quot;");
     }
 }

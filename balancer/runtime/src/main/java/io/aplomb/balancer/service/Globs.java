@@ -1,15 +1,13 @@
 package io.aplomb.balancer.service;
 
 import io.aplomb.balancer.tls.StartupFiles;
+import io.aplomb.base.ShellPattern;
 import java.io.IOException;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.PathMatcher;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
-import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 
 /** Expands paths that contain the wildcards {@code * ? [...]}. */
@@ -36,18 +34,18 @@ final class Globs {
     }
 
     private static List<Path> subdirectories(Path directory, String name) {
-        if (isLiteral(name)) {
+        if (!ShellPattern.hasWildcards(name)) {
             return List.of(directory.resolve(name));
         }
         try (Stream<Path> entries = Files.list(directory)) {
             return entries.filter(matcher(name)).filter(Files::isDirectory).sorted().toList();
-        } catch (IOException | PatternSyntaxException _) {
+        } catch (IOException _) {
             return List.of();
         }
     }
 
     private static List<Path> files(Path directory, String name) {
-        if (isLiteral(name)) {
+        if (!ShellPattern.hasWildcards(name)) {
             Path only = directory.resolve(name);
             return StartupFiles.isReadable(only) && !StartupFiles.isDirectory(only)
                     ? List.of(only)
@@ -55,23 +53,13 @@ final class Globs {
         }
         try {
             return StartupFiles.list(directory).stream().filter(matcher(name)).toList();
-        } catch (IOException | PatternSyntaxException _) {
+        } catch (IOException _) {
             return List.of();
         }
     }
 
-    private static boolean isLiteral(String name) {
-        return name.chars().noneMatch(c -> c == '*' || c == '?' || c == '[');
-    }
-
     private static Predicate<Path> matcher(String name) {
-        // Braces are literal in nginx but special in Java globs.
-        PathMatcher glob =
-                FileSystems.getDefault()
-                        .getPathMatcher("glob:" + name.replace("{", "\\{").replace("}", "\\}"));
-        return entry ->
-                glob.matches(entry.getFileName())
-                        && (name.startsWith(".")
-                                || !entry.getFileName().toString().startsWith("."));
+        ShellPattern pattern = new ShellPattern(name, true, true, true);
+        return entry -> pattern.matches(String.valueOf(entry.getFileName()));
     }
 }

@@ -2,6 +2,7 @@ package io.aplomb.cache.vcl;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.aplomb.base.ShellPattern;
 import io.aplomb.base.time.Strftime;
 import io.aplomb.cache.policy.ClientSession;
 import java.time.Instant;

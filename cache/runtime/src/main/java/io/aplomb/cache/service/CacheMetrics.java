@@ -3,6 +3,7 @@ package io.aplomb.cache.service;
 import io.aplomb.api.platform.ProxyStatus;
 import io.aplomb.cache.store.Statistic;
 import io.aplomb.cache.store.Store;
+import io.aplomb.host.metrics.PrometheusWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -84,25 +85,19 @@ final class CacheMetrics {
     }
 
     static String prometheus(List<ConfiguredCaches.Section> sections) {
-        StringBuilder out = new StringBuilder();
+        PrometheusWriter page = new PrometheusWriter();
         for (Metric metric : ALL) {
-            String name = "aplomb_cache_" + metric.name() + (metric.counter() ? "_total" : "");
-            out.append(
-                    "# HELP %s %s\n# TYPE %s %s\n"
-                            .formatted(
-                                    name,
-                                    metric.description(),
-                                    name,
-                                    metric.counter() ? "counter" : "gauge"));
+            String name = "aplomb_cache_" + metric.name();
+            PrometheusWriter.Metric samples =
+                    metric.counter()
+                            ? page.counter(name + "_total", metric.description())
+                            : page.gauge(name, metric.description());
             for (ConfiguredCaches.Section section : sections) {
-                out.append(
-                        "%s{cache=\"%s\"} %s\n"
-                                .formatted(
-                                        name,
-                                        section.settings().name(),
-                                        metric.value().applyAsLong(section.store())));
+                samples.add(
+                        (double) metric.value().applyAsLong(section.store()),
+                        List.of("cache", section.settings().name()));
             }
         }
-        return out.toString();
+        return page.text();
     }
 }

@@ -1,9 +1,9 @@
 package io.aplomb.cache.varnishd;
 
+import io.aplomb.base.ShellPattern;
 import io.aplomb.cache.vcl.Backend;
 import io.aplomb.cache.vcl.BackendSpec;
 import io.aplomb.cache.vcl.NamedDirector;
-import io.aplomb.cache.vcl.ShellPattern;
 import io.aplomb.cache.vcl.VclProgram;
 import io.aplomb.http.HttpDate;
 import java.math.BigInteger;

@@ -1,6 +1,6 @@
 package io.aplomb.cache.varnishd;
 
-import io.aplomb.cache.vcl.ShellPattern;
+import io.aplomb.base.ShellPattern;
 import io.aplomb.cache.vcl.VclProgram;
 import io.aplomb.cache.vcl.syntax.SourceFile;
 import java.util.ArrayList;

@@ -64,8 +64,8 @@ class CacheAdministrationTest {
                 .containsExactly("c", 1L, 0L, 4L, 3L);
         assertThat(proxy.caches().metrics())
                 .contains(
-                        "aplomb_cache_purged_total{cache=\"c\"} 3\n",
-                        "aplomb_cache_objects{cache=\"c\"} 1\n");
+                        "aplomb_cache_purged_total{cache=\"c\"} 3.0\n",
+                        "aplomb_cache_objects{cache=\"c\"} 1.0\n");
     }
 
     @Test

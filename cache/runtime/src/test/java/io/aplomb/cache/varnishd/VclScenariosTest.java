@@ -232,8 +232,8 @@ class VclScenariosTest {
 
             assertThat(raw(new Socket("127.0.0.1", metricsPort), "GET /metrics HTTP/1.0\r\n\r\n"))
                     .contains(
-                            "aplomb_cache_bans_refused_total{cache=\"vcl\"} 1",
-                            "aplomb_cache_stored_private_total{cache=\"vcl\"} 1");
+                            "aplomb_cache_bans_refused_total{cache=\"vcl\"} 1.0",
+                            "aplomb_cache_stored_private_total{cache=\"vcl\"} 1.0");
         }
     }
 

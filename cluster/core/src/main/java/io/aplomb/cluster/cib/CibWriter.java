@@ -1,5 +1,6 @@
 package io.aplomb.cluster.cib;
 
+import io.aplomb.base.MarkupText;
 import io.aplomb.cluster.model.Element;
 
 /**
@@ -41,15 +42,11 @@ public final class CibWriter {
         out.repeat(' ', 2 * depth).append("</").append(element.name()).append(">\n");
     }
 
-    private static void escape(String value, StringBuilder out) {
+    private static void escape(String raw, StringBuilder out) {
+        String value = MarkupText.escape(raw, "&apos;");
         for (int i = 0; i < value.length(); i += Character.charCount(value.codePointAt(i))) {
             int c = value.codePointAt(i);
             switch (c) {
-                case '&' -> out.append("&amp;");
-                case '<' -> out.append("&lt;");
-                case '>' -> out.append("&gt;");
-                case '"' -> out.append("&quot;");
-                case '\'' -> out.append("&apos;");
                 case '\t', '\n', '\r' -> out.append("&#").append(c).append(';');
                 default -> out.appendCodePoint(isAllowed(c) ? c : 0xfffd);
             }

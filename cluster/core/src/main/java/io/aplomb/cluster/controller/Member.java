@@ -53,11 +53,6 @@ public record Member(
         return slash < 0 ? identity : identity.substring(0, slash);
     }
 
-    /** Returns whether its data was created when the cluster already existed. */
-    public boolean joinedExistingCluster() {
-        return identity.indexOf('/') >= 0;
-    }
-
     /** Returns a copy whose identity marks its data as created in the given generation. */
     public Member withDataGeneration(long generation) {
         return new Member(

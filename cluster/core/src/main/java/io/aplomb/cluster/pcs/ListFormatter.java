@@ -25,22 +25,14 @@ final class ListFormatter {
         return String.join(separator, quoted);
     }
 
-    /** Returns {@code 'a', 'b' and 'c'}, sorted and without duplicates. */
-    static String listAnd(Collection<String> items) {
-        return joined(items, " and ");
-    }
-
     /** Returns {@code 'a', 'b' or 'c'}, sorted and without duplicates. */
     static String listOr(Collection<String> items) {
-        return joined(items, " or ");
-    }
 
-    private static String joined(Collection<String> items, String last) {
         List<String> sorted = new ArrayList<>(new TreeSet<>(items));
         if (sorted.size() < 2) {
             return list(sorted);
         }
-        return list(sorted.subList(0, sorted.size() - 1)) + last + "'" + sorted.getLast() + "'";
+        return list(sorted.subList(0, sorted.size() - 1)) + " or " + "'" + sorted.getLast() + "'";
     }
 
     /** Returns the singular or plural form, depending on the number of items. */

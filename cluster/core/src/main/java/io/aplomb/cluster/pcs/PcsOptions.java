@@ -276,16 +276,6 @@ record PcsOptions(Map<String, String> values) {
         }
     }
 
-    /** Rejects the dependent options if the main one is absent. */
-    void onlyWith(String main, String... dependent) {
-        Set<String> supplied = new TreeSet<>(Set.of(dependent));
-        supplied.retainAll(values.keySet());
-        if (!has(main) && !supplied.isEmpty()) {
-            throw InvalidCommand.because(
-                    ListFormatter.list(supplied) + " cannot be used without '" + main + "'");
-        }
-    }
-
     /**
      * Returns the value of {@code --output-format}, by default {@code text}.
      *

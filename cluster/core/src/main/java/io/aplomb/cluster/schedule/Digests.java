@@ -1,5 +1,6 @@
 package io.aplomb.cluster.schedule;
 
+import io.aplomb.base.MarkupText;
 import io.aplomb.base.time.Intervals;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.rules.NameValues;
@@ -183,12 +184,6 @@ final class Digests {
     }
 
     private static String escaped(String value) {
-        return value.replace("&", "&amp;")
-                .replace("<", "&lt;")
-                .replace(">", "&gt;")
-                .replace("\"", "&quot;")
-                .replace("'", "&apos;")
-                .replace("\n", "\\n")
-                .replace("\t", "\\t");
+        return MarkupText.escape(value, "&apos;").replace("\n", "\\n").replace("\t", "\\t");
     }
 }

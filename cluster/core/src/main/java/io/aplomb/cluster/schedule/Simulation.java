@@ -2,7 +2,6 @@ package io.aplomb.cluster.schedule;
 
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.rules.Scores;
-import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -200,11 +199,5 @@ final class Simulation {
             return resource.baseId();
         }
         return resource.historyName == null ? resource.id : resource.historyName;
-    }
-
-    List<Graph.Synapse> notDone() {
-        List<Graph.Synapse> left = new ArrayList<>(graph.synapses());
-        left.removeIf(fired::contains);
-        return left;
     }
 }

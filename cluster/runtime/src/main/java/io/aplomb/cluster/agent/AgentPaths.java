@@ -1,5 +1,6 @@
 package io.aplomb.cluster.agent;
 
+import io.aplomb.host.process.SystemPrograms;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -31,9 +32,6 @@ public record AgentPaths(
     /** State directory on a machine that runs a single node. */
     public static final Path DEFAULT_STATE = Path.of("/var/lib/aplomb/cluster");
 
-    private static final String STANDARD_PATH =
-            "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
-
     /** Returns the default paths for a node. */
     public static AgentPaths of(String node, Path state) {
         return new AgentPaths(
@@ -44,7 +42,7 @@ public record AgentPaths(
                 Path.of("/etc/init.d"),
                 Path.of("/usr/sbin"),
                 Path.of("/run/systemd/system"),
-                STANDARD_PATH);
+                SystemPrograms.SEARCH_PATH);
     }
 
     /** Returns the directory passed to agents as HA_RSCTMP. */

@@ -110,11 +110,6 @@ public final class Executor implements Closeable {
         return executor;
     }
 
-    /** Returns Pacemaker's default for node-action-limit: twice the number of processors. */
-    public static int defaultLimit() {
-        return 2 * Runtime.getRuntime().availableProcessors();
-    }
-
     /**
      * Takes over from the previous daemon. Reports its resources to the listener, on the calling
      * thread, watches their processes and runs their recurring operations at once, reporting the

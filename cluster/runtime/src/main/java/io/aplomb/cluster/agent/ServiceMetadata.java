@@ -1,5 +1,7 @@
 package io.aplomb.cluster.agent;
 
+import static io.aplomb.base.MarkupText.escape;
+
 /** Generates OCF metadata XML for services, which have no parameters. */
 final class ServiceMetadata {
 
@@ -27,11 +29,7 @@ final class ServiceMetadata {
           </actions>
         </resource-agent>
         """
-                .replace("@NAME@", escaped(name))
+                .replace("@NAME@", escape(name))
                 .replace("@KIND@", kind);
-    }
-
-    private static String escaped(String text) {
-        return text.replace("&", "&amp;").replace("<", "&lt;").replace("\"", "&quot;");
     }
 }

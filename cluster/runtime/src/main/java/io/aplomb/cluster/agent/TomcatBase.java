@@ -1,5 +1,7 @@
 package io.aplomb.cluster.agent;
 
+import static io.aplomb.base.MarkupText.escape;
+
 import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.file.NamedFiles;
@@ -96,9 +98,5 @@ record TomcatBase(TomcatParameters wanted, SystemAccount account) {
                             Path _ = Files.createDirectories(directory);
                             AtomicFile.write(file, content, mode);
                         });
-    }
-
-    private static String escape(String text) {
-        return text.replace("&", "&amp;").replace("<", "&lt;").replace("\"", "&quot;");
     }
 }

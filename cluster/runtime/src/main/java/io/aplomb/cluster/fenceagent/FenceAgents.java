@@ -4,6 +4,7 @@ import io.aplomb.cluster.fence.FenceAgentResult;
 import io.aplomb.cluster.secret.SecretExpansion;
 import io.aplomb.cluster.secret.SecretSource;
 import io.aplomb.host.process.ProcessRunner;
+import io.aplomb.host.process.SystemPrograms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ public final class FenceAgents {
      */
     private static final Map<String, String> ENVIRONMENT =
             Map.of(
-                    "PATH", "/usr/sbin:/usr/bin:/sbin:/bin",
+                    "PATH", SystemPrograms.PACKAGE_PATH,
                     "LC_ALL", "C",
                     "PCMK_service", "pacemaker-fenced");
 

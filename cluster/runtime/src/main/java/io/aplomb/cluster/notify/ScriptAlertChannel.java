@@ -5,6 +5,7 @@ import io.aplomb.cluster.alert.Recipient;
 import io.aplomb.cluster.alert.ScriptEnvironment;
 import io.aplomb.host.notify.UndeliveredException;
 import io.aplomb.host.process.ProcessRunner;
+import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.linux.Processes;
 import io.aplomb.linux.UserDatabase;
 import java.io.IOException;
@@ -28,8 +29,6 @@ final class ScriptAlertChannel {
     /** The Pacemaker version reported to scripts, which check that it is at least 1.1.15. */
     private static final String VERSION = "2.1.5";
 
-    private static final String PATH =
-            "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
     private static final int OUTPUT_BYTES = 2048;
     private static final long OUTPUT_WAIT_MS = 200;
 
@@ -68,7 +67,7 @@ final class ScriptAlertChannel {
         List<String> arguments = new ArrayList<>(switchUserCommand);
         arguments.add(recipient.path());
         Map<String, String> environment = new HashMap<>();
-        environment.put("PATH", PATH);
+        environment.put("PATH", SystemPrograms.SEARCH_PATH);
         environment.put("APLOMB_alert_cluster", sender.cluster());
         environment.putAll(
                 ScriptEnvironment.of(

@@ -1,6 +1,7 @@
 package io.aplomb.cluster.watchdog;
 
 import io.aplomb.cluster.watchdog.LeaseWatchdogSettings.SelfFence;
+import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.linux.Processes;
 import io.aplomb.linux.SystemCallException;
 import java.io.IOException;
@@ -17,7 +18,7 @@ final class MachineActions {
 
     /** Environment of the watchdog and of the self-fencing programs that it runs. */
     static final Map<String, String> ENVIRONMENT =
-            Map.of("PATH", "/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL", "C.UTF-8");
+            Map.of("PATH", SystemPrograms.PACKAGE_PATH, "LC_ALL", "C.UTF-8");
 
     private static final int SIGKILL = 9;
     private static final Path KERNEL_LOG = Path.of("/dev/kmsg");

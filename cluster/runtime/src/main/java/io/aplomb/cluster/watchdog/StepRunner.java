@@ -1,5 +1,6 @@
 package io.aplomb.cluster.watchdog;
 
+import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.linux.Descriptors;
 import io.aplomb.linux.ProcessDescriptor;
 import io.aplomb.linux.ProcessStatus;
@@ -30,7 +31,6 @@ final class StepRunner implements Closeable {
     private static final int SIGKILL = 9;
     private static final int SIGTERM = 15;
     private static final int SIGCONT = 18;
-    private static final String DEFAULT_PATH = "/usr/sbin:/usr/bin:/sbin:/bin";
     private static final int FAILED = 1;
 
     private final int nullFd;
@@ -114,7 +114,7 @@ final class StepRunner implements Closeable {
         if (program.indexOf('/') >= 0) {
             return toByteString(program);
         }
-        String path = command.environment().getOrDefault("PATH", DEFAULT_PATH);
+        String path = command.environment().getOrDefault("PATH", SystemPrograms.PACKAGE_PATH);
         for (String directory : path.split(":")) {
             if (Files.isExecutable(Path.of(directory, program))) {
                 return toByteString(directory + '/' + program);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** Tests that an interruption cannot leave a part of a new resource in the configuration. */
 class ResourceSetupTest {
     /** A configuration that keeps every commit, and refuses the first as outdated. */
-    private static final class Commits implements ClusterAccess {
+    static final class Commits implements ClusterAccess {
         final List<Element> stored = new ArrayList<>();
         private boolean outdated = true;
 

@@ -3,6 +3,7 @@ package io.aplomb.databases.server;
 import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.file.NamedFiles;
 import io.aplomb.host.process.ProcessRunner;
+import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.linux.ProcessTable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +15,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 public record Account(String name, SystemAccount system) {
     private static final int MAX_OUTPUT_BYTES = 1 << 20;
-    private static final int ERROR_LINES = 3;
+
     private static final Duration SHORT_LIMIT = Duration.ofMinutes(1);
 
     /**
@@ -119,25 +119,13 @@ public record Account(String name, SystemAccount system) {
     public String run(
             List<String> program, Map<String, String> environment, String input, Duration limit)
             throws IOException, InterruptedException {
-        ProcessRunner.Result result =
-                new ProcessRunner(command(program))
-                        .environment(ServerProcesses.BASE_ENVIRONMENT)
+        ProcessRunner runner =
+                SystemPrograms.runner(command(program))
                         .addEnvironment(environment)
-                        .directory("/")
                         .input(input)
-                        .capture(MAX_OUTPUT_BYTES)
-                        .run(limit.toMillis(), TimeUnit.MILLISECONDS);
-        if (result.status() != 0) {
-            List<String> lines = result.errors().strip().lines().toList();
-            List<String> last =
-                    lines.subList(Math.max(0, lines.size() - ERROR_LINES), lines.size());
-            throw new IOException(
-                    "%s failed: %s"
-                            .formatted(
-                                    Path.of(program.getFirst()).getFileName(),
-                                    result.timedOut() ? "timed out" : String.join(" ", last)));
-        }
-        return result.output();
+                        .capture(MAX_OUTPUT_BYTES);
+        return SystemPrograms.output(
+                String.valueOf(Path.of(program.getFirst()).getFileName()), runner, limit);
     }
 
     /** Runs a short program with no input. See {@link #run(List, Map, String, Duration)}. */

@@ -5,6 +5,7 @@ import io.aplomb.cluster.agent.ProcessMark;
 import io.aplomb.cluster.watchdog.StopStep;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.process.ProcessKiller;
+import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.host.time.Poll;
 import io.aplomb.linux.ChildProcess;
 import io.aplomb.linux.ChildProcess.Command;
@@ -37,11 +38,6 @@ import org.slf4j.LoggerFactory;
  * node loses its lease. Thread-safe.
  */
 public final class ServerProcesses {
-    /** The environment of all programs. Their messages are parsed, so they must be in English. */
-    static final Map<String, String> BASE_ENVIRONMENT =
-            Map.of(
-                    "PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
-                    "LC_ALL", "C.UTF-8");
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerProcesses.class);
     private static final String SET_VARIABLE = "APLOMB_DATABASE";
@@ -100,7 +96,7 @@ public final class ServerProcesses {
             Path older = log().resolveSibling(name + ".log.1");
             Path _ = Files.move(log(), older, StandardCopyOption.REPLACE_EXISTING);
         }
-        Map<String, String> environment = new HashMap<>(BASE_ENVIRONMENT);
+        Map<String, String> environment = new HashMap<>(SystemPrograms.ENVIRONMENT);
         environment.put(SET_VARIABLE, name);
         environment.put(MARK_VARIABLE, mark());
         List<String> arguments = new ArrayList<>(List.of("env"));

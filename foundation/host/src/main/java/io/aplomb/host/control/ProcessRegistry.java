@@ -1,20 +1,21 @@
 package io.aplomb.host.control;
 
+import io.aplomb.host.file.AtomicFile;
 import io.aplomb.linux.ProcessStatus;
 import io.aplomb.linux.ProcessTable;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -96,10 +97,11 @@ public final class ProcessRegistry {
     }
 
     private static void write(Path directory, Entry entry) throws IOException {
-        Path draft = Files.createTempFile(directory, entry.component() + "-", "");
-        Files.writeString(draft, PlatformJson.write(entry));
-        Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-r--r--"));
-        Files.move(draft, Path.of(draft + SUFFIX), StandardCopyOption.ATOMIC_MOVE);
+        AtomicFile.write(
+                directory.resolve(entry.component() + "-" + UUID.randomUUID() + SUFFIX),
+                PlatformJson.write(entry).getBytes(StandardCharsets.UTF_8),
+                AtomicFile.Mode.READABLE,
+                AtomicFile.Option.NO_SYNC);
     }
 
     private static void removeEnded(Path directory) throws IOException {

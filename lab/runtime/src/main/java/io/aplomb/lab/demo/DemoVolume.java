@@ -1,6 +1,7 @@
 package io.aplomb.lab.demo;
 
 import io.aplomb.host.process.ProcessRunner;
+import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.lab.cli.DemoFiles;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.linux.IdMap;
@@ -18,9 +19,6 @@ final class DemoVolume {
     static final String SECTION =
             "files: {on: [tomcat1, tomcat2], disk: /bricks, mount: /srv/documents}";
 
-    private static final String PROGRAMS =
-            "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
-
     /** The application reads every document before it responds. */
     private static final Duration AUDIT_LIMIT = Duration.ofMinutes(1);
 
@@ -31,7 +29,10 @@ final class DemoVolume {
         return lacking(
                 Processes.getuid() == 0 && !IdMap.users().hasOnlyRoot(),
                 Stream.of("glusterd", "glusterfs")
-                        .allMatch(name -> ProcessRunner.find(name, PROGRAMS).isPresent()),
+                        .allMatch(
+                                name ->
+                                        ProcessRunner.find(name, SystemPrograms.SEARCH_PATH)
+                                                .isPresent()),
                 Files.isWritable(Path.of("/dev/fuse")));
     }
 

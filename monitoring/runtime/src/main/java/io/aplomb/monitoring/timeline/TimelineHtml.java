@@ -1,5 +1,7 @@
 package io.aplomb.monitoring.timeline;
 
+import static io.aplomb.base.MarkupText.escape;
+
 import io.aplomb.monitoring.incident.Timeline;
 import io.aplomb.monitoring.incident.Timeline.Entry;
 import io.aplomb.monitoring.incident.Timeline.Step;
@@ -112,9 +114,5 @@ final class TimelineHtml {
                         + " style=\"margin-left:%.1f%%;width:%.1f%%\"></span></td>",
                 100 * (step.atNs() - step.costNs()) / total,
                 100 * step.costNs() / total);
-    }
-
-    private static String escape(String text) {
-        return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
     }
 }

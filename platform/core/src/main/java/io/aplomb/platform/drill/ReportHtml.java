@@ -1,5 +1,7 @@
 package io.aplomb.platform.drill;
 
+import static io.aplomb.base.MarkupText.escape;
+
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -120,9 +122,5 @@ public final class ReportHtml {
             table.append("</tr>\n");
         }
         return table.append("</tbody>\n</table>\n").toString();
-    }
-
-    private static String escape(String text) {
-        return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
     }
 }

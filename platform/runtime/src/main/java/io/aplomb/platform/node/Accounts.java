@@ -2,6 +2,7 @@ package io.aplomb.platform.node;
 
 import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.process.ProcessRunner;
+import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.linux.UserDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -74,7 +75,7 @@ final class Accounts {
     private static void run(String... command) throws IOException, InterruptedException {
         ProcessRunner.Result result =
                 new ProcessRunner(List.of(command))
-                        .environment(Map.of("PATH", LocalSystem.PATH))
+                        .environment(Map.of("PATH", SystemPrograms.SEARCH_PATH))
                         .captureMerged(MESSAGE_BYTES)
                         .run(LIMIT_S, TimeUnit.SECONDS);
         if (result.status() != 0) {

@@ -4,6 +4,7 @@ import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.probe.Endpoint;
 import io.aplomb.host.probe.HttpProbe;
 import io.aplomb.host.process.ProcessRunner;
+import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.linux.UserDatabase;
 import io.aplomb.platform.compile.Requirement;
 import java.io.IOException;
@@ -23,8 +24,6 @@ import java.util.regex.Pattern;
 
 /** The questions and small changes of the platform commands that concern this machine. */
 final class LocalSystem {
-    /** The search path of resource agents. */
-    static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
     private static final int CHECK_TIMEOUT_MS = 2_000;
     private static final int BAD_REQUEST = 400;
@@ -50,7 +49,7 @@ final class LocalSystem {
                     : Accounts.exists(account[0], Integer.parseInt(account[1]));
         }
         if (!sign.startsWith("/")) {
-            return ProcessRunner.find(sign, PATH).isPresent();
+            return ProcessRunner.find(sign, SystemPrograms.SEARCH_PATH).isPresent();
         }
         Matcher glob = Pattern.compile("(.*)/([^/]*\\*[^/]*)/(.*)").matcher(sign);
         return glob.matches()

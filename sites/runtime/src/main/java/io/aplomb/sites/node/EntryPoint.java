@@ -2,6 +2,7 @@ package io.aplomb.sites.node;
 
 import io.aplomb.cluster.node.SecretStore;
 import io.aplomb.host.process.ProcessRunner;
+import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.sites.model.Configuration;
 import io.aplomb.sites.model.Pairing;
 import io.aplomb.sites.model.SiteOption;
@@ -21,8 +22,6 @@ public record EntryPoint(Pairing site, SecretStore secrets) {
 
     private static final long TIMEOUT_S = 30;
     private static final int MESSAGE_BYTES = 1000;
-    private static final String SEARCH_PATH =
-            "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
     /** Returns why the options of a site do not fit together, or empty if they do. */
     public static Optional<String> problem(Configuration options) {
@@ -40,7 +39,7 @@ public record EntryPoint(Pairing site, SecretStore secrets) {
     public void move() throws IOException, InterruptedException {
         if (!option(SiteOption.DNS_NAME).isEmpty()) {
             Path program =
-                    ProcessRunner.find("nsupdate", SEARCH_PATH)
+                    ProcessRunner.find("nsupdate", SystemPrograms.SEARCH_PATH)
                             .orElseThrow(
                                     () ->
                                             new IOException(

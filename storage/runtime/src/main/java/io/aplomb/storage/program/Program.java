@@ -1,6 +1,7 @@
 package io.aplomb.storage.program;
 
 import io.aplomb.host.process.ProcessRunner;
+import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.linux.ProcessTable;
 import io.aplomb.linux.Processes;
 import io.aplomb.linux.RunningProcess;
@@ -10,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -31,13 +31,6 @@ public enum Program {
     UMOUNT("umount", "mount"),
     SYSTEMCTL("systemctl", "systemd");
 
-    private static final String SEARCH_PATH =
-            "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
-
-    /** The complete environment of the programs. */
-    public static final Map<String, String> ENVIRONMENT =
-            Map.of("PATH", SEARCH_PATH, "LC_ALL", "C.UTF-8");
-
     /** A list of 100,000 pending heals has about 12 MB. */
     private static final int MAX_OUTPUT_BYTES = 16 << 20;
 
@@ -54,16 +47,14 @@ public enum Program {
 
     /** Returns the message for a program that is not installed, or nothing if it is. */
     public Optional<String> absence() {
-        return path().isPresent() ? Optional.empty() : Optional.of(notInstalled());
+        return path().isPresent()
+                ? Optional.empty()
+                : Optional.of(SystemPrograms.notInstalled(file, debianPackage));
     }
 
     /** Returns the program's file, if it is installed. */
     public Optional<Path> path() {
-        return ProcessRunner.find(file, SEARCH_PATH);
-    }
-
-    private String notInstalled() {
-        return "%s is not installed; install the package %s".formatted(file, debianPackage);
+        return ProcessRunner.find(file, SystemPrograms.SEARCH_PATH);
     }
 
     /**
@@ -78,13 +69,11 @@ public enum Program {
 
     private ProcessRunner.Result attempt(List<String> arguments, long timeoutS)
             throws IOException, InterruptedException {
-        Path path = path().orElseThrow(() -> new IOException(notInstalled()));
+        Path path = SystemPrograms.find(file, debianPackage);
         ProcessRunner.Result result =
-                new ProcessRunner(
+                SystemPrograms.runner(
                                 Stream.concat(Stream.of(path.toString()), arguments.stream())
                                         .toList())
-                        .environment(ENVIRONMENT)
-                        .directory("/")
                         .capture(MAX_OUTPUT_BYTES)
                         .run(timeoutS, TimeUnit.SECONDS);
         if (result.timedOut()) {
@@ -102,11 +91,9 @@ public enum Program {
     public void run(Duration limit, String... arguments) throws IOException, InterruptedException {
         ProcessRunner.Result result = attempt(List.of(arguments), limit.toSeconds());
         if (result.status() != 0) {
-            String message = (result.errors() + result.output()).strip();
-            throw new IOException(
-                    file
-                            + ": "
-                            + message.lines().findFirst().orElse("exit status " + result.status()));
+            // Some of these programs print their errors on standard output.
+            throw SystemPrograms.failure(
+                    file, result.status(), result.output() + "\n" + result.errors());
         }
     }
 

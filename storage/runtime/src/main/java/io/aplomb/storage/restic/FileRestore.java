@@ -1,5 +1,6 @@
 package io.aplomb.storage.restic;
 
+import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.linux.FileNodes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,7 +71,7 @@ public record FileRestore(Supplement supplement, Path work) {
      */
     public String merge(GuardedDirectory target, Producer producer)
             throws IOException, InterruptedException {
-        String rsync = Programs.find("rsync", "rsync");
+        String rsync = SystemPrograms.find("rsync", "rsync").toString();
         Path copy = Files.createDirectory(work.resolve("data"));
         FileNodes.removeDefaultAcl(RawNames.bytes(copy));
         String result = producer.writeTo(copy);

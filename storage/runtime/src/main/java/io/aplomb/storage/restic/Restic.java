@@ -7,6 +7,7 @@ import com.google.gson.JsonParser;
 import io.aplomb.host.backup.BackupEngine;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.process.ProcessRunner;
+import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.storage.backup.Location;
 import io.aplomb.storage.backup.RepositoryLock;
 import io.aplomb.storage.backup.Snapshot;
@@ -79,7 +80,7 @@ public final class Restic implements AutoCloseable {
     private final String program;
     private final Location location;
     private final ScratchDirectory files;
-    private final Map<String, String> environment = new HashMap<>(Programs.ENVIRONMENT);
+    private final Map<String, String> environment = new HashMap<>(SystemPrograms.ENVIRONMENT);
     private final List<String> options = new ArrayList<>();
 
     /** The beginning of a command line that uses a repository which another account controls. */
@@ -107,7 +108,7 @@ public final class Restic implements AutoCloseable {
      */
     public static Restic open(Repository repository, Path run, Path cache)
             throws IOException, InterruptedException {
-        return open(Programs.find("restic", "restic"), repository, run, cache);
+        return open(SystemPrograms.find("restic", "restic").toString(), repository, run, cache);
     }
 
     static Restic open(String program, Repository repository, Path run, Path cache)
@@ -164,7 +165,7 @@ public final class Restic implements AutoCloseable {
                 yield "s3:" + url;
             }
             case Location.Sftp server -> {
-                String ssh = Programs.find("ssh", "openssh-client");
+                String ssh = SystemPrograms.find("ssh", "openssh-client").toString();
                 options.add(
                         "--option=sftp.command=%s -F %s %s -s sftp"
                                 .formatted(ssh, configureSsh(server, repository), SSH_HOST));
@@ -427,7 +428,7 @@ public final class Restic implements AutoCloseable {
                                 "rename %s %s\n".formatted(root + name, root + aside));
                 String _ =
                         Programs.run(
-                                Programs.find("sftp", "openssh-client"),
+                                SystemPrograms.find("sftp", "openssh-client").toString(),
                                 "-F",
                                 file("ssh_config").toString(),
                                 "-b",
@@ -549,7 +550,7 @@ public final class Restic implements AutoCloseable {
                         .capture(MAX_OUTPUT_BYTES)
                         .run(SHORT_LIMIT.toSeconds(), TimeUnit.SECONDS);
         if (result.status() != 0) {
-            IOException failure = Programs.failure("restic", result.status(), result.errors());
+            IOException failure = failure("restic", result.status(), result.errors());
             throw suggestsDamage(command, result.status(), result.errors())
                     ? new DamageException(String.valueOf(failure.getMessage()))
                     : failure;
@@ -598,9 +599,15 @@ public final class Restic implements AutoCloseable {
                         .capture(TAIL_BYTES)
                         .run(Programs.LONG_LIMIT.toSeconds(), TimeUnit.SECONDS);
         if (result.status() != 0) {
-            throw Programs.failure("restic", result.status(), result.errors());
+            throw failure("restic", result.status(), result.errors());
         }
         return Stream.of(result.output().strip().split(" ")).map(Integer::valueOf).toList();
+    }
+
+    /** Returns an exception with a program's last errors, without the stack traces of Go. */
+    private static IOException failure(String name, int status, String errors) {
+        return SystemPrograms.failure(
+                name, status, errors.replaceAll("(?m)^(\\t.*|[\\w./]+\\.[\\w.()*]+)$", ""));
     }
 
     private void requireSuccess(List<Integer> statuses, List<String> first, List<String> second)
@@ -613,7 +620,7 @@ public final class Restic implements AutoCloseable {
                 boolean isRestic = command.contains(program);
                 String name = isRestic ? "restic" : i == 0 ? "the dump" : "the extraction";
                 String errors = tail("errors." + i);
-                problems.add(Programs.failure(name, statuses.get(i), errors).getMessage());
+                problems.add(failure(name, statuses.get(i), errors).getMessage());
                 damage |= isRestic && suggestsDamage(command, statuses.get(i), errors);
             }
         }

@@ -94,11 +94,6 @@ public record Instance(
                 position);
     }
 
-    /** Returns whether this machine is the address owner, whose priority never changes. */
-    public boolean isAddressOwner() {
-        return priority == 255;
-    }
-
     /** Initial state of an instance. */
     public enum State {
         /** Listens for a master before becoming master. */

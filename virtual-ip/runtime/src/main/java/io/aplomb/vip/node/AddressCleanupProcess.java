@@ -2,6 +2,7 @@ package io.aplomb.vip.node;
 
 import io.aplomb.base.net.HostAddress;
 import io.aplomb.base.net.IpAddress;
+import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.linux.Descriptors;
 import io.aplomb.linux.Processes;
 import io.aplomb.linux.SystemCallException;
@@ -60,7 +61,7 @@ final class AddressCleanupProcess implements Closeable {
             """;
 
     private static final List<String> ENVIRONMENT =
-            List.of("PATH=/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL=C");
+            List.of("PATH=" + SystemPrograms.PACKAGE_PATH, "LC_ALL=C");
 
     private final int pid;
     private final int pipeFd;

@@ -1,5 +1,6 @@
 package io.aplomb.vip.node;
 
+import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.linux.IdMap;
 import io.aplomb.linux.Processes;
 import io.aplomb.linux.UserDatabase;
@@ -26,8 +27,6 @@ import org.jspecify.annotations.Nullable;
  * @param security {@code enable_script_security}
  */
 record ScriptPolicy(@Nullable ScriptUser defaultUser, boolean security) {
-
-    static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
     private static final String DEFAULT_USER = "keepalived_script";
     private static final int ROOT = 0;
@@ -103,7 +102,8 @@ record ScriptPolicy(@Nullable ScriptUser defaultUser, boolean security) {
         Stream<Path> candidates =
                 name.contains("/")
                         ? Stream.of(Path.of(name))
-                        : Stream.of(PATH.split(":")).map(directory -> Path.of(directory, name));
+                        : Stream.of(SystemPrograms.SEARCH_PATH.split(":"))
+                                .map(directory -> Path.of(directory, name));
         return candidates.filter(Files::isRegularFile).findFirst();
     }
 

@@ -1,6 +1,7 @@
 package io.aplomb.vip.node;
 
 import io.aplomb.host.process.ProcessRunner;
+import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.vip.model.Script;
 import io.aplomb.vip.model.ScriptUser;
 import java.io.IOException;
@@ -108,7 +109,7 @@ public final class ScriptRunner {
         try {
             ProcessRunner.Result result =
                     options.apply(new ProcessRunner(commandLine(script, moreArguments)))
-                            .addEnvironment(Map.of("PATH", ScriptPolicy.PATH))
+                            .addEnvironment(Map.of("PATH", SystemPrograms.SEARCH_PATH))
                             .run(limitNs, TimeUnit.NANOSECONDS);
             return result.timedOut()
                     ? new Outcome.TimedOut(limitNs)

@@ -47,8 +47,4 @@ final class LogDraft {
         copy.tag = tag;
         return copy;
     }
-
-    boolean hasTargets() {
-        return useGlobal || !targets.isEmpty();
-    }
 }

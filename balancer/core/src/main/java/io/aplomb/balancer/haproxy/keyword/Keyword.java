@@ -1,6 +1,7 @@
 package io.aplomb.balancer.haproxy.keyword;
 
 import io.aplomb.balancer.haproxy.syntax.SectionKind;
+import io.aplomb.base.KeywordRows;
 import io.aplomb.base.config.Status;
 import java.util.Set;
 
@@ -23,7 +24,8 @@ public record Keyword(
         String version,
         Status status,
         int arguments,
-        String note) {
+        String note)
+        implements KeywordRows.Row<Scope> {
 
     /** The keyword takes the rest of its line. */
     public static final int REST = -1;

@@ -2,17 +2,11 @@ package io.aplomb.balancer.haproxy.keyword;
 
 import io.aplomb.balancer.haproxy.syntax.SectionKind;
 import io.aplomb.base.Check;
+import io.aplomb.base.KeywordRows;
 import io.aplomb.base.Suggestions;
 import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.config.Status;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.EnumSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +19,6 @@ import java.util.stream.Collectors;
  */
 public final class KeywordTable {
 
-    private static final String RESOURCE = "keywords.tsv";
     private static final int COLUMNS = 7;
     private static final int MAX_KEYWORD_TOKENS = 3;
 
@@ -35,23 +28,14 @@ public final class KeywordTable {
      */
     private static final Pattern TRACKING = Pattern.compile("track-sc[0-9]+");
 
-    private final Map<Scope, Map<String, Keyword>> byScope;
+    private final KeywordRows<Scope, Keyword> rows;
 
-    private KeywordTable(Map<Scope, Map<String, Keyword>> byScope) {
-        this.byScope = byScope;
+    private KeywordTable(KeywordRows<Scope, Keyword> rows) {
+        this.rows = rows;
     }
 
     private static final class Standard {
-        private static final KeywordTable TABLE = parse(read());
-
-        private static String read() {
-            try (InputStream in = KeywordTable.class.getResourceAsStream(RESOURCE)) {
-                return new String(
-                        Check.present(in, RESOURCE).readAllBytes(), StandardCharsets.UTF_8);
-            } catch (IOException broken) {
-                throw new UncheckedIOException(broken);
-            }
-        }
+        private static final KeywordTable TABLE = parse(KeywordRows.resource(KeywordTable.class));
     }
 
     /** Returns the built-in table. */
@@ -65,31 +49,10 @@ public final class KeywordTable {
      * @throws IllegalArgumentException for an invalid row, with its line number
      */
     static KeywordTable parse(String text) {
-        Map<Scope, Map<String, Keyword>> rows = new EnumMap<>(Scope.class);
-        List<String> lines = List.of(text.split("\n"));
-        for (int i = 0; i < lines.size(); i++) {
-            if (lines.get(i).startsWith("#")) {
-                continue;
-            }
-            try {
-                Keyword keyword = row(lines.get(i));
-                Keyword duplicate =
-                        rows.computeIfAbsent(keyword.scope(), scope -> new LinkedHashMap<>())
-                                .put(keyword.name(), keyword);
-                if (duplicate != null) {
-                    throw new IllegalArgumentException(keyword.key() + " twice");
-                }
-            } catch (IllegalArgumentException bad) {
-                throw new IllegalArgumentException(
-                        "line " + (i + 1) + ": " + bad.getMessage(), bad);
-            }
-        }
-        return new KeywordTable(rows);
+        return new KeywordTable(new KeywordRows<>(text, COLUMNS, KeywordTable::row));
     }
 
-    private static Keyword row(String line) {
-        List<String> cells = List.of(line.split("\t", -1));
-        Check.argument(cells.size() == COLUMNS, COLUMNS + " columns expected");
+    private static Keyword row(List<String> cells) {
         Scope scope =
                 Scope.ofLabel(cells.get(0))
                         .orElseThrow(() -> new IllegalArgumentException("unknown scope"));
@@ -131,7 +94,7 @@ public final class KeywordTable {
      * track-sc0}.
      */
     public Optional<Keyword> find(Scope scope, String name) {
-        Map<String, Keyword> keywords = byScope.getOrDefault(scope, Map.of());
+        Map<String, Keyword> keywords = rows.in(scope);
         Keyword found = keywords.get(name);
         return found == null && TRACKING.matcher(name).matches()
                 ? Optional.ofNullable(keywords.get("track-sc0"))
@@ -183,16 +146,12 @@ public final class KeywordTable {
 
     /** Returns the keywords of a scope, in table order. */
     public List<Keyword> in(Scope scope) {
-        return List.copyOf(byScope.getOrDefault(scope, Map.of()).values());
+        return List.copyOf(rows.in(scope).values());
     }
 
     /** Returns all keywords. */
     public List<Keyword> all() {
-        List<Keyword> all = new ArrayList<>();
-        for (Scope scope : Scope.values()) {
-            all.addAll(in(scope));
-        }
-        return all;
+        return rows.all();
     }
 
     /** Returns the names of a scope's keywords that need a handler in the compiler. */

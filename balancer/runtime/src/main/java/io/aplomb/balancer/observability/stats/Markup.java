@@ -1,5 +1,6 @@
 package io.aplomb.balancer.observability.stats;
 
+import io.aplomb.base.MarkupText;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
@@ -13,19 +14,7 @@ final class Markup {
      * servers.
      */
     static String escape(String text) {
-        StringBuilder out = new StringBuilder(text.length() + 16);
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            switch (c) {
-                case '&' -> out.append("&amp;");
-                case '<' -> out.append("&lt;");
-                case '>' -> out.append("&gt;");
-                case '"' -> out.append("&quot;");
-                case '\'' -> out.append("&#39;");
-                default -> out.append(c);
-            }
-        }
-        return out.toString();
+        return MarkupText.escape(text, "&#39;");
     }
 
     static String inUrl(String text) {

@@ -2,7 +2,6 @@ package io.aplomb.cluster.pcs.rule;
 
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * A node in the syntax tree of a location rule. Immutable.
@@ -47,10 +46,5 @@ public record RuleTerm(
     /** Returns the text used for this term in messages. */
     String label() {
         return isLiteral() ? text : symbol;
-    }
-
-    /** Returns the date fields sorted by name. */
-    Map<String, String> sortedDateParts() {
-        return new TreeMap<>(dateParts);
     }
 }

@@ -1,5 +1,7 @@
 package io.aplomb.cluster.cli.status;
 
+import static io.aplomb.base.MarkupText.escape;
+
 /** Converts crm_mon's text output to an HTML page with headings and lists. */
 final class MonitorHtml {
     private MonitorHtml() {}
@@ -45,12 +47,5 @@ final class MonitorHtml {
             page.append("</ul>\n");
         }
         return to;
-    }
-
-    private static String escape(String text) {
-        return text.replace("&", "&amp;")
-                .replace("<", "&lt;")
-                .replace(">", "&gt;")
-                .replace("\"", "&quot;");
     }
 }

@@ -1,6 +1,7 @@
 package io.aplomb.storage.drbd.host;
 
 import io.aplomb.base.Diagnostics;
+import io.aplomb.host.file.AtomicFile;
 import io.aplomb.storage.drbd.config.ResourceFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -8,9 +9,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -92,7 +91,7 @@ public record DrbdFiles(String name) {
         Path handler = Path.of(ResourceFile.HANDLER);
         String script = DrbdDevice.resource("handler.sh");
         if (!Files.isExecutable(handler) || !read(handler).equals(script)) {
-            replace(handler, script, "rwxr-xr-x");
+            replace(handler, script, AtomicFile.Mode.EXECUTABLE);
         }
     }
 
@@ -101,16 +100,13 @@ public record DrbdFiles(String name) {
         String old = text();
         Path backup = Path.of(ResourceFile.path(name) + ".before-aplomb");
         if (!old.isEmpty() && !old.equals(text) && !Files.exists(backup)) {
-            replace(backup, old, "rw-------");
+            replace(backup, old, AtomicFile.Mode.PRIVATE);
         }
-        replace(Path.of(ResourceFile.path(name)), text, "rw-------");
+        replace(Path.of(ResourceFile.path(name)), text, AtomicFile.Mode.PRIVATE);
     }
 
-    private static void replace(Path file, String text, String permissions) throws IOException {
-        Path draft = Files.createTempFile(Path.of(ResourceFile.DIRECTORY), ".aplomb", ".new");
-        Files.writeString(draft, text, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
-        Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString(permissions));
-        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+    private static void replace(Path file, String text, AtomicFile.Mode mode) throws IOException {
+        AtomicFile.write(file, text.getBytes(StandardCharsets.UTF_8), mode);
     }
 
     /** Deletes the resource's file. */

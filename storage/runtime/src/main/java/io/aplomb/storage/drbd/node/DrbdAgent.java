@@ -11,6 +11,7 @@ import io.aplomb.cluster.agent.InvalidParameterException;
 import io.aplomb.cluster.agent.MonitorResult;
 import io.aplomb.cluster.agent.ResourceAgent;
 import io.aplomb.cluster.watchdog.StopStep;
+import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.host.time.Poll;
 import io.aplomb.storage.drbd.DeviceState;
 import io.aplomb.storage.drbd.DrbdTransitions;
@@ -263,7 +264,7 @@ public final class DrbdAgent implements ResourceAgent {
     public Optional<EmergencyStopPlan> emergencyStopPlan(AgentCall call) {
         StopStep stop =
                 new StopStep.Command(
-                        device(call).stopCommand(), Program.ENVIRONMENT, call.timeoutMs());
+                        device(call).stopCommand(), SystemPrograms.ENVIRONMENT, call.timeoutMs());
         return Optional.of(new EmergencyStopPlan(List.of(), List.of(stop), List.of()));
     }
 }

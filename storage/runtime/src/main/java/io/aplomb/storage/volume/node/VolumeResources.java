@@ -61,15 +61,6 @@ public record VolumeResources(ClusterState state) {
         return primitive(resource, agent).flatMap(each -> value(each, name));
     }
 
-    /** Returns the resources that have a built-in agent. */
-    public List<String> withAgent(String agent) {
-        return section("resources")
-                .filter(each -> each.is("primitive"))
-                .map(Element::id)
-                .filter(id -> has(id, agent))
-                .toList();
-    }
-
     private static Optional<String> value(Element owner, String name) {
         return owner.children("instance_attributes").stream()
                 .flatMap(set -> set.children("nvpair").stream())

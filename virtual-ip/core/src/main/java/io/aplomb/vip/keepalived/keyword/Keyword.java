@@ -1,5 +1,6 @@
 package io.aplomb.vip.keepalived.keyword;
 
+import io.aplomb.base.KeywordRows;
 import io.aplomb.base.config.Status;
 
 /**
@@ -7,4 +8,5 @@ import io.aplomb.base.config.Status;
  *
  * @param note the reason for the status or an alternative to use; may be empty
  */
-public record Keyword(Scope scope, String name, Status status, String note) {}
+public record Keyword(Scope scope, String name, Status status, String note)
+        implements KeywordRows.Row<Scope> {}

@@ -1,10 +1,9 @@
 package io.aplomb.vip.keepalived.syntax;
 
+import io.aplomb.base.ShellPattern;
 import io.aplomb.vip.keepalived.KeepalivedFiles;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
 
 /**
  * Expansion of file name patterns with {@code * ? [...]} and braces, like glob(3) with GLOB_BRACE.
@@ -31,10 +30,6 @@ final class Globs {
             return path;
         }
         return directory.endsWith("/") ? directory + path : directory + "/" + path;
-    }
-
-    static boolean hasWildcards(String pattern) {
-        return pattern.chars().anyMatch(c -> c == '*' || c == '?' || c == '[');
     }
 
     /** Returns the matching paths, sorted within each brace alternative. */
@@ -89,7 +84,7 @@ final class Globs {
         int slash = rest.indexOf('/');
         String name = slash < 0 ? rest : rest.substring(0, slash);
         String further = slash < 0 ? "" : rest.substring(slash + 1);
-        if (!hasWildcards(name)) {
+        if (!ShellPattern.hasWildcards(name)) {
             String path = resolve(directory, name);
             boolean listed =
                     slash >= 0
@@ -100,10 +95,9 @@ final class Globs {
             }
             return;
         }
-        Pattern pattern = pattern(name);
+
         files.list(directory.isEmpty() ? "." : directory).stream()
-                .filter(entry -> !entry.startsWith(".") || name.startsWith("."))
-                .filter(entry -> pattern.matcher(entry).matches())
+                .filter(new ShellPattern(name, true, false, true)::matches)
                 .sorted()
                 .forEach(entry -> next(resolve(directory, entry), slash >= 0, further, found));
     }
@@ -113,33 +107,6 @@ final class Globs {
             descend(path, further, found);
         } else {
             found.add(path);
-        }
-    }
-
-    private static Pattern pattern(String name) {
-        StringBuilder regex = new StringBuilder();
-        int i = 0;
-        while (i < name.length()) {
-            char c = name.charAt(i);
-            int close = c == '[' ? name.indexOf(']', Math.min(i + 2, name.length())) : -1;
-            if (c == '*') {
-                regex.append(".*");
-            } else if (c == '?') {
-                regex.append('.');
-            } else if (close > 0) {
-                String set = name.substring(i + 1, close).replace("\\", "\\\\").replace("[", "\\[");
-                regex.append('[').append(set.startsWith("!") ? "^" + set.substring(1) : set);
-                regex.append(']');
-                i = close;
-            } else {
-                regex.append(Pattern.quote(String.valueOf(c)));
-            }
-            i++;
-        }
-        try {
-            return Pattern.compile(regex.toString(), Pattern.DOTALL);
-        } catch (PatternSyntaxException _) {
-            return Pattern.compile(Pattern.quote(name));
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.aplomb.vip.keepalived.syntax;
 
 import io.aplomb.base.Diagnostics;
+import io.aplomb.base.ShellPattern;
 import io.aplomb.base.config.ConfigToken;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -74,7 +75,7 @@ record IncludeChecks(boolean readable, boolean match, boolean wildcardMatch, boo
 
     /** Reports a missing file even if it is not an error, whereas keepalived skips it silently. */
     void reportMissing(ConfigToken at, String pattern, Diagnostics diagnostics) {
-        boolean wild = Globs.hasWildcards(pattern);
+        boolean wild = ShellPattern.hasWildcards(pattern);
         boolean error = wild ? wildcardMatch : match;
         error |= braceMatch && pattern.contains("{");
         report(at, "no file matches '%s'".formatted(pattern), error, wild, diagnostics);

@@ -1,4 +1,4 @@
-package io.aplomb.cache.vcl;
+package io.aplomb.base;
 
 import java.util.BitSet;
 import java.util.function.IntPredicate;
@@ -11,7 +11,15 @@ import java.util.function.IntPredicate;
  * @param period whether only a literal period matches a leading period
  */
 public record ShellPattern(String pattern, boolean pathname, boolean escapes, boolean period) {
-    /** Runs in time proportional to the product of the two lengths. */
+    /** Returns whether a text has a character that begins a wildcard. */
+    public static boolean hasWildcards(String text) {
+        return text.chars().anyMatch(c -> c == '*' || c == '?' || c == '[');
+    }
+
+    /**
+     * Returns whether the whole subject matches. Runs in time proportional to the product of the
+     * two lengths.
+     */
     public boolean matches(String subject) {
         BitSet reached = new BitSet();
         reached.set(0);
