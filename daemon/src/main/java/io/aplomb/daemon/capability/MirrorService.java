@@ -12,6 +12,7 @@ import io.aplomb.storage.rsync.MirrorClient;
 import io.aplomb.storage.rsync.MirrorStatuses;
 import io.aplomb.storage.rsync.MirrorTool;
 import io.aplomb.storage.rsync.Mirrors;
+import io.aplomb.storage.rsync.RsyncServer;
 import java.util.List;
 import java.util.Map;
 
@@ -29,7 +30,7 @@ record MirrorService(Mirrors mirrors, Sites sites) implements DaemonService {
 
     @Override
     public Map<String, MachineStreams.Service> streams() {
-        return Map.of(Mirrors.RUN.name(), mirrors::serve);
+        return Map.of(RsyncServer.RUN.name(), mirrors::serve);
     }
 
     @Override

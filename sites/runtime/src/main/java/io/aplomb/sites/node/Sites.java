@@ -21,7 +21,7 @@ import io.aplomb.sites.model.Machine;
 import io.aplomb.sites.model.Pairing;
 import io.aplomb.sites.model.Site;
 import io.aplomb.sites.ticket.Requests;
-import io.aplomb.storage.rsync.Mirrors;
+import io.aplomb.storage.rsync.RsyncServer;
 import io.aplomb.storage.rsync.SiteMirror;
 import java.io.IOException;
 import java.net.Socket;
@@ -233,7 +233,7 @@ public final class Sites implements ForeignMachines, AutoCloseable {
     @Override
     public boolean mayOpen(String fingerprint, Call stream) {
         try {
-            return isPeer(fingerprint) && isShared(stream.request(Mirrors.RUN).mirror());
+            return isPeer(fingerprint) && isShared(stream.request(RsyncServer.RUN).mirror());
         } catch (IOException invalid) {
             return false;
         }

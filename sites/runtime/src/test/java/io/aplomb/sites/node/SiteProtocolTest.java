@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.aplomb.host.rpc.Call;
 import io.aplomb.host.rpc.CallFailedException.Code;
 import io.aplomb.host.rpc.Operation;
-import io.aplomb.storage.rsync.Mirrors;
+import io.aplomb.storage.rsync.RsyncServer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.ParameterizedType;
@@ -62,7 +62,7 @@ final class SiteProtocolTest {
                                         Sites.LINK,
                                         Arbitrator.ENROL,
                                         Arbitrator.ARBITRATE,
-                                        Mirrors.RUN),
+                                        RsyncServer.RUN),
                                 OF_THE_PEER.stream())
                         .toList()) {
             describe(each.name() + " request", each.request());
@@ -146,8 +146,9 @@ final class SiteProtocolTest {
                             sites.mayOpen(
                                     "aa",
                                     Call.of(
-                                            Mirrors.RUN,
-                                            new Mirrors.RunRequest("files", 0, Optional.empty()))))
+                                            RsyncServer.RUN,
+                                            new RsyncServer.RunRequest(
+                                                    "files", 0, Optional.empty()))))
                     .isFalse();
         }
     }

@@ -267,7 +267,14 @@ final class Copier {
                         "--backup-dir=" + kept.backupDirectory(run, Instant.now()),
                         "--temp-dir=" + Files.createDirectory(temporary),
                         "--partial-dir=" + Files.createDirectories(partial)));
-        RsyncClient.Result result = copying.pull(view, run, options, directory.path(), since);
+        RsyncClient.Result result =
+                copying.pull(
+                        view.mirror(),
+                        view.sessions().keySet(),
+                        run,
+                        options,
+                        directory.path(),
+                        since);
         FileTrees.delete(partial);
         kept.rotate(Instant.now(), keepDays);
         return result;
@@ -318,7 +325,8 @@ final class Copier {
         }
         if (comparing
                         .pull(
-                                view,
+                                view.mirror(),
+                                view.sessions().keySet(),
                                 run,
                                 List.of("--dry-run", "--checksum"),
                                 directory.path(),

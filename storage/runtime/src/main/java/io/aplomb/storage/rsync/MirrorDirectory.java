@@ -24,7 +24,7 @@ import java.util.Optional;
  */
 record MirrorDirectory(Path path) {
 
-    static final String METADATA = ".aplomb-mirror";
+    static final String METADATA = RsyncClient.METADATA;
 
     private static final String MARK = "mark.json";
 

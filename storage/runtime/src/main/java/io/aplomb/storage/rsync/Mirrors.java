@@ -9,8 +9,6 @@ import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.host.control.MachineStreams;
 import io.aplomb.host.rpc.Call;
 import io.aplomb.host.rpc.CallFailedException;
-import io.aplomb.host.rpc.Operation;
-import io.aplomb.host.rpc.Operation.Empty;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.host.time.Loop;
 import io.aplomb.storage.mirror.Mirror;
@@ -37,10 +35,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class Mirrors implements AutoCloseable {
 
-    /** The request that opens the stream of a run, which {@link #serve} serves. */
-    public static final Operation<RunRequest, Empty> RUN =
-            Operation.of("mirrors.run", RunRequest.class);
-
     private static final Logger LOG = LoggerFactory.getLogger(Mirrors.class);
 
     private static final long IDLE_POLL_MS = 500;
@@ -61,14 +55,6 @@ public final class Mirrors implements AutoCloseable {
             return permissions.apply(name) == WritePermission.GRANTED;
         }
     }
-
-    /**
-     * The request of a target to its source.
-     *
-     * @param attempt that of the switchover for which it is the final run, or 0
-     * @param base if present, only the changes since then are copied
-     */
-    public record RunRequest(String mirror, long attempt, Optional<String> base) {}
 
     /** Creates the object for a state directory, without touching it. */
     public Mirrors(Path state) {
@@ -305,7 +291,7 @@ public final class Mirrors implements AutoCloseable {
 
     /** Serves the stream of a run. */
     public void serve(Call call, Socket socket) throws IOException {
-        RunRequest request = call.request(RUN);
+        RsyncServer.RunRequest request = call.request(RsyncServer.RUN);
         MirrorMember member = members.get(request.mirror());
         try {
             if (member == null) {

@@ -4,6 +4,7 @@ import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.host.control.MachineStreams;
 import io.aplomb.host.process.ProcessRunner;
 import io.aplomb.host.rpc.Call;
+import io.aplomb.storage.mirror.Mirror;
 import io.aplomb.storage.mirror.MirrorOption;
 import io.aplomb.storage.mirror.MirrorSettings;
 import io.aplomb.storage.mirror.Run;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -26,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * daemons. It runs one rsync at a time; {@link #progress} may be called from any thread.
  */
 final class RsyncClient {
+
+    /** The name of the subdirectory of a mirror that is never copied. */
+    static final String METADATA = ".aplomb-mirror";
 
     /** Exit statuses of rsync(1) that do not make a run fail. */
     private static final int FILES_VANISHED = 24;
@@ -65,7 +70,7 @@ final class RsyncClient {
                     "--out-format=%i",
                     "--outbuf=line",
                     "--timeout=" + RsyncServer.TIMEOUT_S,
-                    "--exclude=/" + MirrorDirectory.METADATA,
+                    "--exclude=/" + METADATA,
                     "--exclude=/lost+found");
 
     private final MachineStreams streams;
@@ -103,20 +108,22 @@ final class RsyncClient {
     /**
      * Runs rsync with the first node of the source that serves the run's epoch.
      *
+     * @param online the nodes that can be asked
      * @throws IOException if none does, or rsync fails
      */
     Result pull(
-            MirrorStore.View view,
+            Mirror mirror,
+            Set<String> online,
             Run run,
             List<String> options,
             Path destination,
             Optional<Since> since)
             throws IOException, InterruptedException {
         List<String> problems = new ArrayList<>();
-        for (String node : view.mirror().source().nodes()) {
+        for (String node : mirror.source().nodes()) {
             Connection connection;
             try {
-                connection = connectInterruptibly(view, node, run, since);
+                connection = connectInterruptibly(mirror, online, node, run, since);
             } catch (IOException refused) {
                 problems.add(node + ": " + refused.getMessage());
                 continue;
@@ -125,10 +132,7 @@ final class RsyncClient {
                 List<String> all = new ArrayList<>(options);
                 all.addAll(selection(connection.changes().flatMap(Changes::paths), since));
                 try (Tunnel tunnel =
-                        new Tunnel(
-                                socket,
-                                command(view.mirror().settings(), all, destination),
-                                paths)) {
+                        new Tunnel(socket, command(mirror.settings(), all, destination), paths)) {
                     return new Result(
                             await(new Transfer(node, tunnel, new RsyncReport(), System.nanoTime())),
                             connection.changes());
@@ -163,7 +167,7 @@ final class RsyncClient {
 
     /** Only on a virtual thread does an interrupt end the wait for a dead node. */
     private Connection connectInterruptibly(
-            MirrorStore.View view, String node, Run run, Optional<Since> since)
+            Mirror mirror, Set<String> online, String node, Run run, Optional<Since> since)
             throws IOException, InterruptedException {
         CompletableFuture<Connection> opened = new CompletableFuture<>();
         Thread connecting =
@@ -171,7 +175,8 @@ final class RsyncClient {
                         .start(
                                 () -> {
                                     try {
-                                        Connection connection = connect(view, node, run, since);
+                                        Connection connection =
+                                                connect(mirror, online, node, run, since);
                                         if (!opened.complete(connection)) {
                                             connection.socket().close();
                                         }
@@ -192,15 +197,16 @@ final class RsyncClient {
         }
     }
 
-    private Connection connect(MirrorStore.View view, String node, Run run, Optional<Since> since)
+    private Connection connect(
+            Mirror mirror, Set<String> online, String node, Run run, Optional<Since> since)
             throws IOException {
-        if (!view.sessions().containsKey(node)) {
+        if (!online.contains(node)) {
             throw new IOException("the node is offline");
         }
         var request =
-                new Mirrors.RunRequest(
-                        view.mirror().name(), run.attempt(), since.map(each -> each.base()));
-        Socket socket = streams.open(node, Call.of(Mirrors.RUN, request));
+                new RsyncServer.RunRequest(
+                        mirror.name(), run.attempt(), since.map(each -> each.base()));
+        Socket socket = streams.open(node, Call.of(RsyncServer.RUN, request));
         try {
             socket.setSoTimeout(GREETING_TIMEOUT_MS);
             RsyncServer.Greeting greeting = RsyncServer.Greeting.receive(socket);

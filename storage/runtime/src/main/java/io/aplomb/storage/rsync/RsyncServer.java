@@ -2,6 +2,8 @@ package io.aplomb.storage.rsync;
 
 import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.rpc.Operation;
+import io.aplomb.host.rpc.Operation.Empty;
 import io.aplomb.linux.ProcessTable;
 import io.aplomb.storage.program.Program;
 import java.io.DataInputStream;
@@ -11,6 +13,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,7 +21,11 @@ import org.slf4j.LoggerFactory;
  * The source's side of a run: a read-only rsync daemon for one connection, confined to the
  * directory by chroot (rsyncd.conf(5)). The peer cannot choose its command line.
  */
-final class RsyncServer {
+public final class RsyncServer {
+
+    /** The request that opens the stream of a run. */
+    public static final Operation<RunRequest, Empty> RUN =
+            Operation.of("mirrors.run", RunRequest.class);
 
     static final String MODULE = "files";
 
@@ -29,6 +36,14 @@ final class RsyncServer {
     private static final String CONFIGURATION = "-aplomb-mirror.conf";
 
     private RsyncServer() {}
+
+    /**
+     * The request of a target to its source.
+     *
+     * @param attempt that of the switchover for which it is the final run, or 0
+     * @param base if present, only the changes since then are copied
+     */
+    public record RunRequest(String mirror, long attempt, Optional<String> base) {}
 
     /**
      * The first message of a stream, from the source.

@@ -163,7 +163,7 @@ final class TreeListing {
             try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
                 for (Path each : entries) {
                     if (!directory.equals(root)
-                            || !(each.endsWith(MirrorDirectory.METADATA)
+                            || !(each.endsWith(RsyncClient.METADATA)
                                     || each.endsWith("lost+found"))) {
                         add(each);
                     }

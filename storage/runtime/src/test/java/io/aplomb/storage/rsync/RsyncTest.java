@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -83,7 +84,8 @@ class RsyncTest {
                                                 listener.getInetAddress(), listener.getLocalPort()),
                                 paths)
                         .pull(
-                                new MirrorStore.View(MIRROR, Map.of("a", 1L)),
+                                MIRROR,
+                                Set.of("a"),
                                 new Run(new Mirror.Receiver("b", 1), 1, 0, false),
                                 List.of(options),
                                 destination.path(),
