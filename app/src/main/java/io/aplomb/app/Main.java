@@ -20,7 +20,7 @@ import io.aplomb.monitoring.cli.MonRun;
 import io.aplomb.monitoring.cli.MoncmdRun;
 import io.aplomb.sites.cli.SiteTool;
 import io.aplomb.storage.backup.cli.BackupTool;
-import io.aplomb.storage.rsync.MirrorTool;
+import io.aplomb.storage.mirror.cli.MirrorTool;
 import io.aplomb.storage.volume.cli.VolumeTool;
 import io.aplomb.vip.cli.VrrpRun;
 import java.io.PrintStream;

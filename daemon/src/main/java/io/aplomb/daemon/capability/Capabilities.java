@@ -5,7 +5,7 @@ import io.aplomb.doctor.facts.FileCheck;
 import io.aplomb.sites.node.Sites;
 import io.aplomb.storage.backup.node.Backups;
 import io.aplomb.storage.drbd.node.DrbdVolumes;
-import io.aplomb.storage.rsync.Mirrors;
+import io.aplomb.storage.mirror.node.Mirrors;
 import io.aplomb.storage.volume.node.Volumes;
 import java.io.IOException;
 import java.nio.file.Path;

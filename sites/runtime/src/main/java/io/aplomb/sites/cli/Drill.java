@@ -13,7 +13,7 @@ import io.aplomb.sites.node.Application;
 import io.aplomb.sites.node.LocalItems;
 import io.aplomb.sites.node.SiteDatabase;
 import io.aplomb.sites.node.SiteStatuses;
-import io.aplomb.storage.rsync.SiteMirror;
+import io.aplomb.storage.mirror.node.SiteMirror;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -12,7 +12,7 @@ import io.aplomb.databases.node.SetStore;
 import io.aplomb.sites.model.Configuration;
 import io.aplomb.sites.model.Item;
 import io.aplomb.storage.mirror.MirrorSummary;
-import io.aplomb.storage.rsync.SiteMirror;
+import io.aplomb.storage.mirror.node.SiteMirror;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

@@ -11,7 +11,7 @@ import io.aplomb.sites.model.Step;
 import io.aplomb.sites.ticket.Situation;
 import io.aplomb.storage.mirror.Direction;
 import io.aplomb.storage.mirror.MirrorSummary;
-import io.aplomb.storage.rsync.SiteMirror;
+import io.aplomb.storage.mirror.node.SiteMirror;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

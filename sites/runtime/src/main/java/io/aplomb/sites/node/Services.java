@@ -3,8 +3,8 @@ package io.aplomb.sites.node;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.databases.node.MemberClient;
 import io.aplomb.host.rpc.Transport;
-import io.aplomb.storage.rsync.MirrorClient;
-import io.aplomb.storage.rsync.SiteMirror;
+import io.aplomb.storage.mirror.node.MirrorClient;
+import io.aplomb.storage.mirror.node.SiteMirror;
 import java.io.IOException;
 import java.nio.file.Path;
 

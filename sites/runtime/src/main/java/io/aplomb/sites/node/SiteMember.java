@@ -23,7 +23,7 @@ import io.aplomb.sites.ticket.LeaseClock;
 import io.aplomb.sites.ticket.LeaseState;
 import io.aplomb.sites.ticket.Requests;
 import io.aplomb.sites.ticket.Situation;
-import io.aplomb.storage.rsync.SiteMirror;
+import io.aplomb.storage.mirror.node.SiteMirror;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -17,10 +17,10 @@ import java.util.Optional;
  * @param digest see {@link TreeListing#digest}
  * @param paths see {@link TreeListing#changes}; if it is empty, the run must copy the whole tree
  */
-record Changes(String id, long digest, Optional<List<String>> paths) {
+public record Changes(String id, long digest, Optional<List<String>> paths) {
     private static final int MAX_BYTES = 1 << 27;
 
-    void send(Socket socket) throws IOException {
+    public void send(Socket socket) throws IOException {
         byte[] bytes = PlatformJson.write(this).getBytes(StandardCharsets.UTF_8);
         socket.getOutputStream()
                 .write(

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Operations on directory trees. None of them follows a symbolic link. */
-final class FileTrees {
+public final class FileTrees {
 
     private FileTrees() {}
 
@@ -19,7 +19,7 @@ final class FileTrees {
     }
 
     /** Returns the entries of a directory in order of name; none if it is not a directory. */
-    static List<Path> children(Path directory) throws IOException {
+    public static List<Path> children(Path directory) throws IOException {
         if (!isDirectory(directory)) {
             return List.of();
         }
@@ -29,7 +29,7 @@ final class FileTrees {
     }
 
     /** Passes everything but the directories to a consumer, in order of name. */
-    static void forEachFile(Path directory, Consumer<Path> consumer) throws IOException {
+    public static void forEachFile(Path directory, Consumer<Path> consumer) throws IOException {
         for (Path each : children(directory)) {
             if (isDirectory(each)) {
                 forEachFile(each, consumer);
@@ -39,7 +39,7 @@ final class FileTrees {
         }
     }
 
-    static void delete(Path tree) throws IOException {
+    public static void delete(Path tree) throws IOException {
         for (Path each : children(tree)) {
             delete(each);
         }
@@ -51,7 +51,7 @@ final class FileTrees {
      *
      * @param replace whether a file replaces one of the same name; if not, it stays where it is
      */
-    static void merge(Path from, Path to, boolean replace) throws IOException {
+    public static void merge(Path from, Path to, boolean replace) throws IOException {
         if (isDirectory(from) && isDirectory(to)) {
             for (Path each : children(from)) {
                 merge(each, to.resolve(each.getFileName()), replace);

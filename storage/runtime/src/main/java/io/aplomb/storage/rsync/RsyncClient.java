@@ -27,10 +27,10 @@ import org.jspecify.annotations.Nullable;
  * The target's side of a run: an rsync that pulls from the source through a stream between the
  * daemons. It runs one rsync at a time; {@link #progress} may be called from any thread.
  */
-final class RsyncClient {
+public final class RsyncClient {
 
     /** The name of the subdirectory of a mirror that is never copied. */
-    static final String METADATA = ".aplomb-mirror";
+    public static final String METADATA = ".aplomb-mirror";
 
     /** Exit statuses of rsync(1) that do not make a run fail. */
     private static final int FILES_VANISHED = 24;
@@ -83,22 +83,22 @@ final class RsyncClient {
      * @param base the {@link Changes#id} of that run, or an empty text
      * @param list a private file for the names
      */
-    record Since(String base, Path list) {}
+    public record Since(String base, Path list) {}
 
     /** The outcome of a run, with the source's answer to a {@link Since}. */
-    record Result(RsyncReport report, Optional<Changes> changes) {}
+    public record Result(RsyncReport report, Optional<Changes> changes) {}
 
     private record Connection(Socket socket, Optional<Changes> changes) {}
 
     private record Transfer(String sender, Tunnel tunnel, RsyncReport report, long startNs) {}
 
-    RsyncClient(MachineStreams streams, AgentPaths paths) {
+    public RsyncClient(MachineStreams streams, AgentPaths paths) {
         this.streams = streams;
         this.paths = paths;
     }
 
     /** Returns the path of rsync. */
-    static String program(AgentPaths paths) throws IOException {
+    public static String program(AgentPaths paths) throws IOException {
         return ProcessRunner.find("rsync", paths.searchPath())
                 .map(Path::toString)
                 .orElseThrow(
@@ -111,7 +111,7 @@ final class RsyncClient {
      * @param online the nodes that can be asked
      * @throws IOException if none does, or rsync fails
      */
-    Result pull(
+    public Result pull(
             Mirror mirror,
             Set<String> online,
             Run run,
@@ -249,12 +249,12 @@ final class RsyncClient {
     }
 
     /** Returns the node from which rsync is reading. */
-    Optional<String> sender() {
+    public Optional<String> sender() {
         return Optional.ofNullable(transfer).map(Transfer::sender);
     }
 
     /** Describes the running rsync, or returns empty if there is none or it has just begun. */
-    String progress() {
+    public String progress() {
         Transfer now = transfer;
         long seconds =
                 now == null ? 0 : TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - now.startNs());

@@ -4,7 +4,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** What one rsync has printed, with {@code --out-format=%i} and {@code --stats}. Thread-safe. */
-final class RsyncReport {
+public final class RsyncReport {
 
     private static final Pattern ITEM = Pattern.compile("[<>ch.][fdLDS].{9}|\\*deleting *");
     private static final Pattern FILES = Pattern.compile("Number of files: (\\d+).*");
@@ -35,21 +35,21 @@ final class RsyncReport {
     }
 
     /** Returns the number of files and directories that were created, changed or deleted. */
-    synchronized long changes() {
+    public synchronized long changes() {
         return changes;
     }
 
     /** Returns the number of files that only a comparison of the contents has shown to differ. */
-    synchronized long corrupt() {
+    public synchronized long corrupt() {
         return corrupt;
     }
 
     /** Returns the number of files and directories of the source. */
-    synchronized long files() {
+    public synchronized long files() {
         return files;
     }
 
-    synchronized long skippedDeletions() {
+    public synchronized long skippedDeletions() {
         return skippedDeletions;
     }
 

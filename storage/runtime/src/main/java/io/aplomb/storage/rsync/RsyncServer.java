@@ -51,9 +51,9 @@ public final class RsyncServer {
      * @param epoch the epoch that the source knows
      * @param problem why it does not serve, or empty if rsync's protocol follows
      */
-    record Greeting(long epoch, String problem) {
+    public record Greeting(long epoch, String problem) {
 
-        void send(Socket socket) throws IOException {
+        public void send(Socket socket) throws IOException {
             new DataOutputStream(socket.getOutputStream()).writeUTF(PlatformJson.write(this));
         }
 
@@ -67,7 +67,7 @@ public final class RsyncServer {
      * Serves a directory through a view of it until the peer has finished, with a configuration
      * file in staging.
      */
-    static void serve(Socket socket, Path directory, TreeView view, Path staging)
+    public static void serve(Socket socket, Path directory, TreeView view, Path staging)
             throws IOException, InterruptedException {
         AgentPaths paths = view.paths();
         String text =
@@ -106,7 +106,7 @@ public final class RsyncServer {
         }
     }
 
-    static boolean isServer(int pid) {
+    public static boolean isServer(int pid) {
         return Program.isOwn(pid)
                 && ProcessTable.find(pid).stream()
                         .flatMap(process -> process.commandLine().stream())

@@ -23,7 +23,7 @@ import java.util.stream.LongStream;
  * The state of a directory tree, as far as stat(2) shows it. It takes 8 bytes for each file.
  * Immutable.
  */
-final class TreeListing {
+public final class TreeListing {
     /** With more changes, a full run is about as fast. */
     private static final int MAX_CHANGES = 10_000;
 
@@ -50,7 +50,7 @@ final class TreeListing {
     }
 
     /** Lists a directory of a mirror, without its metadata. */
-    static TreeListing of(Path root, Optional<TreeListing> earlier)
+    public static TreeListing of(Path root, Optional<TreeListing> earlier)
             throws IOException, InterruptedException {
         Scan scan = new Scan(root, earlier);
         scan.add(root);
@@ -61,7 +61,7 @@ final class TreeListing {
      * Returns a hash of all paths, modes and owners, and of the sizes and modification times of all
      * but the directories. A complete copy has the same.
      */
-    long digest() {
+    public long digest() {
         return digest;
     }
 
@@ -69,7 +69,7 @@ final class TreeListing {
      * Returns the relative paths of the files that are new or have changed since the earlier
      * listing, percent-encoded (RFC 3986); empty if there is none, or too much has changed.
      */
-    Optional<List<String>> changes() {
+    public Optional<List<String>> changes() {
         return changes;
     }
 

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  *
  * @param path the mount point, in a private directory
  */
-record TreeView(Path path, AgentPaths paths) implements AutoCloseable {
+public record TreeView(Path path, AgentPaths paths) implements AutoCloseable {
     private static final String PREFIX = "view-";
 
     /** Distinguishes this process's views from those that a daemon has left when it died. */
@@ -33,7 +33,7 @@ record TreeView(Path path, AgentPaths paths) implements AutoCloseable {
     private static final int MESSAGE_BYTES = 1000;
 
     /** The mount is private, or one that later covers the directory would also cover it. */
-    static final String MOUNT = "mount --bind \"$1\" \"$2\" && mount --make-private \"$2\"";
+    public static final String MOUNT = "mount --bind \"$1\" \"$2\" && mount --make-private \"$2\"";
 
     /** Linux before 5.10 ignores the flag. */
     private static final String RESTRICT =
@@ -44,7 +44,7 @@ record TreeView(Path path, AgentPaths paths) implements AutoCloseable {
             """;
 
     /** Mounts a new view of a directory below a private one. */
-    static TreeView open(Path directory, Path staging, AgentPaths paths)
+    public static TreeView open(Path directory, Path staging, AgentPaths paths)
             throws IOException, InterruptedException {
         TreeView view = new TreeView(Files.createTempDirectory(staging, OWN_PREFIX), paths);
         try {
@@ -61,7 +61,7 @@ record TreeView(Path path, AgentPaths paths) implements AutoCloseable {
      * Removes the views that a daemon has left when it died. One that is in use must stay, or its
      * rsync could take the bare mount point for an empty source.
      */
-    static void closeAbandoned(Path staging, AgentPaths paths) throws IOException {
+    public static void closeAbandoned(Path staging, AgentPaths paths) throws IOException {
         for (Path each : FileTrees.children(staging)) {
             String name = String.valueOf(each.getFileName());
             if (name.startsWith(PREFIX) && !name.startsWith(OWN_PREFIX)) {
@@ -71,12 +71,12 @@ record TreeView(Path path, AgentPaths paths) implements AutoCloseable {
     }
 
     /** Makes a view of the bind mount on {@link #path}. */
-    void restrict() throws IOException, InterruptedException {
+    public void restrict() throws IOException, InterruptedException {
         run(paths, RESTRICT, path);
     }
 
     /** Runs a script that changes mounts, with paths as its arguments. */
-    static void run(AgentPaths paths, String script, Path... arguments)
+    public static void run(AgentPaths paths, String script, Path... arguments)
             throws IOException, InterruptedException {
         List<String> command =
                 Stream.concat(

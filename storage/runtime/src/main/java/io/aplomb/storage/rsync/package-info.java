@@ -1,4 +1,4 @@
-/** Mirrors: the resource agent, the runs of rsync, and {@code aplomb mirror}. */
+/** The runs of rsync between two daemons, and the directory trees that they copy. */
 @NullMarked
 package io.aplomb.storage.rsync;
 

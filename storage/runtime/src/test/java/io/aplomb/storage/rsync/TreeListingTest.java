@@ -2,6 +2,7 @@ package io.aplomb.storage.rsync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.storage.mirror.node.MirrorDirectory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,0 +1,112 @@
+package io.aplomb.storage.mirror.cli;
+
+import io.aplomb.api.platform.MirrorStatus;
+import io.aplomb.base.TextTable;
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.host.metrics.PrometheusWriter;
+import io.aplomb.storage.mirror.End;
+import io.aplomb.storage.mirror.MirrorEvent;
+import io.aplomb.storage.mirror.node.KeptFiles;
+import io.aplomb.storage.mirror.node.MirrorStatuses;
+import io.aplomb.storage.mirror.node.MirrorStore;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The subcommands that show a mirror. */
+final class ReportCommands {
+
+    private ReportCommands() {}
+
+    static int status(MirrorCall call) throws CommandFailure, InterruptedException {
+        boolean named = !call.arguments().operands().isEmpty();
+        List<MirrorStatus> all =
+                (named ? List.of(call.store()) : call.stores())
+                        .stream().map(each -> MirrorStatuses.collect(each, call.peers())).toList();
+        if (call.arguments().has("--metrics")) {
+            call.tool().print(metrics(all));
+            return 0;
+        }
+        String text = all.stream().map(MirrorStatuses::text).collect(Collectors.joining("\n"));
+        return call.print(
+                named ? all.getFirst() : all.toArray(MirrorStatus[]::new),
+                all.isEmpty() ? "There is no mirror.\n" : text);
+    }
+
+    private static String metrics(List<MirrorStatus> mirrors) {
+        PrometheusWriter page = new PrometheusWriter();
+        var lag = page.gauge("aplomb_mirror_lag_seconds", "The age of the last complete run.");
+        var epoch =
+                page.gauge(
+                        "aplomb_mirror_epoch",
+                        "The number that rises with each change of direction.");
+        var problems = page.gauge("aplomb_mirror_problems", "The number of problems.");
+        for (MirrorStatus each : mirrors) {
+            List<String> labels = List.of("mirror", each.name());
+            if (each.lagMs() >= 0) {
+                lag.add(each.lagMs() / 1000.0, labels);
+            }
+            epoch.add((double) each.epoch(), labels);
+            problems.add(each.problems().size(), labels);
+        }
+        return page.text();
+    }
+
+    static int history(MirrorCall call) throws CommandFailure, InterruptedException {
+        List<MirrorEvent> history = call.store().mirror().history();
+        List<List<String>> rows =
+                history.stream()
+                        .map(each -> List.of(time(each.timeMs()), each.kind().label(), each.text()))
+                        .toList();
+        return call.print(history.toArray(MirrorEvent[]::new), TextTable.of(rows));
+    }
+
+    /** Both ends may have kept files, because each may have been the target. */
+    static int kept(MirrorCall call) throws CommandFailure, IOException, InterruptedException {
+        MirrorStore.View view = call.store().view();
+        String part = call.arguments().operands().size() > 1 ? call.operand(1) : "";
+        Map<String, KeptFiles.Listing> byNode = new TreeMap<>();
+        List<List<String>> rows = new ArrayList<>(List.of(List.of("MODIFIED", "BYTES", "FILE")));
+        for (End end : view.mirror().localEnds().reversed()) {
+            Optional<String> node =
+                    end.nodes().stream().filter(view.sessions()::containsKey).findFirst();
+            if (node.isEmpty()) {
+                call.progress("Warning: " + end.label() + " is offline");
+                continue;
+            }
+            KeptFiles.Listing listing = call.peers().kept(node.get(), end, part);
+            byNode.put(node.get(), listing);
+            listing.files()
+                    .forEach(
+                            each ->
+                                    rows.add(
+                                            List.of(
+                                                    time(each.modifiedMs()),
+                                                    Long.toString(each.sizeBytes()),
+                                                    node.get()
+                                                            + ":"
+                                                            + each.path()
+                                                                    .replaceAll(
+                                                                            "\\p{Cntrl}", "?"))));
+            if (listing.total() > listing.files().size()) {
+                call.tool()
+                        .warn(
+                                List.of(
+                                        "%s has %d files; only the first are listed"
+                                                .formatted(node.get(), listing.total())));
+            }
+        }
+        return call.print(
+                byNode, rows.size() == 1 ? "No such file is kept.\n" : TextTable.of(rows));
+    }
+
+    static String time(long timeMs) {
+        return Instant.ofEpochMilli(timeMs).truncatedTo(ChronoUnit.SECONDS).toString();
+    }
+}

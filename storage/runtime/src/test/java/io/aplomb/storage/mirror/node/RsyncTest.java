@@ -1,0 +1,251 @@
+package io.aplomb.storage.mirror.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.aplomb.cluster.agent.AgentPaths;
+import io.aplomb.storage.mirror.End;
+import io.aplomb.storage.mirror.Mark;
+import io.aplomb.storage.mirror.Mirror;
+import io.aplomb.storage.mirror.MirrorSettings;
+import io.aplomb.storage.mirror.Run;
+import io.aplomb.storage.rsync.Changes;
+import io.aplomb.storage.rsync.FileTrees;
+import io.aplomb.storage.rsync.RsyncClient;
+import io.aplomb.storage.rsync.RsyncReport;
+import io.aplomb.storage.rsync.RsyncServer;
+import io.aplomb.storage.rsync.TreeListing;
+import io.aplomb.storage.rsync.TreeView;
+import io.aplomb.testkit.RequiredPrivileges;
+import io.aplomb.testkit.RequiredTool;
+import io.aplomb.testkit.SystemTest;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs both sides of a run with the real rsync, over a loopback connection. */
+@SystemTest
+@Timeout(120)
+class RsyncTest {
+    private static final Mirror MIRROR =
+            Mirror.create(
+                    new MirrorSettings("home", "id", Map.of("exclude", "*.tmp")),
+                    End.parse(1, "a:/a").orElseThrow(),
+                    End.parse(2, "b:/b").orElseThrow(),
+                    0);
+
+    @TempDir private Path source;
+    @TempDir private Path target;
+    @TempDir private Path staging;
+    private long sourceEpoch = 1;
+    private Optional<Changes> changes = Optional.empty();
+
+    @BeforeEach
+    void fill() throws IOException {
+        RequiredPrivileges.root();
+        Path _ = RequiredTool.path("rsync");
+        Files.writeString(Files.createDirectory(source.resolve("sub")).resolve("one"), "1");
+    }
+
+    private RsyncReport pull(String... options) throws Exception {
+        AgentPaths paths = AgentPaths.of("a", staging);
+        try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                TreeView destination = TreeView.open(target, staging, paths)) {
+            Thread server =
+                    Thread.ofVirtual()
+                            .start(
+                                    new FutureTask<>(
+                                            () -> {
+                                                try (Socket socket = listener.accept();
+                                                        TreeView view =
+                                                                TreeView.open(
+                                                                        source, staging, paths)) {
+                                                    new RsyncServer.Greeting(sourceEpoch, "")
+                                                            .send(socket);
+                                                    if (changes.isPresent()) {
+                                                        changes.get().send(socket);
+                                                    }
+                                                    RsyncServer.serve(
+                                                            socket, source, view, staging);
+                                                }
+                                                return null;
+                                            }));
+            try {
+                return new RsyncClient(
+                                (_, _) ->
+                                        new Socket(
+                                                listener.getInetAddress(), listener.getLocalPort()),
+                                paths)
+                        .pull(
+                                MIRROR,
+                                Set.of("a"),
+                                new Run(new Mirror.Receiver("b", 1), 1, 0, false),
+                                List.of(options),
+                                destination.path(),
+                                changes.map(
+                                        _ -> new RsyncClient.Since("", staging.resolve("list"))))
+                        .report();
+            } finally {
+                server.join();
+            }
+        }
+    }
+
+    @Test
+    void largeFile_arrives_andExcludedFilesDoNot() throws Exception {
+        byte[] content = new byte[8 << 20];
+        new Random(1).nextBytes(content);
+        Files.write(source.resolve("large"), content);
+        Files.writeString(source.resolve("a.tmp"), "");
+        Files.createDirectory(source.resolve(MirrorDirectory.METADATA));
+
+        assertThat(pull().files()).isEqualTo(3);
+
+        assertThat(Files.mismatch(source.resolve("large"), target.resolve("large"))).isEqualTo(-1);
+        assertThat(FileTrees.children(target)).hasSize(2);
+        assertThat(pull().changes()).isZero();
+    }
+
+    @Test
+    void firstPass_countsDeletions_andMakesNone() throws Exception {
+        pull();
+        Files.writeString(source.resolve("sub/two"), "2");
+        pull();
+        FileTrees.delete(source.resolve("sub"));
+
+        RsyncReport report = pull("--delete", "--max-delete=0");
+
+        assertThat(report.skippedDeletions()).isBetween(2L, 3L);
+        assertThat(report.files()).isZero();
+        assertThat(target.resolve("sub/one")).hasContent("1");
+    }
+
+    @Test
+    void damage_withTheSameSizeAndTime_isFoundByChecksum() throws Exception {
+        pull();
+        Path copy = Files.writeString(target.resolve("sub/one"), "x");
+        Files.setLastModifiedTime(copy, Files.getLastModifiedTime(source.resolve("sub/one")));
+
+        assertThat(pull().corrupt()).isZero();
+        assertThat(pull("--dry-run", "--checksum").corrupt()).isEqualTo(1);
+        assertThat(pull("--checksum").corrupt()).isEqualTo(1);
+        assertThat(copy).hasContent("1");
+    }
+
+    @Test
+    void changes_areCopiedAlone_andMakeTheTreesEqual() throws Exception {
+        TreeListing before = TreeListing.of(source, Optional.empty());
+        pull();
+        Files.writeString(Files.createDirectory(source.resolve("new")).resolve("50% + 1"), "2");
+        Files.setPosixFilePermissions(source, PosixFilePermissions.fromString("rwxr-x--x"));
+        TreeListing after = TreeListing.of(source, Optional.of(before));
+        changes = Optional.of(new Changes("", after.digest(), after.changes()));
+
+        Files.writeString(source.resolve("new/unlisted"), "3");
+
+        pull("--delete", "--max-delete=0");
+
+        assertThat(TreeListing.of(target, Optional.empty()).digest()).isEqualTo(after.digest());
+    }
+
+    @Test
+    void links_arriveAsLinks() throws Exception {
+        Files.createSymbolicLink(source.resolve("out"), Path.of("/etc"));
+        Files.createSymbolicLink(source.resolve("in"), Path.of("sub/one"));
+
+        pull();
+
+        assertThat(Files.readSymbolicLink(target.resolve("out"))).isEqualTo(Path.of("/etc"));
+        assertThat(target.resolve("in")).isSymbolicLink().hasContent("1");
+        assertThat(staging).as("no view remains").isEmptyDirectory();
+    }
+
+    /** With this option, rsync does what it would do if a link appeared in the midst of a run. */
+    @Test
+    void linkInTheTarget_leadsRsyncNowhere() throws Exception {
+        Path other = Files.createDirectory(target.resolve("other"));
+        Files.createSymbolicLink(target.resolve("sub"), Path.of("other"));
+
+        pull("--keep-dirlinks");
+
+        assertThat(other).isEmptyDirectory();
+    }
+
+    @Test
+    void linkInTheSource_leadsRsyncNowhere() throws Exception {
+        Files.createSymbolicLink(source.resolve("stolen"), Path.of("sub/one"));
+
+        assertThatThrownBy(() -> pull("--copy-links")).isInstanceOf(IOException.class);
+
+        assertThat(target.resolve("stolen")).doesNotExist();
+    }
+
+    @Test
+    void writeProtection_followsLinksForReadersButNotForTheDaemon() throws Exception {
+        Files.createSymbolicLink(source.resolve("link"), Path.of("sub/one"));
+        WriteProtection protection =
+                new WriteProtection(source, staging, AgentPaths.of("a", staging));
+        try {
+            protection.enable();
+            Path view = protection.view();
+            assertThat(source.resolve("link")).hasContent("1");
+            Files.writeString(view.resolve("sub/one"), "2");
+            assertThatThrownBy(() -> Files.writeString(view.resolve("link"), "3"))
+                    .hasMessageContaining("symbolic link");
+        } finally {
+            protection.disable();
+        }
+    }
+
+    @Test
+    void drillCopy_hasTheOwnersAndLinks_andLeavesNothingBehind() throws Exception {
+        Path original = source.resolve("sub");
+        Files.setAttribute(original, "unix:uid", 65_534);
+        Files.createSymbolicLink(original.resolve("out"), target);
+        Path precious = Files.createFile(target.resolve("precious"));
+        DrillCopy drill = new DrillCopy(original, staging, AgentPaths.of("a", staging));
+
+        Path copy = drill.create();
+
+        assertThat(Files.getAttribute(copy, "unix:uid")).isEqualTo(65_534);
+        assertThat(copy.resolve("out")).isSymbolicLink();
+        drill.remove();
+        assertThat(FileTrees.children(source)).containsExactly(original);
+        assertThat(precious).exists();
+    }
+
+    @Test
+    void metadata_replacedByALink_isNeitherReadNorWritten() throws Exception {
+        Mark mark = Mark.of(MIRROR, MIRROR.source());
+        MirrorDirectory real = new MirrorDirectory(target);
+        real.initialize(mark);
+        Files.createSymbolicLink(source.resolve(MirrorDirectory.METADATA), real.metadata());
+        MirrorDirectory forged = new MirrorDirectory(source);
+
+        assertThat(forged.mark()).isEmpty();
+        assertThatThrownBy(() -> forged.write(Mark.of(MIRROR, MIRROR.target())))
+                .isInstanceOf(IOException.class);
+        assertThat(real.mark()).contains(mark);
+    }
+
+    @Test
+    void source_ofAnOlderEpoch_isRefused() {
+        sourceEpoch = 0;
+        assertThatThrownBy(this::pull).hasMessage("a: it is the source of epoch 0, not 1");
+        assertThat(target).isEmptyDirectory();
+    }
+}
