@@ -20,6 +20,7 @@ import java.util.Optional;
 public record Changes(String id, long digest, Optional<List<String>> paths) {
     private static final int MAX_BYTES = 1 << 27;
 
+    /** Writes this message as JSON, after its length in four bytes. */
     public void send(Socket socket) throws IOException {
         byte[] bytes = PlatformJson.write(this).getBytes(StandardCharsets.UTF_8);
         socket.getOutputStream()

@@ -39,6 +39,7 @@ public final class FileTrees {
         }
     }
 
+    /** Deletes a file or a directory with its contents, if it exists. */
     public static void delete(Path tree) throws IOException {
         for (Path each : children(tree)) {
             delete(each);

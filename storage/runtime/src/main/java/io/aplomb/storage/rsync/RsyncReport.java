@@ -49,6 +49,7 @@ public final class RsyncReport {
         return files;
     }
 
+    /** Returns the number of deletions that rsync has skipped because of its limit. */
     public synchronized long skippedDeletions() {
         return skippedDeletions;
     }

@@ -106,6 +106,7 @@ public final class RsyncServer {
         }
     }
 
+    /** Returns whether the process is an rsync daemon that this class has started. */
     public static boolean isServer(int pid) {
         return Program.isOwn(pid)
                 && ProcessTable.find(pid).stream()

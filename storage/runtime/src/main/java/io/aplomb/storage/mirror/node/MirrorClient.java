@@ -37,6 +37,7 @@ public record MirrorClient(Transport transport) {
 
     record Copy(String mirror, String id) {}
 
+    /** Returns the live state of a mirror on a node. */
     public MemberStatus status(String node, String mirror) throws IOException {
         return transport.call(node, STATUS, mirror);
     }
@@ -55,18 +56,22 @@ public record MirrorClient(Transport transport) {
         return transport.call(node, CATCH_UP, mirror);
     }
 
+    /** Returns whether the mirror's directory is write-protected on a node. */
     public boolean isProtected(String node, String mirror) throws IOException {
         return transport.call(node, PROTECTED, mirror);
     }
 
+    /** Examines the directory of an end on a node. */
     public DirectoryInspection inspect(String node, End end) throws IOException {
         return transport.call(node, INSPECT, Path.of(end.directory()));
     }
 
+    /** Writes the mark of an end's directory on a node. */
     public void mark(String node, End end, Mark mark) throws IOException {
         transport.run(node, MARK, new Marking(Path.of(end.directory()), mark));
     }
 
+    /** Lists the files that runs have replaced in an end's directory on a node. */
     public KeptFiles.Listing kept(String node, End end, String part) throws IOException {
         return transport.call(node, KEPT, new Kept(Path.of(end.directory()), part));
     }

@@ -79,6 +79,7 @@ public final class MirrorStatuses {
         return problems;
     }
 
+    /** Formats a mirror's status as lines of text. */
     public static String text(MirrorStatus status) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(

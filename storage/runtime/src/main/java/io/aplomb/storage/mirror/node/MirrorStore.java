@@ -28,6 +28,7 @@ public record MirrorStore(ClusterNode node, String name) {
                     .withEvents(MirrorStore::events)
                     .withRoles((mirror, _) -> roles(mirror));
 
+    /** Returns the names of the cluster's mirrors. */
     public static List<String> names(ClusterState state) {
         return ResourceStates.names(state, MirrorAgent.TYPE);
     }
@@ -66,6 +67,7 @@ public record MirrorStore(ClusterNode node, String name) {
         return sessions;
     }
 
+    /** Returns the state as this node knows it. The mirror must exist. */
     public Mirror mirror() {
         return value().read().orElseThrow();
     }
