@@ -9,7 +9,7 @@ import io.aplomb.storage.backup.cli.BackupTool;
 import io.aplomb.storage.backup.node.BackupClient;
 import io.aplomb.storage.backup.node.Backups;
 import io.aplomb.storage.backup.node.CatalogStore;
-import io.aplomb.storage.backup.node.Site;
+import io.aplomb.storage.backup.node.NodeContext;
 import java.nio.file.Path;
 
 /** The backups, and {@code aplomb backup}. */
@@ -38,7 +38,7 @@ record BackupService(Backups backups, Databases databases, Path configuration)
     @Override
     public void nodeStarted(ClusterNode node, DaemonContext daemon) {
         backups.attach(
-                new Site(
+                new NodeContext(
                         node,
                         daemon.state(),
                         configuration,

@@ -2,11 +2,11 @@ package io.aplomb.platform.plan;
 
 import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.databases.model.Engine;
+import io.aplomb.platform.compile.DataOperations;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.compile.Operation;
-import io.aplomb.platform.compile.Operations;
 import io.aplomb.platform.model.Account;
 import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Database;
@@ -26,7 +26,7 @@ record DataSteps(Draft draft) {
 
     /** Adds the steps that the applications depend on. */
     void create() {
-        Operations operations = new Operations(platform());
+        DataOperations operations = new DataOperations(platform());
         platform().database().ifPresent(this::database);
         if (Health.isActive(draft.observed.snapshot())) {
             operations
@@ -140,7 +140,7 @@ record DataSteps(Draft draft) {
     private void database(Database database) {
         Optional<DatabaseStatus> known = draft.observed.database();
         List<String> nodes = known.map(DataSteps::nodes).orElse(database.on());
-        boolean changed = create(new Operations(platform()).database(nodes), known.isPresent());
+        boolean changed = create(new DataOperations(platform()).database(nodes), known.isPresent());
         if (known.isPresent()) {
             changed |= members(database, nodes);
         }
@@ -183,7 +183,7 @@ record DataSteps(Draft draft) {
     private void volume() {
         List<String> machines =
                 mounts().isPresent() ? mountedOn() : platform().applicationMachines();
-        create(new Operations(platform()).volume(machines), draft.observed.hasVolume());
+        create(new DataOperations(platform()).volume(machines), draft.observed.hasVolume());
         Optional<Definition> known = mounts();
         if (known.isPresent() && !mountedOn().containsAll(platform().applicationMachines())) {
             draft.changes.add(

@@ -1,9 +1,9 @@
 package io.aplomb.platform.plan;
 
+import io.aplomb.platform.compile.DataOperations;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Operation;
-import io.aplomb.platform.compile.Operations;
 import io.aplomb.platform.compile.Requirement;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.SiteLink;
@@ -32,7 +32,7 @@ final class Planner {
     private final Platform platform;
     private final boolean inLab;
     private final Draft draft;
-    private final Operations operations;
+    private final DataOperations operations;
 
     Planner(Desired desired, Observed observed, boolean inLab) {
         this.desired = desired;
@@ -40,7 +40,7 @@ final class Planner {
         this.platform = desired.platform();
         this.inLab = inLab;
         this.draft = new Draft(desired, observed);
-        this.operations = new Operations(platform);
+        this.operations = new DataOperations(platform);
     }
 
     Plan plan() {

@@ -28,16 +28,16 @@ final class Clients implements AutoCloseable {
     }
 
     private final List<String> paths;
-    private final AtomicReference<Site> active;
+    private final AtomicReference<DrillSite> active;
     private final RequestLoad requests;
     private final Optional<WriteLoad> rows;
     private final Optional<WriteLoad> files;
     private Function<String, Optional<Announcement>> announcements = _ -> Optional.empty();
 
     /** Starts the clients at the first of the sites. */
-    Clients(Work work, List<Site> sites) {
-        AtomicReference<Site> current = new AtomicReference<>(sites.getFirst());
-        Supplier<Site> site = () -> Objects.requireNonNull(current.get());
+    Clients(Work work, List<DrillSite> sites) {
+        AtomicReference<DrillSite> current = new AtomicReference<>(sites.getFirst());
+        Supplier<DrillSite> site = () -> Objects.requireNonNull(current.get());
         this.paths = work.paths();
         this.active = current;
         this.requests = new RequestLoad(sites.getFirst().pages(paths));
@@ -46,7 +46,7 @@ final class Clients implements AutoCloseable {
     }
 
     /** Sends the clients to another site, as a change of the public name would. */
-    void moveTo(Site site) {
+    void moveTo(DrillSite site) {
         active.set(site);
         requests.redirect(site.pages(paths));
     }

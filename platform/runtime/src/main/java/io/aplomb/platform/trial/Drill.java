@@ -75,16 +75,16 @@ public record Drill(
                 desired.platform().name(), startedAt, RequestLoad.SLOW_MS, trials, notTried);
     }
 
-    private Site site() {
-        return new Site(desired, cluster, power);
+    private DrillSite site() {
+        return new DrillSite(desired, cluster, power);
     }
 
-    private Optional<Site> recoverySite() {
+    private Optional<DrillSite> recoverySite() {
         return power.flatMap(
                 lab ->
                         recovery.map(
                                 each ->
-                                        new Site(
+                                        new DrillSite(
                                                 each,
                                                 lab.cluster(each.platform().nodes().getFirst()),
                                                 power)));
@@ -167,11 +167,11 @@ public record Drill(
         }
     }
 
-    private List<Site> sites(Fault fault) {
+    private List<DrillSite> sites(Fault fault) {
         if (fault.kind() != Fault.Kind.SITE) {
             return List.of(site().seenWithout(fault.subject()));
         }
-        List<Site> both = List.of(site(), recoverySite().orElseThrow());
+        List<DrillSite> both = List.of(site(), recoverySite().orElseThrow());
         return fault.subject().equals(Fault.FAILBACK) ? both.reversed() : both;
     }
 

@@ -29,17 +29,17 @@ sealed interface DrillData permits DrillTable, DrillFiles {
     boolean isSelfFencing();
 
     /** Returns the machines of a site that each get a client. */
-    List<String> machines(Site site);
+    List<String> machines(DrillSite site);
 
     /** Connects a client. */
-    Writer open(Site site, String machine) throws IOException;
+    Writer open(DrillSite site, String machine) throws IOException;
 
     /** Returns the numbers that the active site has. */
-    Set<Integer> read(Site site) throws IOException;
+    Set<Integer> read(DrillSite site) throws IOException;
 
     /** Prepares the storage at the active site, without the numbers of an earlier drill. */
-    void create(Site site) throws IOException;
+    void create(DrillSite site) throws IOException;
 
     /** Removes the numbers at the active site. */
-    void remove(Site site) throws IOException;
+    void remove(DrillSite site) throws IOException;
 }

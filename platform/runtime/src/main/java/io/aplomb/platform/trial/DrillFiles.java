@@ -37,16 +37,16 @@ record DrillFiles(List<String> writers, WriteLedger ledger) implements DrillData
     }
 
     @Override
-    public List<String> machines(Site site) {
+    public List<String> machines(DrillSite site) {
         return site.platform().applicationMachines();
     }
 
-    private static SharedFiles files(Site site) {
+    private static SharedFiles files(DrillSite site) {
         return site.platform().files().orElseThrow();
     }
 
     @Override
-    public Writer open(Site site, String machine) {
+    public Writer open(DrillSite site, String machine) {
         MachineClient client = site.machine(machine);
         return number -> {
             client.appendDrillLog(files(site), machine, "[" + number + "]");
@@ -55,7 +55,7 @@ record DrillFiles(List<String> writers, WriteLedger ledger) implements DrillData
     }
 
     @Override
-    public Set<Integer> read(Site site) throws IOException {
+    public Set<Integer> read(DrillSite site) throws IOException {
         MachineClient client = site.machine(machines(site).getFirst());
         Set<Integer> numbers = new HashSet<>();
         for (String writer : writers) {
@@ -67,7 +67,7 @@ record DrillFiles(List<String> writers, WriteLedger ledger) implements DrillData
     }
 
     @Override
-    public void create(Site site) throws IOException {
+    public void create(DrillSite site) throws IOException {
         remove(site);
     }
 
@@ -76,7 +76,7 @@ record DrillFiles(List<String> writers, WriteLedger ledger) implements DrillData
      * mirror.
      */
     @Override
-    public void remove(Site site) throws IOException {
+    public void remove(DrillSite site) throws IOException {
         MachineClient client = site.machine(machines(site).getFirst());
         for (String writer : writers) {
             client.clearDrillLog(files(site), writer, site.platform().link().isEmpty());

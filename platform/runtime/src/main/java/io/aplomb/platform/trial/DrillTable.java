@@ -52,7 +52,7 @@ final class DrillTable implements DrillData {
     }
 
     @Override
-    public List<String> machines(Site site) {
+    public List<String> machines(DrillSite site) {
         return site.platform().database().orElseThrow().on();
     }
 
@@ -60,7 +60,7 @@ final class DrillTable implements DrillData {
         return database.scheme().equals("postgresql");
     }
 
-    private Connection connect(Site site, String server) throws SQLException {
+    private Connection connect(DrillSite site, String server) throws SQLException {
         Properties login = new Properties();
         login.setProperty("user", database.name());
         login.setProperty("password", password);
@@ -82,7 +82,7 @@ final class DrillTable implements DrillData {
     }
 
     @Override
-    public Writer open(Site site, String machine) throws IOException {
+    public Writer open(DrillSite site, String machine) throws IOException {
         Connection connection = sql(() -> connect(site, machine));
         return new Writer() {
             @Override
@@ -115,7 +115,7 @@ final class DrillTable implements DrillData {
     }
 
     @Override
-    public Set<Integer> read(Site site) throws IOException {
+    public Set<Integer> read(DrillSite site) throws IOException {
         String primary = site.primary();
         return sql(
                 () -> {
@@ -133,17 +133,17 @@ final class DrillTable implements DrillData {
     }
 
     @Override
-    public void create(Site site) throws IOException {
+    public void create(DrillSite site) throws IOException {
         remove(site);
         execute(site, "CREATE TABLE aplomb_drill (id integer PRIMARY KEY)");
     }
 
     @Override
-    public void remove(Site site) throws IOException {
+    public void remove(DrillSite site) throws IOException {
         execute(site, "DROP TABLE IF EXISTS aplomb_drill");
     }
 
-    private void execute(Site site, String text) throws IOException {
+    private void execute(DrillSite site, String text) throws IOException {
         String primary = site.primary();
         boolean _ =
                 sql(

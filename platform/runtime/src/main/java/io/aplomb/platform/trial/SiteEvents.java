@@ -18,7 +18,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 
 /** The events that move the service from one site of a lab to the other. Not thread-safe. */
-record SiteEvents(Site from, Site to, Clients clients) {
+record SiteEvents(DrillSite from, DrillSite to, Clients clients) {
     /** Longer than the commands wait for the application. */
     private static final Duration MOVE_LIMIT = Duration.ofMinutes(15);
 

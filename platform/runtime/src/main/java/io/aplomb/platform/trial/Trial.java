@@ -35,8 +35,8 @@ final class Trial implements AutoCloseable {
     /** Each status queries all machines, so frequent ones slow down the recovery of a large lab. */
     private static final long STATUS_PAUSE_MS = 800;
 
-    private final List<Site> sites;
-    private final Site site;
+    private final List<DrillSite> sites;
+    private final DrillSite site;
     private final Cluster cluster;
     private final Clients clients;
     private long healthySinceMs;
@@ -48,7 +48,7 @@ final class Trial implements AutoCloseable {
      *
      * @param sites the active site, and then the other one if the event moves the service there
      */
-    Trial(List<Site> sites, Clients.Work work) {
+    Trial(List<DrillSite> sites, Clients.Work work) {
         this.sites = sites;
         this.site = sites.getFirst();
         this.cluster = site.cluster();
@@ -206,7 +206,7 @@ final class Trial implements AutoCloseable {
     }
 
     /** A daemon that has just booted may fail to answer. */
-    private Optional<String> problem(Site examined) {
+    private Optional<String> problem(DrillSite examined) {
         try {
             PlatformSnapshot snapshot = examined.cluster().snapshot();
             Optional<String> problem =

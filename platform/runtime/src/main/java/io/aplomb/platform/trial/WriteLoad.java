@@ -30,7 +30,7 @@ final class WriteLoad implements AutoCloseable {
     private static final Duration VISIBILITY_LIMIT = Duration.ofSeconds(3);
 
     private final DrillData data;
-    private final Supplier<Site> active;
+    private final Supplier<DrillSite> active;
     private final List<Thread> writers = new ArrayList<>();
     private final CountDownLatch ended = new CountDownLatch(1);
 
@@ -44,10 +44,10 @@ final class WriteLoad implements AutoCloseable {
      *
      * @param active returns the one of the sites to which the public name leads
      */
-    WriteLoad(DrillData data, List<Site> sites, Supplier<Site> active) {
+    WriteLoad(DrillData data, List<DrillSite> sites, Supplier<DrillSite> active) {
         this.data = data;
         this.active = active;
-        for (Site site : sites) {
+        for (DrillSite site : sites) {
             data.machines(site)
                     .forEach(
                             machine ->
@@ -58,7 +58,7 @@ final class WriteLoad implements AutoCloseable {
         writers.forEach(Thread::start);
     }
 
-    private void write(Site site, String machine) {
+    private void write(DrillSite site, String machine) {
         try {
             do {
                 try (DrillData.Writer writer = data.open(site, machine)) {
@@ -109,7 +109,7 @@ final class WriteLoad implements AutoCloseable {
         for (Thread each : writers) {
             each.join();
         }
-        Site site = active.get();
+        DrillSite site = active.get();
         Optional<String> _ =
                 site.cluster()
                         .poll(

@@ -11,7 +11,7 @@ import io.aplomb.sites.model.Pairing;
 import io.aplomb.sites.model.Step;
 import io.aplomb.sites.node.Arbitrator;
 import io.aplomb.sites.node.ForeignConnection;
-import io.aplomb.sites.node.Report;
+import io.aplomb.sites.node.SiteReport;
 import io.aplomb.sites.ticket.LeaseClock;
 import java.io.IOException;
 import java.util.Optional;
@@ -39,7 +39,7 @@ final class LinkCommands {
         if (site.step() != Step.ACTIVE) {
             throw CommandFailure.because("run this at the active site, " + site.ticket().holder());
         }
-        Report peer = call.awaitReport("a report of " + site.peerName(), _ -> true);
+        SiteReport peer = call.awaitReport("a report of " + site.peerName(), _ -> true);
         boolean removes = call.operand(0).equals("none");
         if (removes) {
             call.configure(
@@ -57,7 +57,7 @@ final class LinkCommands {
                     known -> known.withArbitration(Optional.of(wanted)),
                     wanted.machine().name() + " is the arbitrator");
         }
-        Report _ =
+        SiteReport _ =
                 call.awaitReport(
                         "the ticket's new terms",
                         theirs -> theirs.state().ticket().lease().isEmpty() == removes);
@@ -65,7 +65,7 @@ final class LinkCommands {
     }
 
     /** A server runs on for the daemon timeout if its daemon dies just before the lease expires. */
-    private static Lease lease(SiteCall call, Report peer) throws CommandFailure {
+    private static Lease lease(SiteCall call, SiteReport peer) throws CommandFailure {
         String seconds = call.arguments().value("--lease").orElse(Long.toString(DEFAULT_LEASE_S));
         if (!seconds.matches("\\d{1,5}") || Long.parseLong(seconds) < MIN_LEASE_S) {
             throw CommandFailure.because("--lease takes a number of seconds, from " + MIN_LEASE_S);

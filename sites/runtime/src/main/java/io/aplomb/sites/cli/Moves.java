@@ -12,8 +12,8 @@ import io.aplomb.sites.model.SiteEvent;
 import io.aplomb.sites.model.SiteOption;
 import io.aplomb.sites.model.Step;
 import io.aplomb.sites.model.Takeover;
-import io.aplomb.sites.node.Report;
 import io.aplomb.sites.node.SiteMember;
+import io.aplomb.sites.node.SiteReport;
 import io.aplomb.sites.node.SiteStatuses;
 import io.aplomb.sites.node.Sites;
 import io.aplomb.sites.ticket.Requests;
@@ -149,7 +149,7 @@ final class Moves {
     private static List<String> obstacles(SiteCall call, Pairing site) throws IOException {
         SiteStatus status = call.sites().status();
         List<String> obstacles = new ArrayList<>();
-        Optional<Report> peer = call.sites().member().recentReport();
+        Optional<SiteReport> peer = call.sites().member().recentReport();
         if (peer.isEmpty()) {
             return List.of(site.peerName() + " does not answer");
         }
@@ -221,7 +221,7 @@ final class Moves {
                 : call.sites()
                         .member()
                         .recentReport()
-                        .map(Report::state)
+                        .map(SiteReport::state)
                         .filter(each -> each.ticket().epoch() == site.ticket().epoch());
     }
 

@@ -11,7 +11,7 @@ import io.aplomb.sites.model.Configuration;
 import io.aplomb.sites.model.Pairing;
 import io.aplomb.sites.model.SiteEvent;
 import io.aplomb.sites.node.LocalItems;
-import io.aplomb.sites.node.Report;
+import io.aplomb.sites.node.SiteReport;
 import io.aplomb.sites.node.SiteStore;
 import io.aplomb.sites.node.Sites;
 import io.aplomb.storage.mirror.cli.MirrorAdmin;
@@ -111,9 +111,9 @@ record SiteCall(
     }
 
     /** Waits for a report of the other site that satisfies a condition. */
-    Report awaitReport(String description, Predicate<Report> condition)
+    SiteReport awaitReport(String description, Predicate<SiteReport> condition)
             throws CommandFailure, IOException, InterruptedException {
-        AtomicReference<Optional<Report>> found = new AtomicReference<>(Optional.empty());
+        AtomicReference<Optional<SiteReport>> found = new AtomicReference<>(Optional.empty());
         await(
                 CONTACT_LIMIT,
                 description,

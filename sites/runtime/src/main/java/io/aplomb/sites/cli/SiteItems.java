@@ -17,9 +17,9 @@ import io.aplomb.sites.model.Pairing;
 import io.aplomb.sites.model.Step;
 import io.aplomb.sites.node.Application;
 import io.aplomb.sites.node.LocalItems;
-import io.aplomb.sites.node.Report;
 import io.aplomb.sites.node.SiteAgent;
 import io.aplomb.sites.node.SiteDatabase;
+import io.aplomb.sites.node.SiteReport;
 import io.aplomb.sites.node.Sites;
 import io.aplomb.storage.mirror.MirrorSummary;
 import java.io.IOException;
@@ -86,8 +86,8 @@ final class SiteItems {
     }
 
     /** Asks for a new report, because the item may have been added there just now. */
-    private Report source(Item item) throws CommandFailure, IOException, InterruptedException {
-        Report report = call.sites().member().callPeer(Sites.REPORT, Operation.EMPTY);
+    private SiteReport source(Item item) throws CommandFailure, IOException, InterruptedException {
+        SiteReport report = call.sites().member().callPeer(Sites.REPORT, Operation.EMPTY);
         if (!report.items().contains(item)) {
             throw CommandFailure.because(
                     "%s has not added %s".formatted(site.peerName(), item.label()),
@@ -179,7 +179,7 @@ final class SiteItems {
             String _ = call.items().text(item);
         }
         if (!active) {
-            Report _ = source(item);
+            SiteReport _ = source(item);
         }
         commit(item);
         if (!active) {

@@ -58,7 +58,7 @@ final class Coordinator {
         if (site.step().mayWrite() && lease != LeaseState.VALID) {
             return;
         }
-        Optional<Report> peer =
+        Optional<SiteReport> peer =
                 member.recentReport()
                         .filter(each -> each.state().ticket().epoch() == site.ticket().epoch());
         Reconciler round = new Reconciler(site, member.items(site), peer, stepAgeMs);
@@ -66,7 +66,7 @@ final class Coordinator {
         Situation situation =
                 new Situation(
                         lease,
-                        peer.map(Report::state),
+                        peer.map(SiteReport::state),
                         member.silentMs(),
                         member.answerSince(clock.monotonicMs() - stepAgeMs),
                         stepAgeMs,

@@ -34,7 +34,7 @@ final class Reconciler {
     private final long stepAgeMs;
     private final Pairing site;
     private final LocalItems items;
-    private final Optional<Report> peer;
+    private final Optional<SiteReport> peer;
     private final List<String> problems = new ArrayList<>();
 
     /**
@@ -42,7 +42,7 @@ final class Reconciler {
      *
      * @param peer the other site's report, if it is recent and has the same epoch
      */
-    Reconciler(Pairing site, LocalItems items, Optional<Report> peer, long stepAgeMs) {
+    Reconciler(Pairing site, LocalItems items, Optional<SiteReport> peer, long stepAgeMs) {
         this.stepAgeMs = stepAgeMs;
         this.site = site;
         this.items = items;

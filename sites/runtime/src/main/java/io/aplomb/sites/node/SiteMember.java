@@ -72,7 +72,7 @@ public final class SiteMember {
     private final List<Loop> loops;
     private volatile Pairing seen;
     private volatile long stepSinceMs;
-    private volatile Optional<Timed<Report>> report = Optional.empty();
+    private volatile Optional<Timed<SiteReport>> report = Optional.empty();
     private volatile Optional<Timed<Arbiter.Answer>> answer = Optional.empty();
     private volatile Timed<List<SiteCopy>> copies;
 
@@ -205,9 +205,9 @@ public final class SiteMember {
         return clock;
     }
 
-    Report ownReport(Pairing site, boolean renewed) {
+    SiteReport ownReport(Pairing site, boolean renewed) {
         LocalItems items = items(site);
-        return new Report(
+        return new SiteReport(
                 site.link().identity(),
                 node.self(),
                 site.link().local(),
@@ -219,7 +219,7 @@ public final class SiteMember {
                 items.texts().stream().collect(Collectors.toMap(Item::label, items::stamp)),
                 texts.copiedStamps(),
                 ownCopies(),
-                new Report.Readiness(
+                new SiteReport.Readiness(
                         !items.application().enabled().isEmpty(),
                         SafetySettings.of(node.state().cib()).settings().daemonTimeoutMs()),
                 renewed);
@@ -227,7 +227,7 @@ public final class SiteMember {
 
     private void exchange() throws IOException, InterruptedException {
         Pairing site = store.pairing();
-        Report own = ownReport(site, false);
+        SiteReport own = ownReport(site, false);
         // A site without a quorum could not act on an answer, so it must neither seem to be alive
         // nor renew a lease. Other reports do neither, and need not cost a commit each.
         if (own.isAuthoritative() || site.ticket().lease().isPresent()) {
@@ -235,7 +235,7 @@ public final class SiteMember {
             own = ownReport(site, false);
         }
         long sentAtMs = nowMs();
-        Report theirs = toPeer.call(peerMachines(site), Sites.EXCHANGE, own);
+        SiteReport theirs = toPeer.call(peerMachines(site), Sites.EXCHANGE, own);
         if (theirs.renewed()) {
             renewed(site.ticket(), sentAtMs);
         }
@@ -246,7 +246,7 @@ public final class SiteMember {
     }
 
     /** Answers the other site's report. */
-    Report answer(Report theirs) throws IOException, InterruptedException {
+    SiteReport answer(SiteReport theirs) throws IOException, InterruptedException {
         long receivedAtMs = nowMs();
         if (theirs.isAuthoritative()) {
             receive(theirs, receivedAtMs);
@@ -259,7 +259,7 @@ public final class SiteMember {
     }
 
     /** Any node may report the machines, because a new coordinator is not yet known here. */
-    private void learn(Report theirs) throws IOException, InterruptedException {
+    private void learn(SiteReport theirs) throws IOException, InterruptedException {
         if (!theirs.identity().equals(store.pairing().link().identity())) {
             throw new IOException(
                     theirs.site().name()
@@ -277,7 +277,7 @@ public final class SiteMember {
                         clock.wallMs());
     }
 
-    private void receive(Report theirs, long atMs) throws IOException, InterruptedException {
+    private void receive(SiteReport theirs, long atMs) throws IOException, InterruptedException {
         learn(theirs);
         boolean advanced =
                 report.filter(known -> known.value().state().equals(theirs.state())).isEmpty();
@@ -475,7 +475,7 @@ public final class SiteMember {
     }
 
     /** Describes what one site has and the other lacks, so that a move would break the service. */
-    public List<String> differences(Pairing site, Report theirs) {
+    public List<String> differences(Pairing site, SiteReport theirs) {
         List<Item> own = site.configuration().items();
         List<String> found = new ArrayList<>();
         SiteStatuses.missingItems(own, theirs.items())
@@ -494,7 +494,7 @@ public final class SiteMember {
 
     private void copyTexts() throws IOException, InterruptedException {
         Pairing site = store.pairing();
-        Optional<Report> source =
+        Optional<SiteReport> source =
                 recentReport().filter(each -> each.state().progress().step().holdsTicket());
         if (source.isPresent() && isCoordinator() && !site.step().holdsTicket()) {
             texts.update(items(site), source.get(), item -> callPeer(Sites.TEXT, item));
@@ -502,11 +502,11 @@ public final class SiteMember {
     }
 
     /** Returns the other site's last report, unless it is old. */
-    public Optional<Report> recentReport() {
+    public Optional<SiteReport> recentReport() {
         return report.filter(each -> each.ageMs() < RECENT_MS).map(Timed::value);
     }
 
-    Optional<Timed<Report>> lastReport() {
+    Optional<Timed<SiteReport>> lastReport() {
         return report;
     }
 

@@ -19,7 +19,7 @@ public final class SiteStatuses {
     private SiteStatuses() {}
 
     static SiteStatus of(Pairing site, SiteMember member) {
-        Optional<SiteMember.Timed<Report>> report = member.lastReport();
+        Optional<SiteMember.Timed<SiteReport>> report = member.lastReport();
         List<SiteCopy> copies =
                 site.step().holdsTicket()
                         ? report.map(each -> aged(each.value().copies(), each.ageMs()))

@@ -55,16 +55,16 @@ public final class Sites implements ForeignMachines, AutoCloseable {
     public static final Operation<Item, String> TEXT =
             new Operation<>("site-link.text", Item.class, String.class);
 
-    /** The other site's request for a {@link Report}. */
-    public static final Operation<Empty, Report> REPORT =
-            new Operation<>("site-link.report", Empty.class, Report.class);
+    /** The other site's request for a {@link SiteReport}. */
+    public static final Operation<Empty, SiteReport> REPORT =
+            new Operation<>("site-link.report", Empty.class, SiteReport.class);
 
     /** The other site's request to {@link #catchUp}. */
     public static final Operation<Empty, Boolean> CATCH_UP =
             new Operation<>("site-link.catch-up", Empty.class, Boolean.class);
 
-    static final Operation<Report, Report> EXCHANGE =
-            new Operation<>("site-link.exchange", Report.class, Report.class);
+    static final Operation<SiteReport, SiteReport> EXCHANGE =
+            new Operation<>("site-link.exchange", SiteReport.class, SiteReport.class);
     static final Operation<Long, Long> LEASE =
             new Operation<>("sites.lease", Long.class, Long.class);
     static final Operation<Empty, Boolean> CONFIRMED =

@@ -60,7 +60,7 @@ final class StartupCheck {
                 || Decisions.isCurrent(
                         site,
                         member.remainingLeaseMs(site.ticket().epoch()) > 0,
-                        member.recentReport().map(Report::state));
+                        member.recentReport().map(SiteReport::state));
     }
 
     /**

@@ -38,7 +38,7 @@ final class TextCopies {
     }
 
     /** Copies the texts that have changed at either site. */
-    void update(LocalItems items, Report report, Source source) throws InterruptedException {
+    void update(LocalItems items, SiteReport report, Source source) throws InterruptedException {
         long nowMs = SystemClock.nowMs();
         for (Item item : items.texts()) {
             String theirs = report.stamps().get(item.label());
@@ -108,7 +108,7 @@ final class TextCopies {
         }
     }
 
-    /** See {@link Report#copiedStamps}. */
+    /** See {@link SiteReport#copiedStamps}. */
     Map<String, String> copiedStamps() {
         Map<String, String> all = new HashMap<>();
         states.forEach(

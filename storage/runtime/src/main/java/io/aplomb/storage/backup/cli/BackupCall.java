@@ -9,8 +9,8 @@ import io.aplomb.storage.backup.Catalog;
 import io.aplomb.storage.backup.Destination;
 import io.aplomb.storage.backup.Job;
 import io.aplomb.storage.backup.Source;
+import io.aplomb.storage.backup.node.NodeContext;
 import io.aplomb.storage.backup.node.Request;
-import io.aplomb.storage.backup.node.Site;
 import io.aplomb.storage.backup.node.TaskStatus;
 import java.io.IOException;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
 
 /** One run of a subcommand of {@code aplomb backup}. Not thread-safe. */
 record BackupCall(
-        ResourceSetup resources, Arguments arguments, Site site, BackupTool.ReplicaSets sets)
+        ResourceSetup resources, Arguments arguments, NodeContext site, BackupTool.ReplicaSets sets)
         implements CommandCall {
     Catalog catalog() {
         return site.store().catalog();

@@ -32,11 +32,11 @@ public final class Backups implements AutoCloseable {
 
     private final Runs runs = new Runs();
     private final Tasks tasks = new Tasks();
-    private volatile @Nullable Site site;
+    private volatile @Nullable NodeContext site;
     private volatile @Nullable Loop scheduler;
 
     /** Follows a node that has just started, in place of any earlier one. */
-    public synchronized void attach(Site started) {
+    public synchronized void attach(NodeContext started) {
         close();
         site = started;
         scheduler = new Scheduler(started, runs, tasks).loop();
@@ -48,8 +48,8 @@ public final class Backups implements AutoCloseable {
     }
 
     /** Returns the node that was last attached. */
-    public Site site() throws IOException {
-        Site known = site;
+    public NodeContext site() throws IOException {
+        NodeContext known = site;
         if (known == null) {
             throw CallFailedException.unavailable("the cluster is not running on this node");
         }
@@ -86,17 +86,18 @@ public final class Backups implements AutoCloseable {
     }
 
     private Tasks tasks() throws IOException {
-        Site _ = site();
+        NodeContext _ = site();
         return tasks;
     }
 
     private RepositoryLock.Owner lockOwner(RepositoryLock lock) throws IOException {
-        Site _ = site();
+        NodeContext _ = site();
         return Cleaning.localOwner(lock);
     }
 
-    private String start(Site here, Request request) {
-        return tasks.start(request, task -> new Operations(here, runs, task).perform(request)).id();
+    private String start(NodeContext here, Request request) {
+        return tasks.start(request, task -> new RequestSteps(here, runs, task).perform(request))
+                .id();
     }
 
     private static TaskStatus awaitProgress(Task task) throws InterruptedException {
@@ -104,14 +105,14 @@ public final class Backups implements AutoCloseable {
         return task.status();
     }
 
-    private String startReplacing(Site here, BackupClient.ReplaceData request) {
+    private String startReplacing(NodeContext here, BackupClient.ReplaceData request) {
         return tasks.start(
                         Request.of(Run.Kind.RESTORE, request.job()),
                         _ -> replaceData(stoppedEngine(here, request.job()), request.restored()))
                 .id();
     }
 
-    private String probe(Site here, Destination destination) {
+    private String probe(NodeContext here, Destination destination) {
         Task.Body body =
                 task -> {
                     task.step("opening the repository");
@@ -124,7 +125,7 @@ public final class Backups implements AutoCloseable {
         return tasks.start(Request.of(Run.Kind.VERIFY, ""), body).id();
     }
 
-    private static BackupEngine stoppedEngine(Site here, String name)
+    private static BackupEngine stoppedEngine(NodeContext here, String name)
             throws IOException, InterruptedException {
         here.store().catchUp();
         Job job = RunContext.job(here, name);

@@ -33,7 +33,7 @@ record ClusterArchive(
     /** The suffix of a file or directory that a restore has replaced, before the time. */
     static final String REPLACED = ".before-restore-";
 
-    static ClusterArchive of(Site site) throws IOException {
+    static ClusterArchive of(NodeContext site) throws IOException {
         ClusterState state = site.node().state();
         Map<String, Map<String, String>> files = new TreeMap<>();
         state.documents()
@@ -112,7 +112,7 @@ record ClusterArchive(
      * Replaces the configuration, except for the list of nodes, and installs the files. A secret
      * that exists keeps its value, because a running server may depend on it.
      */
-    String applyTo(Site site) throws IOException, InterruptedException {
+    String applyTo(NodeContext site) throws IOException, InterruptedException {
         ClusterState state = site.node().state();
         List<String> notes = new ArrayList<>(List.of(summary()));
         for (Map.Entry<String, String> each : secrets.entrySet()) {
@@ -143,7 +143,8 @@ record ClusterArchive(
         return String.join("\n", notes);
     }
 
-    private static Optional<String> install(Site site, String machine, String name, String text) {
+    private static Optional<String> install(
+            NodeContext site, String machine, String name, String text) {
         try {
             return Optional.of(site.peers().installFile(machine, name, text))
                     .filter(path -> !path.isEmpty())

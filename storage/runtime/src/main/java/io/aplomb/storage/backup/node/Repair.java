@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  * so that logs are archived meanwhile. Only the repair excludes other runs. For the thread of the
  * task, which must not be in a run.
  */
-record Repair(Site site, Runs runs, Task task, Job job) {
+record Repair(NodeContext site, Runs runs, Task task, Job job) {
     /** Checks and repairs the repository, and returns whether it had damage that is now removed. */
     boolean run() throws IOException, InterruptedException {
         RepositoryRepair.Damage damage = check();

@@ -20,8 +20,8 @@ import java.util.Objects;
 import java.util.function.UnaryOperator;
 
 /** A committed run, and its open repository. For the thread of the task. */
-record RunContext(Site site, Task task, Run run, Destination destination, Restic restic) {
-    static Job job(Site site, String name) throws IOException {
+record RunContext(NodeContext site, Task task, Run run, Destination destination, Restic restic) {
+    static Job job(NodeContext site, String name) throws IOException {
         return site.store()
                 .catalog()
                 .job(name)
@@ -61,7 +61,7 @@ record RunContext(Site site, Task task, Run run, Destination destination, Restic
     }
 
     /** Returns the engine of a job whose source is a database. */
-    static BackupEngine engine(Site site, Job job) throws IOException, InterruptedException {
+    static BackupEngine engine(NodeContext site, Job job) throws IOException, InterruptedException {
         return site.databases()
                 .open(((Source.Database) job.settings().source()).set(), job.definition());
     }

@@ -29,7 +29,7 @@ final class Runs {
     }
 
     /** Waits for the runs that conflict with a new one, carries it out, and commits its outcome. */
-    <T> T execute(Site site, Task task, Request request, Body<T> body)
+    <T> T execute(NodeContext site, Task task, Request request, Body<T> body)
             throws IOException, InterruptedException {
         CatalogStore store = site.store();
         store.catchUp();
@@ -55,7 +55,7 @@ final class Runs {
         }
     }
 
-    private static Run planned(Site site, Request request) throws IOException {
+    private static Run planned(NodeContext site, Request request) throws IOException {
         String self = site.node().self();
         boolean cleans = request.kind() == Run.Kind.CLEAN;
         String destination =

@@ -34,7 +34,7 @@ final class Scheduler {
     /** The interval at which a server's log is retained again although nothing has changed. */
     private static final int RETAIN_TICKS = 60;
 
-    private final Site site;
+    private final NodeContext site;
     private final Runs runs;
     private final Tasks tasks;
 
@@ -44,7 +44,7 @@ final class Scheduler {
     private int ticksWithoutQuorum;
     private long ticks;
 
-    Scheduler(Site site, Runs runs, Tasks tasks) {
+    Scheduler(NodeContext site, Runs runs, Tasks tasks) {
         this.site = site;
         this.runs = runs;
         this.tasks = tasks;
@@ -138,7 +138,8 @@ final class Scheduler {
                                                                                         .subject())));
         if (!duplicate) {
             Task _ =
-                    tasks.start(request, task -> new Operations(site, runs, task).perform(request));
+                    tasks.start(
+                            request, task -> new RequestSteps(site, runs, task).perform(request));
         }
     }
 

@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The operations for a platform's database, shared files, backups and second site. */
-public record Operations(Platform platform) {
+public record DataOperations(Platform platform) {
     private static final String MIRROR = "documents";
 
     /**
@@ -57,7 +57,7 @@ public record Operations(Platform platform) {
     public Optional<Operation> databaseOptions(boolean everSet) {
         return platform.database()
                 .filter(database -> everSet || !database.options().isEmpty())
-                .map(Operations::databaseOptions);
+                .map(DataOperations::databaseOptions);
     }
 
     private static Operation databaseOptions(Database database) {

@@ -31,8 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The steps of each kind of {@link Request}. For the thread of the task. */
-record Operations(Site site, Runs runs, Task task) {
-    private static final Logger LOG = LoggerFactory.getLogger(Operations.class);
+record RequestSteps(NodeContext site, Runs runs, Task task) {
+    private static final Logger LOG = LoggerFactory.getLogger(RequestSteps.class);
 
     /**
      * Carries out a request, and returns a description of the result. If it meets damaged data, the

@@ -23,7 +23,7 @@ import java.util.Map;
  * @param copies the state of a standby site's copies, which only its coordinator knows
  * @param renewed in an answer, whether the lease of the request's ticket is renewed
  */
-public record Report(
+public record SiteReport(
         String identity,
         String sender,
         Site site,

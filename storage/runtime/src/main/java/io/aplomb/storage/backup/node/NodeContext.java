@@ -28,7 +28,7 @@ import java.util.Optional;
  * @param state the node's state directory
  * @param configuration the daemon's configuration directory
  */
-public record Site(
+public record NodeContext(
         ClusterNode node,
         Path state,
         Path configuration,

@@ -20,7 +20,7 @@ import java.util.Optional;
  *
  * @param power empty on a real platform
  */
-record Site(Desired desired, Cluster cluster, Optional<Power> power) {
+record DrillSite(Desired desired, Cluster cluster, Optional<Power> power) {
     Platform platform() {
         return desired.platform();
     }
@@ -30,14 +30,14 @@ record Site(Desired desired, Cluster cluster, Optional<Power> power) {
     }
 
     /** Returns the site as a machine other than the given one sees it, if this is a lab. */
-    Site seenWithout(String machine) {
+    DrillSite seenWithout(String machine) {
         return power.flatMap(
                         lab ->
                                 platform().nodes().stream()
                                         .filter(each -> !each.equals(machine))
                                         .findFirst()
                                         .map(lab::cluster))
-                .map(other -> new Site(desired, other, power))
+                .map(other -> new DrillSite(desired, other, power))
                 .orElse(this);
     }
 
