@@ -19,14 +19,17 @@ import java.util.function.UnaryOperator;
 
 /** One run of a subcommand of {@code aplomb backup}. Not thread-safe. */
 record BackupCall(
-        ResourceSetup resources, Arguments arguments, NodeContext site, BackupTool.ReplicaSets sets)
+        ResourceSetup resources,
+        Arguments arguments,
+        NodeContext local,
+        BackupTool.ReplicaSets sets)
         implements CommandCall {
     Catalog catalog() {
-        return site.store().catalog();
+        return local.store().catalog();
     }
 
     void commit(UnaryOperator<Catalog> change) throws IOException, InterruptedException {
-        Catalog _ = site.store().commit(change);
+        Catalog _ = local.store().commit(change);
     }
 
     /** Returns the job that the first operand names. */
@@ -72,7 +75,7 @@ record BackupCall(
 
     DatabaseCatalog.SiteRole siteRole(Source source) {
         return source instanceof Source.Database(String set)
-                ? site.databases()
+                ? local.databases()
                         .find(set)
                         .map(DatabaseCatalog.Description::role)
                         .orElse(DatabaseCatalog.SiteRole.NONE)
@@ -86,7 +89,7 @@ record BackupCall(
                     "%s has no primary at this site; it is backed up at the active site"
                             .formatted(source.label()));
         }
-        return site.reader(source)
+        return local.reader(source)
                 .orElseThrow(
                         () ->
                                 CommandFailure.because(
@@ -96,14 +99,14 @@ record BackupCall(
 
     /** Has a node carry out a request, and returns the result. */
     String perform(String node, Request request) throws CommandFailure, IOException {
-        return await(node, site.peers().start(node, request));
+        return await(node, local.peers().start(node, request));
     }
 
     /** Prints the progress of a task until it ends, and returns its result. */
     String await(String node, String task) throws CommandFailure, IOException {
         String shown = "";
         while (true) {
-            TaskStatus status = site.peers().await(node, task);
+            TaskStatus status = local.peers().await(node, task);
             if (status.state() == TaskStatus.State.FAILED) {
                 throw CommandFailure.because(node + ": " + status.text());
             }

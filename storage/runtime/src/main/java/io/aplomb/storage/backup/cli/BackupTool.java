@@ -104,7 +104,7 @@ public final class BackupTool implements Tool {
             throws CommandFailure, InterruptedException {
         call.cluster().committedState(); // lets this node catch up
         try {
-            return new BackupCall(new ResourceSetup(call, pcs), arguments, backups.site(), sets);
+            return new BackupCall(new ResourceSetup(call, pcs), arguments, backups.local(), sets);
         } catch (IOException stopped) {
             throw CommandFailure.because(String.valueOf(stopped.getMessage()));
         }

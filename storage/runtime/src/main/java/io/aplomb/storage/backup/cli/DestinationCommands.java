@@ -79,7 +79,7 @@ final class DestinationCommands {
         Destination destination = call.destination(call.operand(0));
         call.tool()
                 .print(
-                        PlatformJson.write(Repository.of(destination, call.site().secrets()))
+                        PlatformJson.write(Repository.of(destination, call.local().secrets()))
                                 + "\n");
         call.commit(
                 catalog ->
@@ -93,7 +93,7 @@ final class DestinationCommands {
         requireUnused(call, name);
         List<Job> jobs;
         String knownHosts;
-        try (Restic restic = call.site().open(repository)) {
+        try (Restic restic = call.local().open(repository)) {
             jobs = describedJobs(restic, name);
             knownHosts = restic.knownHosts();
         }
@@ -148,9 +148,9 @@ final class DestinationCommands {
 
     private static void addSecret(BackupCall call, String name, String value)
             throws CommandFailure, IOException, InterruptedException {
-        if (!call.site().node().state().secrets().containsKey(name)) {
-            call.site().storeSecret(name, value);
-        } else if (!call.site().secrets().value(name).equals(value)) {
+        if (!call.local().node().state().secrets().containsKey(name)) {
+            call.local().storeSecret(name, value);
+        } else if (!call.local().secrets().value(name).equals(value)) {
             throw CommandFailure.because("the secret %s exists with another value".formatted(name));
         }
     }

@@ -59,7 +59,8 @@ final class JobCommands {
 
     static int verify(BackupCall call) throws CommandFailure, IOException {
         Job job = call.job();
-        String node = call.site().reader(job.settings().source()).orElse(call.site().node().self());
+        String node =
+                call.local().reader(job.settings().source()).orElse(call.local().node().self());
         return call.finish(
                 call.perform(
                         node, new Request(Run.Kind.VERIFY, job.name(), call.operand(1), 0, "")));

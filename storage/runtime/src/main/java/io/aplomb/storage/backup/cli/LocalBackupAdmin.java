@@ -84,20 +84,20 @@ record LocalBackupAdmin(BackupCall call) implements BackupAdmin {
     private String createRepository(String name, Destination.Access access)
             throws CommandFailure, IOException, InterruptedException {
         boolean hadKey =
-                call.site().node().state().secrets().containsKey(Destination.keySecret(name));
+                call.local().node().state().secrets().containsKey(Destination.keySecret(name));
         String secret = access.credentialsSecret();
         Repository repository =
                 new Repository(
                         name,
                         access.location(),
                         password(name),
-                        secret.isEmpty() ? "" : call.site().secrets().value(secret),
+                        secret.isEmpty() ? "" : call.local().secrets().value(secret),
                         access.knownHosts());
         if (DestinationCommands.location(access.location())
                 instanceof Location.Mounted(String path)) {
             GuardedDirectory.of(Path.of(path)).create();
         }
-        try (Restic restic = call.site().open(repository)) {
+        try (Restic restic = call.local().open(repository)) {
             if (!hadKey || !isEmptyRepository(restic)) {
                 restic.create();
             }
@@ -117,12 +117,12 @@ record LocalBackupAdmin(BackupCall call) implements BackupAdmin {
     /** A key is never replaced, because an earlier repository may depend on it. */
     private String password(String name) throws IOException, InterruptedException {
         String secret = Destination.keySecret(name);
-        if (!call.site().node().state().secrets().containsKey(secret)) {
+        if (!call.local().node().state().secrets().containsKey(secret)) {
             byte[] bytes = new byte[PASSWORD_BYTES];
             new SecureRandom().nextBytes(bytes);
-            call.site().storeSecret(secret, HexFormat.of().formatHex(bytes));
+            call.local().storeSecret(secret, HexFormat.of().formatHex(bytes));
         }
-        return call.site().secrets().value(secret);
+        return call.local().secrets().value(secret);
     }
 
     /**
@@ -130,9 +130,9 @@ record LocalBackupAdmin(BackupCall call) implements BackupAdmin {
      */
     private void requireReachable(Destination destination) throws CommandFailure, IOException {
         Map<String, String> tasks = new LinkedHashMap<>();
-        for (String node : call.site().workers()) {
-            if (!node.equals(call.site().node().self())) {
-                tasks.put(node, call.site().peers().probe(node, destination));
+        for (String node : call.local().workers()) {
+            if (!node.equals(call.local().node().self())) {
+                tasks.put(node, call.local().peers().probe(node, destination));
             }
         }
         for (Map.Entry<String, String> each : tasks.entrySet()) {
@@ -206,7 +206,7 @@ record LocalBackupAdmin(BackupCall call) implements BackupAdmin {
                                                 "a source is cluster, db:SET, volume:NAME or NODE[,NODE...]:DIRECTORY"));
         if (source instanceof Source.Directory directory) {
             for (String node : directory.nodes()) {
-                if (call.site().node().state().membership().find(node).isEmpty()) {
+                if (call.local().node().state().membership().find(node).isEmpty()) {
                     throw CommandFailure.because(
                             "'%s' is not a node of the cluster".formatted(node));
                 }
@@ -247,10 +247,10 @@ record LocalBackupAdmin(BackupCall call) implements BackupAdmin {
     int cancelRuns(Job job) throws IOException {
         int count = 0;
         for (String node : ReportCommands.busyNodes(call, job)) {
-            for (TaskStatus task : call.site().peers().tasks(node)) {
+            for (TaskStatus task : call.local().peers().tasks(node)) {
                 if (task.request().kind() != Run.Kind.CLEAN
                         && task.request().subject().equals(job.name())) {
-                    call.site().peers().cancel(node, task.id());
+                    call.local().peers().cancel(node, task.id());
                     count++;
                 }
             }

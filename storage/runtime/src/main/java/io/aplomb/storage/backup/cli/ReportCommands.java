@@ -150,7 +150,7 @@ final class ReportCommands {
 
     private static List<String> progress(BackupCall call, String node, Job job) {
         try {
-            return call.site().peers().tasks(node).stream()
+            return call.local().peers().tasks(node).stream()
                     .filter(
                             task ->
                                     task.request()

@@ -90,7 +90,7 @@ final class RestoreCommand {
                         node,
                         new Request(
                                 Run.Kind.RESTORE, job.name(), call.operand(1), timeMs, directory));
-        call.site()
+        call.local()
                 .node()
                 .eventSink()
                 .emit(EventKind.BACKUP_RESTORED, job.name(), result.lines().findFirst().orElse(""));
@@ -99,7 +99,7 @@ final class RestoreCommand {
 
     /** The time to restore may lie after the last regular copy of the log. */
     private void archiveLatest() throws IOException {
-        Optional<String> primary = call.site().reader(source);
+        Optional<String> primary = call.local().reader(source);
         if (job.settings().archivesLog()
                 && primary.isPresent()
                 && call.operand(1).isEmpty()
@@ -126,20 +126,21 @@ final class RestoreCommand {
         ResourceSetup resources = call.resources();
         resources.requireOnline(nodes);
         Optional<String> secret = Optional.ofNullable(spec.options().get(PASSWORD_SECRET));
-        if (secret.isPresent() && !call.site().node().state().secrets().containsKey(secret.get())) {
+        if (secret.isPresent()
+                && !call.local().node().state().secrets().containsKey(secret.get())) {
             throw CommandFailure.because(
                     "the set needs the secret " + secret.get(),
                     "  restore the backup of the cluster first, or: aplomb secret set "
                             + secret.get());
         }
-        String primary = call.site().reader(source).orElse(nodes.getFirst());
+        String primary = call.local().reader(source).orElse(nodes.getFirst());
         String result = restore(primary, "");
-        if (new VolumeResources(call.site().node().state()).hasId(set + "-clone")) {
+        if (new VolumeResources(call.local().node().state()).hasId(set + "-clone")) {
             call.progress("stopping " + set);
             resources.run("resource", "disable", set + "-clone", "--wait");
         }
         for (String node : nodes) {
-            call.site().peers().stopDatabase(node, job.name());
+            call.local().peers().stopDatabase(node, job.name());
         }
         // The log of the restored data does not continue the archived one.
         call.commit(catalog -> catalog.restartArchives(source));
@@ -163,7 +164,7 @@ final class RestoreCommand {
             String kept =
                     call.await(
                             node,
-                            call.site()
+                            call.local()
                                     .peers()
                                     .replaceData(node, job.name(), node.equals(primary)));
             if (!kept.isEmpty()) {
@@ -174,10 +175,10 @@ final class RestoreCommand {
 
     private ReplicaSetSpec spec(String set) throws CommandFailure {
         Optional<List<String>> live =
-                call.site().databases().find(set).map(DatabaseCatalog.Description::definition);
+                call.local().databases().find(set).map(DatabaseCatalog.Description::definition);
         List<String> nodes = call.list(NODES);
         if (!nodes.isEmpty()
-                && new VolumeResources(call.site().node().state()).hasId(set + "-clone")) {
+                && new VolumeResources(call.local().node().state()).hasId(set + "-clone")) {
             throw CommandFailure.because(
                     "--nodes applies only if the resource does not exist; to delete it: aplomb resource delete %s-clone"
                             .formatted(set));

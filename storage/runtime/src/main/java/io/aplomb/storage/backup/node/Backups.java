@@ -32,13 +32,13 @@ public final class Backups implements AutoCloseable {
 
     private final Runs runs = new Runs();
     private final Tasks tasks = new Tasks();
-    private volatile @Nullable NodeContext site;
+    private volatile @Nullable NodeContext local;
     private volatile @Nullable Loop scheduler;
 
     /** Follows a node that has just started, in place of any earlier one. */
     public synchronized void attach(NodeContext started) {
         close();
-        site = started;
+        local = started;
         scheduler = new Scheduler(started, runs, tasks).loop();
     }
 
@@ -48,8 +48,8 @@ public final class Backups implements AutoCloseable {
     }
 
     /** Returns the node that was last attached. */
-    public NodeContext site() throws IOException {
-        NodeContext known = site;
+    public NodeContext local() throws IOException {
+        NodeContext known = local;
         if (known == null) {
             throw CallFailedException.unavailable("the cluster is not running on this node");
         }
@@ -63,7 +63,7 @@ public final class Backups implements AutoCloseable {
     public void addHandlers(io.aplomb.host.rpc.Operations operations) {
         var _ =
                 operations
-                        .on(BackupClient.START, request -> start(site(), request))
+                        .on(BackupClient.START, request -> start(local(), request))
                         .on(BackupClient.TASK, id -> awaitProgress(tasks().find(id)))
                         .on(
                                 BackupClient.TASKS,
@@ -72,26 +72,26 @@ public final class Backups implements AutoCloseable {
                                                 .map(Task::status)
                                                 .toArray(TaskStatus[]::new))
                         .onVoid(BackupClient.CANCEL, id -> tasks().find(id).cancel())
-                        .on(BackupClient.PROBE, destination -> probe(site(), destination))
+                        .on(BackupClient.PROBE, destination -> probe(local(), destination))
                         .on(BackupClient.LOCK_OWNER, this::lockOwner)
                         .on(
                                 BackupClient.INSTALL_FILE,
                                 file ->
                                         ClusterArchive.installLocally(
-                                                site().configuration(), file.name(), file.text()))
+                                                local().configuration(), file.name(), file.text()))
                         .onVoid(
                                 BackupClient.STOP_DATABASE,
-                                job -> stoppedEngine(site(), job).stop())
-                        .on(BackupClient.REPLACE_DATA, request -> startReplacing(site(), request));
+                                job -> stoppedEngine(local(), job).stop())
+                        .on(BackupClient.REPLACE_DATA, request -> startReplacing(local(), request));
     }
 
     private Tasks tasks() throws IOException {
-        NodeContext _ = site();
+        NodeContext _ = local();
         return tasks;
     }
 
     private RepositoryLock.Owner lockOwner(RepositoryLock lock) throws IOException {
-        NodeContext _ = site();
+        NodeContext _ = local();
         return Cleaning.localOwner(lock);
     }
 

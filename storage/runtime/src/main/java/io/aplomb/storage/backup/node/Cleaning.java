@@ -22,29 +22,29 @@ import org.slf4j.LoggerFactory;
  * The removal of abandoned locks and unneeded snapshots. No other run of the cluster uses the
  * repository meanwhile, so none can place a lock between the examination and the removal.
  */
-record Cleaning(RunContext it) {
+record Cleaning(RunContext context) {
     private static final Logger LOG = LoggerFactory.getLogger(Cleaning.class);
 
     String run() throws IOException, InterruptedException {
-        it.task().step("examining the locks");
+        context.task().step("examining the locks");
         removeAbandonedLocks();
-        List<Snapshot> all = it.restic().snapshots();
+        List<Snapshot> all = context.restic().snapshots();
         List<Snapshot> unneeded = new ArrayList<>();
-        for (Job job : it.site().store().catalog().jobsOf(it.destination().name())) {
-            List<Snapshot> own = Retention.unneeded(job, it.destination(), all);
+        for (Job job : context.local().store().catalog().jobsOf(context.destination().name())) {
+            List<Snapshot> own = Retention.unneeded(job, context.destination(), all);
             // The last description may name only the backups that are about to be removed.
             if (own.stream().anyMatch(each -> each.is(Snapshot.Kind.BASE))) {
-                it.describe(job);
+                context.describe(job);
             }
             unneeded.addAll(own);
         }
-        it.task().step("removing %d snapshot(s)".formatted(unneeded.size()));
-        it.restic().remove(unneeded);
+        context.task().step("removing %d snapshot(s)".formatted(unneeded.size()));
+        context.restic().remove(unneeded);
         return "%d snapshot(s) removed".formatted(unneeded.size());
     }
 
     void removeAbandonedLocks() throws IOException, InterruptedException {
-        List<RepositoryLock> locks = it.restic().locks();
+        List<RepositoryLock> locks = context.restic().locks();
         for (RepositoryLock lock : locks) {
             if (!lock.isAbandoned(owner(lock), System.currentTimeMillis())) {
                 throw new IOException(
@@ -53,19 +53,19 @@ record Cleaning(RunContext it) {
             }
         }
         if (!locks.isEmpty()) {
-            it.restic().removeLocks();
-            LOG.info("{}: removed the abandoned locks {}", it.destination().name(), locks);
+            context.restic().removeLocks();
+            LOG.info("{}: removed the abandoned locks {}", context.destination().name(), locks);
         }
     }
 
     /** Several machines may have the same host name, so all are asked. */
     private RepositoryLock.Owner owner(RepositoryLock lock) {
-        ClusterState state = it.site().node().state();
+        ClusterState state = context.local().node().state();
         Set<RepositoryLock.Owner> answers = EnumSet.noneOf(RepositoryLock.Owner.class);
         for (Member member : state.membership().members()) {
             if (state.isUp(member.name())) {
                 try {
-                    answers.add(it.site().peers().owner(member.name(), lock));
+                    answers.add(context.local().peers().owner(member.name(), lock));
                 } catch (IOException _) {
                     return RepositoryLock.Owner.UNKNOWN;
                 }

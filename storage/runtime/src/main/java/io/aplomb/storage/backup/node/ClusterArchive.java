@@ -33,8 +33,8 @@ record ClusterArchive(
     /** The suffix of a file or directory that a restore has replaced, before the time. */
     static final String REPLACED = ".before-restore-";
 
-    static ClusterArchive of(NodeContext site) throws IOException {
-        ClusterState state = site.node().state();
+    static ClusterArchive of(NodeContext local) throws IOException {
+        ClusterState state = local.node().state();
         Map<String, Map<String, String>> files = new TreeMap<>();
         state.documents()
                 .byName()
@@ -50,7 +50,7 @@ record ClusterArchive(
                                                                 .put(name, text)));
         Map<String, String> secrets = new TreeMap<>();
         for (String name : state.secrets().keySet()) {
-            secrets.put(name, site.secrets().value(name));
+            secrets.put(name, local.secrets().value(name));
         }
         return new ClusterArchive(
                 CibWriter.write(state.cib().withChildren(List.of(state.configuration()))),
@@ -112,13 +112,13 @@ record ClusterArchive(
      * Replaces the configuration, except for the list of nodes, and installs the files. A secret
      * that exists keeps its value, because a running server may depend on it.
      */
-    String applyTo(NodeContext site) throws IOException, InterruptedException {
-        ClusterState state = site.node().state();
+    String applyTo(NodeContext local) throws IOException, InterruptedException {
+        ClusterState state = local.node().state();
         List<String> notes = new ArrayList<>(List.of(summary()));
         for (Map.Entry<String, String> each : secrets.entrySet()) {
             if (!state.secrets().containsKey(each.getKey())) {
-                site.storeSecret(each.getKey(), each.getValue());
-            } else if (!site.secrets().value(each.getKey()).equals(each.getValue())) {
+                local.storeSecret(each.getKey(), each.getValue());
+            } else if (!local.secrets().value(each.getKey()).equals(each.getValue())) {
                 notes.add(
                         "the secret %s keeps its present value, which differs"
                                 .formatted(each.getKey()));
@@ -127,7 +127,7 @@ record ClusterArchive(
         Element nodes = state.configuration().childOrEmpty("nodes");
         Element restored =
                 parsedConfiguration().withChanged(child -> child.is("nodes"), nodes, _ -> nodes);
-        site.store()
+        local.store()
                 .submit(
                         new Command.ReplaceConfiguration(
                                 restored,
@@ -139,14 +139,14 @@ record ClusterArchive(
                 (machine, texts) ->
                         texts.forEach(
                                 (name, text) ->
-                                        install(site, machine, name, text).ifPresent(notes::add)));
+                                        install(local, machine, name, text).ifPresent(notes::add)));
         return String.join("\n", notes);
     }
 
     private static Optional<String> install(
-            NodeContext site, String machine, String name, String text) {
+            NodeContext local, String machine, String name, String text) {
         try {
-            return Optional.of(site.peers().installFile(machine, name, text))
+            return Optional.of(local.peers().installFile(machine, name, text))
                     .filter(path -> !path.isEmpty())
                     .map(
                             path ->

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  * so that logs are archived meanwhile. Only the repair excludes other runs. For the thread of the
  * task, which must not be in a run.
  */
-record Repair(NodeContext site, Runs runs, Task task, Job job) {
+record Repair(NodeContext local, Runs runs, Task task, Job job) {
     /** Checks and repairs the repository, and returns whether it had damage that is now removed. */
     boolean run() throws IOException, InterruptedException {
         RepositoryRepair.Damage damage = check();
@@ -35,7 +35,7 @@ record Repair(NodeContext site, Runs runs, Task task, Job job) {
     }
 
     private RepositoryRepair.Damage check() throws IOException, InterruptedException {
-        return runs.execute(site, task, Request.of(Run.Kind.VERIFY, job.name()), this::search);
+        return runs.execute(local, task, Request.of(Run.Kind.VERIFY, job.name()), this::search);
     }
 
     private boolean repair(RepositoryRepair.Damage damage)
@@ -45,10 +45,10 @@ record Repair(NodeContext site, Runs runs, Task task, Job job) {
         }
         try {
             return runs.execute(
-                    site,
+                    local,
                     task,
                     Request.of(Run.Kind.CLEAN, destination()),
-                    it -> repairAndExamine(it, damage));
+                    context -> repairAndExamine(context, damage));
         } catch (IOException failed) {
             if (isPending()) {
                 distrustAll();
@@ -62,7 +62,7 @@ record Repair(NodeContext site, Runs runs, Task task, Job job) {
 
     /** Returns whether an earlier repair has failed or has been interrupted. */
     boolean isPending() {
-        return site.store()
+        return local.store()
                 .catalog()
                 .destination(destination())
                 .filter(Destination::damaged)
@@ -73,29 +73,30 @@ record Repair(NodeContext site, Runs runs, Task task, Job job) {
         return job.settings().destination();
     }
 
-    private RepositoryRepair.Damage search(RunContext it) throws IOException, InterruptedException {
+    private RepositoryRepair.Damage search(RunContext context)
+            throws IOException, InterruptedException {
         task.step("searching the repository for damaged data");
-        RepositoryRepair.Damage damage = new RepositoryRepair(it.restic()).check();
+        RepositoryRepair.Damage damage = new RepositoryRepair(context.restic()).check();
         if (damage.isRepairable()) {
             setPending(true);
         }
         return damage;
     }
 
-    private boolean repairAndExamine(RunContext it, RepositoryRepair.Damage damage)
+    private boolean repairAndExamine(RunContext context, RepositoryRepair.Damage damage)
             throws IOException, InterruptedException {
         if (damage.isRepairable()) {
             task.step("repairing the repository");
-            new Cleaning(it).removeAbandonedLocks();
-            try (ScratchDirectory work = it.scratch(job)) {
-                new RepositoryRepair(it.restic()).repair(damage, work.path());
+            new Cleaning(context).removeAbandonedLocks();
+            try (ScratchDirectory work = context.scratch(job)) {
+                new RepositoryRepair(context.restic()).repair(damage, work.path());
             }
         }
-        for (Job each : site.store().catalog().jobsOf(destination())) {
-            examine(it, each, backup -> backup.isVerified() || backup.isDamaged());
-            Job examined = RunContext.job(site, each.name());
+        for (Job each : local.store().catalog().jobsOf(destination())) {
+            examine(context, each, backup -> backup.isVerified() || backup.isDamaged());
+            Job examined = RunContext.job(local, each.name());
             if (!examined.backups().equals(each.backups()) && !each.settings().imported()) {
-                it.describe(examined);
+                context.describe(examined);
             }
         }
         setPending(false);
@@ -103,16 +104,16 @@ record Repair(NodeContext site, Runs runs, Task task, Job job) {
     }
 
     /** Records whether the repository has all the data of some of a job's backups. */
-    static void examine(RunContext it, Job job, Predicate<Backup> selected)
+    static void examine(RunContext context, Job job, Predicate<Backup> selected)
             throws IOException, InterruptedException {
         List<Backup> backups = job.backups().stream().filter(selected).toList();
         if (backups.isEmpty()) {
             return;
         }
-        List<Snapshot> all = it.restic().snapshots();
+        List<Snapshot> all = context.restic().snapshots();
         Map<String, Boolean> complete = new HashMap<>();
         for (Backup backup : backups) {
-            it.task().step("examining backup " + backup.snapshot());
+            context.task().step("examining backup " + backup.snapshot());
             List<Snapshot> parts =
                     new ArrayList<>(all.stream().filter(each -> each.isPartOf(backup)).toList());
             boolean present = parts.size() == (backup.details().supplement().isEmpty() ? 1 : 2);
@@ -128,10 +129,10 @@ record Repair(NodeContext site, Runs runs, Task task, Job job) {
             parts.addAll(LogChain.of(job, backup, all, nextMs).snapshots());
             complete.put(
                     backup.snapshot(),
-                    present && new RepositoryRepair(it.restic()).isComplete(parts));
+                    present && new RepositoryRepair(context.restic()).isComplete(parts));
         }
         Catalog _ =
-                it.site()
+                context.local()
                         .store()
                         .commit(
                                 known ->
@@ -141,11 +142,11 @@ record Repair(NodeContext site, Runs runs, Task task, Job job) {
 
     /** Without a repair, it is unknown which backups depend on the damaged data. */
     private void distrustAll() throws IOException, InterruptedException {
-        for (Job each : site.store().catalog().jobsOf(destination())) {
+        for (Job each : local.store().catalog().jobsOf(destination())) {
             Map<String, Boolean> none =
                     each.backups().stream().collect(Collectors.toMap(Backup::snapshot, _ -> false));
             Catalog _ =
-                    site.store()
+                    local.store()
                             .commit(
                                     known ->
                                             known.withJob(
@@ -155,10 +156,11 @@ record Repair(NodeContext site, Runs runs, Task task, Job job) {
 
     private void setPending(boolean pending) throws IOException, InterruptedException {
         Catalog _ =
-                site.store()
+                local.store()
                         .commit(
                                 known ->
                                         known.withDestination(
-                                                destination(), it -> it.withDamaged(pending)));
+                                                destination(),
+                                                context -> context.withDamaged(pending)));
     }
 }

@@ -31,7 +31,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The steps of each kind of {@link Request}. For the thread of the task. */
-record RequestSteps(NodeContext site, Runs runs, Task task) {
+record RequestSteps(NodeContext local, Runs runs, Task task) {
     private static final Logger LOG = LoggerFactory.getLogger(RequestSteps.class);
 
     /**
@@ -43,9 +43,9 @@ record RequestSteps(NodeContext site, Runs runs, Task task) {
         if (request.kind() == Run.Kind.CLEAN || request.kind() == Run.Kind.RESTORE) {
             return execute(request);
         }
-        site.store().catchUp();
-        Job job = RunContext.job(site, request.subject());
-        Repair repair = new Repair(site, runs, task, job);
+        local.store().catchUp();
+        Job job = RunContext.job(local, request.subject());
+        Repair repair = new Repair(local, runs, task, job);
         if (request.kind() == Run.Kind.BACKUP && repair.isPending()) {
             try {
                 boolean _ = repair.run();
@@ -65,23 +65,24 @@ record RequestSteps(NodeContext site, Runs runs, Task task) {
 
     private String execute(Request request) throws IOException, InterruptedException {
         return runs.execute(
-                site,
+                local,
                 task,
                 request,
-                it ->
+                context ->
                         switch (request.kind()) {
-                            case BACKUP -> backUp(it, request.timeMs());
-                            case ARCHIVE -> archive(it);
-                            case VERIFY -> verify(it, request.backup());
-                            case RESTORE -> new Restoration(it).restore(request);
-                            case CLEAN -> new Cleaning(it).run();
+                            case BACKUP -> backUp(context, request.timeMs());
+                            case ARCHIVE -> archive(context);
+                            case VERIFY -> verify(context, request.backup());
+                            case RESTORE -> new Restoration(context).restore(request);
+                            case CLEAN -> new Cleaning(context).run();
                         });
     }
 
-    private String backUp(RunContext it, long sinceMs) throws IOException, InterruptedException {
-        long series = it.job().archive().series();
+    private String backUp(RunContext context, long sinceMs)
+            throws IOException, InterruptedException {
+        long series = context.job().archive().series();
         Optional<Backup> recent =
-                it.job()
+                context.job()
                         .lastVerified()
                         .filter(
                                 last ->
@@ -92,17 +93,17 @@ record RequestSteps(NodeContext site, Runs runs, Task task) {
             return "backup %s is verified".formatted(recent.get().snapshot());
         }
         if (series == 0) {
-            tryToArchive(it.job());
+            tryToArchive(context.job());
         }
-        Job job = it.job();
+        Job job = context.job();
         long startedAtMs = System.currentTimeMillis();
-        task.step("storing " + job.settings().source().label(), it.restic()::progress);
-        Copy copy = store(it, job);
+        task.step("storing " + job.settings().source().label(), context.restic()::progress);
+        Copy copy = store(context, job);
         Restic.Stored stored = copy.stored();
         Backup backup =
                 new Backup(
                         stored.snapshot(),
-                        it.run().node(),
+                        context.run().node(),
                         startedAtMs,
                         System.currentTimeMillis(),
                         stored.bytes(),
@@ -114,16 +115,19 @@ record RequestSteps(NodeContext site, Runs runs, Task task) {
                         Backup.Trial.NONE);
         List<String> definition =
                 job.settings().source() instanceof Source.Database(String set)
-                        ? site.databases()
+                        ? local.databases()
                                 .find(set)
                                 .map(DatabaseCatalog.Description::definition)
                                 .orElse(job.definition())
                         : List.of();
-        it.commit(known -> known.withBackup(backup, definition));
+        context.commit(known -> known.withBackup(backup, definition));
         tryToArchive(job);
         // The new backup may have stored the lost data of older ones again.
-        Repair.examine(it, it.job(), each -> each.isDamaged() && !it.destination().damaged());
-        String result = trial(it, backup, true);
+        Repair.examine(
+                context,
+                context.job(),
+                each -> each.isDamaged() && !context.destination().damaged());
+        String result = trial(context, backup, true);
         return stored.vanishedFiles() == 0
                 ? result
                 : "%s; %d file(s) vanished while the directory was read"
@@ -144,27 +148,27 @@ record RequestSteps(NodeContext site, Runs runs, Task task) {
     /** A stored copy of a source, with the texts of its {@link Backup.Details}. */
     private record Copy(Restic.Stored stored, String supplement, String position) {}
 
-    private Copy store(RunContext it, Job job) throws IOException, InterruptedException {
-        Map<String, String> tags = it.tags(Snapshot.Kind.BASE);
+    private Copy store(RunContext context, Job job) throws IOException, InterruptedException {
+        Map<String, String> tags = context.tags(Snapshot.Kind.BASE);
         return switch (job.settings().source()) {
             case Source.Cluster _ ->
                     new Copy(
-                            it.restic()
-                                    .storeText(PlatformJson.write(ClusterArchive.of(site)), tags),
+                            context.restic()
+                                    .storeText(PlatformJson.write(ClusterArchive.of(local)), tags),
                             "",
                             "");
-            case Source.Database _ -> storeDatabase(it, job, tags);
-            case Source.SharedVolume _, Source.Directory _ -> storeDirectory(it, job, tags);
+            case Source.Database _ -> storeDatabase(context, job, tags);
+            case Source.SharedVolume _, Source.Directory _ -> storeDirectory(context, job, tags);
         };
     }
 
-    private Copy storeDatabase(RunContext it, Job job, Map<String, String> tags)
+    private Copy storeDatabase(RunContext context, Job job, Map<String, String> tags)
             throws IOException, InterruptedException {
-        BackupEngine engine = RunContext.engine(site, job);
-        try (ScratchDirectory scratch = it.scratch()) {
+        BackupEngine engine = RunContext.engine(local, job);
+        try (ScratchDirectory scratch = context.scratch()) {
             ScratchDirectory.requireSpace(scratch.path(), engine.dumpSpaceBytes());
             try (BackupEngine.Dump dump = engine.dump(scratch.share(engine.account()))) {
-                Restic.Stored stored = it.restic().storeOutput(dump, tags);
+                Restic.Stored stored = context.restic().storeOutput(dump, tags);
                 return new Copy(
                         stored,
                         "",
@@ -175,54 +179,57 @@ record RequestSteps(NodeContext site, Runs runs, Task task) {
         }
     }
 
-    private Copy storeDirectory(RunContext it, Job job, Map<String, String> tags)
+    private Copy storeDirectory(RunContext context, Job job, Map<String, String> tags)
             throws IOException, InterruptedException {
         List<String> excluded =
                 Stream.of(job.settings().text(JobOption.EXCLUDE).split(","))
                         .filter(each -> !each.isEmpty())
                         .toList();
-        Restic.Tree tree = it.restic().tree(site.directory(job.settings().source()), excluded);
+        Restic.Tree tree =
+                context.restic().tree(local.directory(job.settings().source()), excluded);
         Supplement supplement;
-        try (ScratchDirectory work = it.scratch()) {
+        try (ScratchDirectory work = context.scratch()) {
             supplement = Restic.scan(tree, work.path());
         }
         // restic skips the files that the last snapshot has, although that may be damaged.
         boolean reread =
                 job.attempts().failures() > 0
                         || (!job.backups().isEmpty() && !job.backups().getLast().isVerified());
-        Restic.Stored stored = it.restic().storeDirectory(tree, reread, tags);
+        Restic.Stored stored = context.restic().storeDirectory(tree, reread, tags);
         if (stored.files() + supplement.specialFiles() == 0) {
             throw new IOException(tree.path() + " has no files; is its disk mounted?");
         }
         return new Copy(
                 stored,
-                it.restic()
+                context.restic()
                         .storeText(
-                                PlatformJson.write(supplement), it.tags(Snapshot.Kind.SUPPLEMENT))
+                                PlatformJson.write(supplement),
+                                context.tags(Snapshot.Kind.SUPPLEMENT))
                         .snapshot(),
                 "");
     }
 
-    private String verify(RunContext it, String snapshot) throws IOException, InterruptedException {
-        Job job = it.job();
+    private String verify(RunContext context, String snapshot)
+            throws IOException, InterruptedException {
+        Job job = context.job();
         Optional<Backup> backup =
                 snapshot.isEmpty()
                         ? job.backups().reversed().stream().findFirst()
                         : job.find(snapshot);
         return trial(
-                it,
+                context,
                 backup.orElseThrow(() -> new IOException("there is no such backup")),
                 snapshot.isEmpty());
     }
 
     /** Restores a backup into a scratch directory, and records the outcome. */
-    private String trial(RunContext it, Backup backup, boolean withLog)
+    private String trial(RunContext context, Backup backup, boolean withLog)
             throws IOException, InterruptedException {
         String result;
         try {
-            result = new Restoration(it).trial(backup, withLog);
+            result = new Restoration(context).trial(backup, withLog);
         } catch (IOException failed) {
-            it.commit(
+            context.commit(
                     job ->
                             job.withTrial(
                                     backup.snapshot(),
@@ -235,33 +242,35 @@ record RequestSteps(NodeContext site, Runs runs, Task task) {
                     ? new DamageException(message)
                     : new IOException(message, failed);
         }
-        it.commit(job -> job.withTrial(backup.snapshot(), System.currentTimeMillis(), ""));
-        if (!it.job().settings().imported()) {
-            it.describe(it.job());
+        context.commit(job -> job.withTrial(backup.snapshot(), System.currentTimeMillis(), ""));
+        if (!context.job().settings().imported()) {
+            context.describe(context.job());
         }
         return "backup %s is verified: %s".formatted(backup.snapshot(), result);
     }
 
-    private String archive(RunContext it) throws IOException, InterruptedException {
-        Job job = it.job();
+    private String archive(RunContext context) throws IOException, InterruptedException {
+        Job job = context.job();
         if (!job.settings().archivesLog()
-                || !site.reader(job.settings().source()).equals(Optional.of(it.run().node()))) {
-            throw new IOException(it.run().node() + " is no longer the primary");
+                || !local.reader(job.settings().source())
+                        .equals(Optional.of(context.run().node()))) {
+            throw new IOException(context.run().node() + " is no longer the primary");
         }
-        task.step("archiving the log", it.restic()::progress);
+        task.step("archiving the log", context.restic()::progress);
         Archive known = job.archive();
-        BackupEngine engine = RunContext.engine(site, job);
+        BackupEngine engine = RunContext.engine(local, job);
         BackupEngine.LogFiles log = engine.log(job.settings().id(), known.position());
         Set<String> lost = engine.lost(job.continuedPositions());
         Archive next = known.advanced(log.position(), log.untilMs(), log.continues());
-        try (ScratchDirectory spool = it.scratch()) {
+        try (ScratchDirectory spool = context.scratch()) {
             Restic.Stored _ =
-                    it.restic()
+                    context.restic()
                             .storeFiles(
                                     copy(engine.account(), log.files(), spool.path()),
-                                    Snapshot.logTags(job, it.destination(), next, log.origin()));
+                                    Snapshot.logTags(
+                                            job, context.destination(), next, log.origin()));
         }
-        it.commit(
+        context.commit(
                 now ->
                         now.archive().equals(known) && now.settings().archivesLog()
                                 ? now.with(next).withLost(lost)

@@ -34,16 +34,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Restores and trial restores. They use the same steps. For the thread of the task. */
-record Restoration(RunContext it) {
+record Restoration(RunContext context) {
     /** Restores a backup into a scratch directory, and returns a description of what it holds. */
     String trial(Backup backup, boolean withLog) throws IOException, InterruptedException {
-        try (ScratchDirectory scratch = it.scratch()) {
+        try (ScratchDirectory scratch = context.scratch()) {
             // The usual cache would hide damage to the index and the directories in the repository.
-            it.restic().useCache(privateDirectory(scratch, "cache"));
-            return switch (it.job().settings().source()) {
+            context.restic().useCache(privateDirectory(scratch, "cache"));
+            return switch (context.job().settings().source()) {
                 case Source.Cluster _ -> readCluster(backup).summary();
                 case Source.Database _ -> {
-                    BackupEngine engine = RunContext.engine(it.site(), it.job());
+                    BackupEngine engine = RunContext.engine(context.local(), context.job());
                     Path work = scratch.share(engine.account());
                     yield recover(
                             new Recovery(engine, backup, withLog, OptionalLong.empty()),
@@ -55,7 +55,7 @@ record Restoration(RunContext it) {
                         extract(backup, supplement(backup), privateDirectory(scratch, "data"));
             };
         } finally {
-            it.restic().useCache(it.site().cacheDirectory());
+            context.restic().useCache(context.local().cacheDirectory());
         }
     }
 
@@ -69,7 +69,7 @@ record Restoration(RunContext it) {
             BackupEngine engine, Backup backup, boolean withLog, OptionalLong targetMs) {}
 
     String restore(Request request) throws IOException, InterruptedException {
-        Job job = it.job();
+        Job job = context.job();
         Backup backup = choose(job, request);
         Optional<GuardedDirectory> into =
                 request.directory().isEmpty()
@@ -85,11 +85,11 @@ record Restoration(RunContext it) {
                     case Source.Cluster _ ->
                             into.isPresent()
                                     ? writeCluster(backup, into.get())
-                                    : readCluster(backup).applyTo(it.site());
+                                    : readCluster(backup).applyTo(context.local());
                     case Source.Database _ -> {
                         Recovery recovery =
                                 new Recovery(
-                                        RunContext.engine(it.site(), job),
+                                        RunContext.engine(context.local(), job),
                                         backup,
                                         request.backup().isEmpty(),
                                         request.targetMs());
@@ -134,14 +134,14 @@ record Restoration(RunContext it) {
     }
 
     private ClusterArchive readCluster(Backup backup) throws IOException, InterruptedException {
-        it.task().step("reading backup " + backup.snapshot());
-        return ClusterArchive.parse(it.restic().readText(backup.snapshot()));
+        context.task().step("reading backup " + backup.snapshot());
+        return ClusterArchive.parse(context.restic().readText(backup.snapshot()));
     }
 
     private String writeCluster(Backup backup, GuardedDirectory into)
             throws IOException, InterruptedException {
         ClusterArchive archive = readCluster(backup);
-        try (ScratchDirectory work = it.scratch()) {
+        try (ScratchDirectory work = context.scratch()) {
             return new FileRestore(Supplement.NONE, work.path()).fill(into, archive::writeTo);
         }
     }
@@ -150,21 +150,23 @@ record Restoration(RunContext it) {
         String snapshot = backup.details().supplement();
         return snapshot.isEmpty()
                 ? Supplement.NONE
-                : PlatformJson.read(it.restic().readText(snapshot), Supplement.class);
+                : PlatformJson.read(context.restic().readText(snapshot), Supplement.class);
     }
 
     private String restoreFiles(Backup backup, Optional<GuardedDirectory> into)
             throws IOException, InterruptedException {
         GuardedDirectory target =
-                into.isPresent() ? into.get() : it.site().directory(it.job().settings().source());
+                into.isPresent()
+                        ? into.get()
+                        : context.local().directory(context.job().settings().source());
         Supplement supplement = supplement(backup);
         FileRestore.Producer producer =
                 directory -> {
                     String result = extract(backup, supplement, directory);
-                    it.task().step("placing the files in " + target.path());
+                    context.task().step("placing the files in " + target.path());
                     return result;
                 };
-        try (ScratchDirectory work = it.scratch()) {
+        try (ScratchDirectory work = context.scratch()) {
             FileRestore restore = new FileRestore(supplement, work.path());
             return into.isPresent()
                     ? restore.fill(target, producer)
@@ -175,9 +177,9 @@ record Restoration(RunContext it) {
     private String extract(Backup backup, Supplement supplement, Path target)
             throws IOException, InterruptedException {
         ScratchDirectory.requireSpace(
-                target, backup.sizeBytes() - it.restic().savedBytes(supplement));
+                target, backup.sizeBytes() - context.restic().savedBytes(supplement));
         beginExtraction(backup, target, SystemAccount.current());
-        it.restic().extract(backup.snapshot(), supplement, target);
+        context.restic().extract(backup.snapshot(), supplement, target);
         try (Stream<Path> files = Files.walk(target)) {
             return "%d file(s), %s"
                     .formatted(
@@ -216,7 +218,7 @@ record Restoration(RunContext it) {
             throws IOException, InterruptedException {
         SystemAccount account = recovery.engine().account();
         boolean complete = false;
-        try (ScratchDirectory scratch = it.scratch()) {
+        try (ScratchDirectory scratch = context.scratch()) {
             String result = recover(recovery, scratch, scratch.share(account), data);
             String advice = standalone ? recovery.engine().makeStandalone(data) : "";
             String _ = Programs.runAs(account, "sync", "-f", data.toString());
@@ -248,10 +250,10 @@ record Restoration(RunContext it) {
 
     private String recover(Recovery recovery, ScratchDirectory scratch, Path work, Path data)
             throws IOException, InterruptedException {
-        Job job = it.job();
+        Job job = context.job();
         Backup backup = recovery.backup();
         BackupEngine engine = recovery.engine();
-        List<Snapshot> all = it.restic().snapshots();
+        List<Snapshot> all = context.restic().snapshots();
         Snapshot base =
                 all.stream()
                         .filter(each -> each.id().startsWith(backup.snapshot()))
@@ -273,7 +275,7 @@ record Restoration(RunContext it) {
                                     JobReport.time(
                                             Math.max(chain.untilMs(), backup.finishedAtMs()))));
         }
-        if (it.run().kind() == Run.Kind.RESTORE
+        if (context.run().kind() == Run.Kind.RESTORE
                 && recovery.withLog()
                 && recovery.targetMs().isEmpty()
                 && chain.endsEarly(job, backup, all)) {
@@ -283,9 +285,9 @@ record Restoration(RunContext it) {
         ScratchDirectory.requireSpace(data, backup.sizeBytes());
         createDataDirectory(engine.account(), data);
         beginExtraction(backup, data, engine.account());
-        it.restic().feed(base, engine.unpack(data));
+        context.restic().feed(base, engine.unpack(data));
         long startNs = System.nanoTime();
-        it.task()
+        context.task()
                 .step(
                         "recovering in a temporary server",
                         () -> TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs) + " s");
@@ -318,13 +320,14 @@ record Restoration(RunContext it) {
         LinkedHashSet<Path> files = new LinkedHashSet<>();
         int count = 0;
         for (Snapshot snapshot : chain.snapshots()) {
-            it.task()
+            context.task()
                     .step(
                             "reading the log: %d of %d snapshots"
                                     .formatted(count++, chain.snapshots().size()));
             ScratchDirectory.requireSpace(work, 0);
             Path extracted = privateDirectory(scratch, "snapshots-" + count).resolve("files");
-            it.restic().extract(snapshot.id(), Supplement.NONE, Files.createDirectory(extracted));
+            context.restic()
+                    .extract(snapshot.id(), Supplement.NONE, Files.createDirectory(extracted));
             Path directory =
                     Files.createDirectories(
                             work.resolve("log-" + snapshot.origin().replaceAll("[^\\w-]", "_")));
@@ -356,7 +359,7 @@ record Restoration(RunContext it) {
     }
 
     private void beginExtraction(Backup backup, Path target, SystemAccount owner) {
-        it.task()
+        context.task()
                 .step(
                         "extracting backup " + backup.snapshot(),
                         () -> measure(target, owner, backup.sizeBytes()));

@@ -20,9 +20,9 @@ import java.util.Objects;
 import java.util.function.UnaryOperator;
 
 /** A committed run, and its open repository. For the thread of the task. */
-record RunContext(NodeContext site, Task task, Run run, Destination destination, Restic restic) {
-    static Job job(NodeContext site, String name) throws IOException {
-        return site.store()
+record RunContext(NodeContext local, Task task, Run run, Destination destination, Restic restic) {
+    static Job job(NodeContext local, String name) throws IOException {
+        return local.store()
                 .catalog()
                 .job(name)
                 .orElseThrow(() -> new IOException("there is no job '%s'".formatted(name)));
@@ -30,13 +30,13 @@ record RunContext(NodeContext site, Task task, Run run, Destination destination,
 
     /** Returns the latest state of the run's job. */
     Job job() throws IOException {
-        return job(site, run.job());
+        return job(local, run.job());
     }
 
     /** Commits a change to the job, unless the cluster has ended the run. */
     void commit(UnaryOperator<Job> change) throws IOException, InterruptedException {
         Catalog after =
-                site.store()
+                local.store()
                         .commit(
                                 known ->
                                         known.runs().contains(run)
@@ -61,8 +61,9 @@ record RunContext(NodeContext site, Task task, Run run, Destination destination,
     }
 
     /** Returns the engine of a job whose source is a database. */
-    static BackupEngine engine(NodeContext site, Job job) throws IOException, InterruptedException {
-        return site.databases()
+    static BackupEngine engine(NodeContext local, Job job)
+            throws IOException, InterruptedException {
+        return local.databases()
                 .open(((Source.Database) job.settings().source()).set(), job.definition());
     }
 
@@ -84,7 +85,7 @@ record RunContext(NodeContext site, Task task, Run run, Destination destination,
                 "aplomb-%s-%08x"
                         .formatted(
                                 run.kind().label(),
-                                Objects.hash(site.state().toString(), settings.name()));
+                                Objects.hash(local.state().toString(), settings.name()));
         return ScratchDirectory.create(parent, prefix);
     }
 }

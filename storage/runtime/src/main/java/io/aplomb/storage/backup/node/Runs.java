@@ -29,11 +29,11 @@ final class Runs {
     }
 
     /** Waits for the runs that conflict with a new one, carries it out, and commits its outcome. */
-    <T> T execute(NodeContext site, Task task, Request request, Body<T> body)
+    <T> T execute(NodeContext local, Task task, Request request, Body<T> body)
             throws IOException, InterruptedException {
-        CatalogStore store = site.store();
+        CatalogStore store = local.store();
         store.catchUp();
-        Run run = planned(site, request);
+        Run run = planned(local, request);
         active.put(run, Thread.currentThread());
         String problem = "interrupted";
         try {
@@ -42,8 +42,8 @@ final class Runs {
                     store.catalog()
                             .destination(run.destination())
                             .orElseThrow(() -> new IOException("the destination has been removed"));
-            try (Restic restic = site.open(Repository.of(destination, site.secrets()))) {
-                T result = body.run(new RunContext(site, task, run, destination, restic));
+            try (Restic restic = local.open(Repository.of(destination, local.secrets()))) {
+                T result = body.run(new RunContext(local, task, run, destination, restic));
                 problem = "";
                 return result;
             }
@@ -55,20 +55,20 @@ final class Runs {
         }
     }
 
-    private static Run planned(NodeContext site, Request request) throws IOException {
-        String self = site.node().self();
+    private static Run planned(NodeContext local, Request request) throws IOException {
+        String self = local.node().self();
         boolean cleans = request.kind() == Run.Kind.CLEAN;
         String destination =
                 cleans
                         ? request.subject()
-                        : RunContext.job(site, request.subject()).settings().destination();
+                        : RunContext.job(local, request.subject()).settings().destination();
         return new Run(
                 UUID.randomUUID().toString(),
                 request.kind(),
                 destination,
                 cleans ? "" : request.subject(),
                 self,
-                site.node().state().sessionId(self));
+                local.node().state().sessionId(self));
     }
 
     private static void begin(CatalogStore store, Task task, Run run)

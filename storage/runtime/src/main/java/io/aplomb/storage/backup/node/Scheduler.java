@@ -34,7 +34,7 @@ final class Scheduler {
     /** The interval at which a server's log is retained again although nothing has changed. */
     private static final int RETAIN_TICKS = 60;
 
-    private final NodeContext site;
+    private final NodeContext local;
     private final Runs runs;
     private final Tasks tasks;
 
@@ -44,8 +44,8 @@ final class Scheduler {
     private int ticksWithoutQuorum;
     private long ticks;
 
-    Scheduler(NodeContext site, Runs runs, Tasks tasks) {
-        this.site = site;
+    Scheduler(NodeContext local, Runs runs, Tasks tasks) {
+        this.local = local;
         this.runs = runs;
         this.tasks = tasks;
     }
@@ -56,26 +56,26 @@ final class Scheduler {
     }
 
     private void tick() throws IOException, InterruptedException {
-        if (!site.store().exists()) {
+        if (!local.store().exists()) {
             return;
         }
-        String self = site.node().self();
-        if (!site.node().view().hasQuorum() || !site.node().state().isUp(self)) {
+        String self = local.node().self();
+        if (!local.node().view().hasQuorum() || !local.node().state().isUp(self)) {
             if (++ticksWithoutQuorum >= MAX_TICKS_WITHOUT_QUORUM) {
                 tasks.cancelAll();
             }
             return;
         }
         ticksWithoutQuorum = 0;
-        boolean leads = site.node().state().leader().equals(self);
+        boolean leads = local.node().state().leader().equals(self);
         long nowMs = System.currentTimeMillis();
         Set<Source> served =
-                site.databases().sets().stream()
+                local.databases().sets().stream()
                         .filter(set -> !set.primary().isEmpty())
                         .<Source>map(set -> new Source.Database(set.name()))
                         .collect(Collectors.toSet());
         Catalog catalog =
-                site.store()
+                local.store()
                         .commit(
                                 known -> {
                                     Catalog live = known.endAbandoned(this::isAbandoned, nowMs);
@@ -86,21 +86,21 @@ final class Scheduler {
     }
 
     private boolean isAbandoned(Run run) {
-        ClusterState state = site.node().state();
+        ClusterState state = local.node().state();
         return !state.isUp(run.node())
                 || state.sessionId(run.node()) != run.session()
-                || (run.node().equals(site.node().self()) && !runs.isActive(run));
+                || (run.node().equals(local.node().self()) && !runs.isActive(run));
     }
 
     private void startDueRuns(Catalog catalog, long nowMs) {
-        Optional<String> self = Optional.of(site.node().self());
+        Optional<String> self = Optional.of(local.node().self());
         for (Job job : catalog.jobs()) {
             if (Schedule.isBackupDue(job, nowMs)
-                    && site.reader(job.settings().source()).equals(self)) {
+                    && local.reader(job.settings().source()).equals(self)) {
                 start(catalog, job.settings().destination(), Request.backup(job.name(), nowMs));
             }
             if (Schedule.isArchiveDue(job, nowMs)
-                    && site.reader(job.settings().source()).equals(self)) {
+                    && local.reader(job.settings().source()).equals(self)) {
                 start(
                         catalog,
                         job.settings().destination(),
@@ -109,7 +109,7 @@ final class Scheduler {
         }
         for (Destination each : catalog.destinations()) {
             if (Schedule.isCleaningDue(catalog, each, nowMs)
-                    && site.reader(new Source.Cluster()).equals(self)) {
+                    && local.reader(new Source.Cluster()).equals(self)) {
                 start(catalog, each.name(), Request.of(Run.Kind.CLEAN, each.name()));
             }
         }
@@ -139,7 +139,7 @@ final class Scheduler {
         if (!duplicate) {
             Task _ =
                     tasks.start(
-                            request, task -> new RequestSteps(site, runs, task).perform(request));
+                            request, task -> new RequestSteps(local, runs, task).perform(request));
         }
     }
 
@@ -147,7 +147,7 @@ final class Scheduler {
         if (ticks++ % RETAIN_TICKS == 0) {
             retained.clear();
         }
-        for (DatabaseCatalog.Description set : site.databases().sets()) {
+        for (DatabaseCatalog.Description set : local.databases().sets()) {
             Map<String, String> positions =
                     catalog.jobs().stream()
                             .filter(
@@ -162,10 +162,10 @@ final class Scheduler {
                                     Collectors.toMap(
                                             job -> job.settings().id(),
                                             job -> job.archive().position()));
-            if (site.databases().isStarted(set.name())
+            if (local.databases().isStarted(set.name())
                     && !positions.equals(retained.put(set.name(), positions))) {
                 try {
-                    site.databases().open(set.name(), List.of()).retainLog(positions);
+                    local.databases().open(set.name(), List.of()).retainLog(positions);
                 } catch (IOException unavailable) {
                     LOG.debug(
                             "{}: cannot retain the log: {}", set.name(), unavailable.getMessage());
