@@ -169,7 +169,10 @@ final class Election implements Candidates {
                 .filter(each -> isAvailable(each.node()) && isFrozen(each.node()));
     }
 
-    /** The log of any other node may have diverged, so its position cannot be compared. */
+    /**
+     * Returns whether the member is a voter, or the target of a completed handover. The log of any
+     * other node may have diverged, so its position cannot be compared.
+     */
     private boolean isInCurrentHistory(Member member) {
         return set.voters().nodes().contains(member.node())
                 || (hasHandedOver() && member.node().equals(phase.preferred()));
@@ -225,7 +228,10 @@ final class Election implements Candidates {
         return synchronous ? next : Transitions.withAloneEvent(next, nowMs);
     }
 
-    /** The voters stay, because the position of the crashed server is unknown. */
+    /**
+     * Returns the set in a new epoch with the same primary. The voters stay, because the position
+     * of the crashed server is unknown.
+     */
     private ReplicaSet restarted() {
         String text = safeReplica().isPresent() ? "too many failovers" : "no replica can take over";
         return nextEpoch(set.primary(), set.voters())
@@ -238,7 +244,10 @@ final class Election implements Candidates {
                 .withNextEpoch(winner);
     }
 
-    /** Only a voter goes on serving reads, because the others may have diverged. */
+    /**
+     * Returns the member with the status that it has when the next epoch begins. Only a voter goes
+     * on serving reads, because the others may have diverged.
+     */
     private Member inNextEpoch(Member member, String winner, Voters voters) {
         Member.Status status = member.status();
         if (member.node().equals(winner)) {

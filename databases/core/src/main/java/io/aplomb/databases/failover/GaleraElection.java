@@ -119,8 +119,9 @@ final class GaleraElection implements Candidates {
     }
 
     /**
-     * Any server that is not known to be at or before the winner's position is copied again. The
-     * other site may also be ahead, so the GTIDs after that position must not be used again.
+     * Returns the set after a forced failover to the winner. Any server that is not known to be at
+     * or before the winner's position is copied again. The other site may also be ahead, so the
+     * GTIDs after that position must not be used again.
      */
     private ReplicaSet forced(String winner) {
         Set<String> diverged = new TreeSet<>(component.diverged());
@@ -176,12 +177,18 @@ final class GaleraElection implements Candidates {
                 .filter(each -> !isBehindLastBootstrap(each.node()));
     }
 
-    /** The writes that only such a server has were never acknowledged, and it cannot take over. */
+    /**
+     * Returns whether the election may disregard the node's position. The writes that only such a
+     * server has were never acknowledged, and it cannot take over.
+     */
     private boolean mayBeOverruled(String node) {
         return !set.member(node).tags().promotable() && !component.writers().contains(node);
     }
 
-    /** A server has gone back in time if it was restored from a snapshot, for example. */
+    /**
+     * Returns whether the node lacks transactions that the last bootstrap had. A server has gone
+     * back in time if it was restored from a snapshot, for example.
+     */
     private boolean isBehindLastBootstrap(String node) {
         return !position(node).includes(set.voters().floor());
     }
@@ -216,7 +223,10 @@ final class GaleraElection implements Candidates {
         return component.nodes().stream().filter(node -> !isFrozen(node)).toList();
     }
 
-    /** The other servers may have had the last writes in memory only. */
+    /**
+     * Returns the frozen writers that have lost their data. The other servers may have had the last
+     * writes in memory only.
+     */
     private List<String> writersWithoutData() {
         return component.writers().stream()
                 .filter(node -> isFrozen(node) && !hasData(node))

@@ -128,7 +128,10 @@ final class GaleraPlanner implements Planner {
                 : new Step.Kill();
     }
 
-    /** The first writer of an adopted cluster stops last, so that it has every write. */
+    /**
+     * Returns the next step of the node that initializes the cluster. The first writer of an
+     * adopted cluster stops last, so that it has every write.
+     */
     private Step initialize(ReplicaSet set, long nowMs) {
         boolean othersRun =
                 set.replicas().stream()
@@ -188,7 +191,10 @@ final class GaleraPlanner implements Planner {
                                         && GaleraElection.isEligible(set, each));
     }
 
-    /** The writer reports its failure only once it is dead, because it could rejoin and write. */
+    /**
+     * Returns the next step of the node that is the writer. The writer reports its failure only
+     * once it is dead, because it could rejoin and write.
+     */
     private Step writer(ReplicaSet set, Observation server, long nowMs) {
         if (set.phase() instanceof Phase.Promoting && !promoted && killReason.isEmpty()) {
             return new Step.Promote(epoch, Quorum.NONE);
@@ -265,7 +271,10 @@ final class GaleraPlanner implements Planner {
         return attempt(set, new Step.Follow(set.primary(), epoch, false, request), nowMs);
     }
 
-    /** A short time without an answer is not reported, because a server that exits has one. */
+    /**
+     * Returns the step for a server that is unavailable. A short time without an answer is not
+     * reported, because a server that exits has one.
+     */
     private Step unavailable(ReplicaSet set, String problem, long nowMs) {
         return nowMs - syncedAtMs < REMERGE_LIMIT_MS
                 ? WAIT

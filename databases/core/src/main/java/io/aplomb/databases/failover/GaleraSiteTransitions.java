@@ -59,7 +59,10 @@ final class GaleraSiteTransitions {
                         "restarts with a binary log for the other site");
     }
 
-    /** After an orderly end the cluster is still running, and its writer has every write. */
+    /**
+     * Returns the set after its site has resumed. After an orderly end the cluster is still
+     * running, and its writer has every write.
+     */
     private static ReplicaSet resumed(ReplicaSet set, ReplicaSet common) {
         if (!(common.phase() instanceof Phase.Electing it) || it.frozen().isEmpty()) {
             return common;

@@ -86,7 +86,10 @@ final class GaleraTransitions {
         }
     }
 
-    /** The position of data that is to be replaced is not comparable with the others. */
+    /**
+     * Records the position at which a member has stopped. The position of data that is to be
+     * replaced is not comparable with the others.
+     */
     private static ReplicaSet frozen(ReplicaSet set, Change.Frozen it) {
         Member member = set.member(it.node());
         if (!(set.phase() instanceof Phase.Electing phase) || member.state() == State.OFFLINE) {
@@ -97,7 +100,10 @@ final class GaleraTransitions {
                 .withMember(it.node(), each -> each.with(State.STOPPED));
     }
 
-    /** The target applies all earlier writes when it is promoted, so no election is needed. */
+    /**
+     * Returns the set after the writer has handed over to the target. The target applies all
+     * earlier writes when it is promoted, so no election is needed.
+     */
     private static ReplicaSet handedOver(ReplicaSet set, String target, long nowMs) {
         Member member = set.member(target);
         if (member.state() != State.STREAMING || !GaleraElection.isEligible(set, member)) {
@@ -130,7 +136,10 @@ final class GaleraTransitions {
         return known.withNodes(nodes).withView(view);
     }
 
-    /** A return invalidates the views that are on their way, because it may not be in them. */
+    /**
+     * Counts the return of a member that was down. A return invalidates the views that are on their
+     * way, because it may not be in them.
+     */
     private static ReplicaSet countingReturns(ReplicaSet before, ReplicaSet after) {
         boolean returned =
                 after.members().stream()

@@ -147,7 +147,10 @@ final class NodePlanner implements Planner {
                 : new Step.Commit(new Change.Restartable(epoch));
     }
 
-    /** After an orderly end, the primary's server may stay, so that the other site gets its log. */
+    /**
+     * Returns the next step while the set is suspended. After an orderly end, the primary's server
+     * may stay, so that the other site gets its log.
+     */
     private Step suspended(ReplicaSet set, Phase.Suspended phase, Observation server) {
         if (!set.primary().equals(self) || phase.end().isPresent()) {
             return WAIT;
@@ -213,8 +216,9 @@ final class NodePlanner implements Planner {
     }
 
     /**
-     * After a handover, the primary shows no write that another node lacks. Clients can therefore
-     * connect while the voters attach; their commits wait for one.
+     * Returns whether the current epoch began with a switchover. After a handover, the primary
+     * shows no write that another node lacks. Clients can therefore connect while the voters
+     * attach; their commits wait for one.
      */
     private static boolean beganWithHandOver(ReplicaSet set) {
         return set.history().stream()
@@ -254,7 +258,10 @@ final class NodePlanner implements Planner {
         return attempt(set, wanted, nowMs);
     }
 
-    /** A voter that is to be stopped waits until the primary no longer relies on it. */
+    /**
+     * Returns whether this node must first be removed from the voters. A voter that is to be
+     * stopped waits until the primary no longer relies on it.
+     */
     private boolean awaitsRemoval(ReplicaSet set, Member member) {
         Set<String> all = set.voters().nodes();
         return (member.request() == Member.Request.RESTART

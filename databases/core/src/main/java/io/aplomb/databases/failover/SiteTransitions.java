@@ -42,7 +42,10 @@ final class SiteTransitions {
                 : set;
     }
 
-    /** The voters stay, so that an election after a {@link Change.Resume} loses nothing. */
+    /**
+     * Returns the set after its site has lost the ticket. The voters stay, so that an election
+     * after a {@link Change.Resume} loses nothing.
+     */
     private static ReplicaSet suspended(ReplicaSet set, long nowMs) {
         return set.isPassive()
                 ? set
@@ -65,7 +68,10 @@ final class SiteTransitions {
                 .withEvent(nowMs, Kind.SITE, set.primary(), reason);
     }
 
-    /** No member gets reads until it is known not to have diverged. */
+    /**
+     * Returns the set as a standby of the other site. No member gets reads until it is known not to
+     * have diverged.
+     */
     private static ReplicaSet following(ReplicaSet set, Change.FollowRemote it, long nowMs) {
         Phase standby = new Phase.Standby(it.epoch());
         if (set.phase().equals(standby) && set.primary().equals(it.primary())) {

@@ -90,7 +90,10 @@ final class VoterPlanner {
         stalledAtMs.values().removeIf(atMs -> nowMs - atMs >= HOLD_OFF_MS);
     }
 
-    /** The primary goes on listing a replica that is cut off until its connection times out. */
+    /**
+     * Returns whether the replica reports a problem with joining in this epoch. The primary goes on
+     * listing a replica that is cut off until its connection times out.
+     */
     private static boolean cannotAttach(ReplicaSet set, String node) {
         Member.Status status = set.member(node).status();
         return status.state() == State.JOINING
@@ -109,7 +112,10 @@ final class VoterPlanner {
                 || detachedMs >= set.settings().duration(Option.REPLICA_TIMEOUT).toMillis();
     }
 
-    /** A lagging replica would delay commits, so it is added only while they block anyway. */
+    /**
+     * Returns the replicas that are to become voters. A lagging replica would delay commits, so it
+     * is added only while they block anyway.
+     */
     private Set<String> additions(
             ReplicaSet set, Observation.Primary server, boolean blocked, long nowMs) {
         Set<String> added = new TreeSet<>();

@@ -54,7 +54,10 @@ final class GaleraSetup {
                 groupEndpoints(settings, servers), groupEndpoints(other.settings(), theirs));
     }
 
-    /** A server uses two more ports for state transfers. */
+    /**
+     * Returns the addresses and ports on which a Galera group communicates, or none for another
+     * engine. A server uses two more ports for state transfers.
+     */
     private static List<String> groupEndpoints(Settings settings, List<String> servers) {
         if (settings.engine() != Engine.GALERA) {
             return List.of();

@@ -50,7 +50,10 @@ final class ReplicaAddition {
         }
     }
 
-    /** The new constraint comes before the old one goes, so that no other node is ever allowed. */
+    /**
+     * Allows the set's resource to run on one more node. The new constraint comes before the old
+     * one goes, so that no other node is ever allowed.
+     */
     private static void extendResource(LocalDatabaseAdmin admin, ReplicaSet set, String node)
             throws CommandFailure, InterruptedException {
         String clone = set.name() + "-clone";

@@ -176,7 +176,10 @@ final class SetCreation {
         return ResourceSetup.isInUse(cluster, settings.name()) && !replacesResource();
     }
 
-    /** The nodes finish a set by themselves once it has its resource, so only the wait remains. */
+    /**
+     * Finishes the creation of a set that already exists, or returns a conflict if it differs. The
+     * nodes finish a set by themselves once it has its resource, so only the wait remains.
+     */
     private Outcome finishExisting() throws CommandFailure, IOException, InterruptedException {
         SetStore store = new SetStore(admin.node(), settings.name());
         if (!SetStore.names(cluster).contains(settings.name()) || !isAsRequested(store.set())) {

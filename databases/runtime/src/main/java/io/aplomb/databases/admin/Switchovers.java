@@ -16,7 +16,10 @@ import java.util.Set;
 final class Switchovers {
     private Switchovers() {}
 
-    /** Without a target, a repeated command would move the primary back. */
+    /**
+     * Returns the error for a switchover without a target. Without a target, a repeated command
+     * would move the primary back.
+     */
     static CommandFailure missingTarget(ReplicaSet set) {
         List<String> streaming =
                 set.replicas().stream()
@@ -72,7 +75,10 @@ final class Switchovers {
         }
     }
 
-    /** After a switchover, the route appears before a voter has attached. */
+    /**
+     * Returns whether the primary can complete commits. After a switchover, the route appears
+     * before a voter has attached.
+     */
     private static boolean completesCommits(ReplicaSet set) {
         Set<String> voters = set.voters().nodes();
         return set.phase() instanceof Phase.Serving

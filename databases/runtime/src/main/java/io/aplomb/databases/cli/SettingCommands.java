@@ -17,7 +17,10 @@ final class SettingCommands {
 
     private SettingCommands() {}
 
-    /** The cluster's maintenance mode also keeps the watchdog from stopping the servers. */
+    /**
+     * Pauses or resumes the management of a set. The cluster's maintenance mode also keeps the
+     * watchdog from stopping the servers.
+     */
     static int pause(DatabaseCall call, boolean paused)
             throws CommandFailure, InterruptedException {
         String name = call.operand(0);

@@ -62,7 +62,10 @@ final class RoleChecks {
         };
     }
 
-    /** A limit that cannot be parsed, or a lag that is unknown, fails the check. */
+    /**
+     * Returns whether the node's lag is within the limits in the query. A limit that cannot be
+     * parsed, or a lag that is unknown, fails the check.
+     */
     private static boolean isWithinLag(String query, NodeRole role) {
         return Arrays.stream(query.split("&", -1))
                 .filter(parameter -> parameter.startsWith(LAG))
@@ -88,7 +91,10 @@ final class RoleChecks {
                 .formatted(role.running() ? "running" : "unknown", name);
     }
 
-    /** Existing checks match the end of this sentence. */
+    /**
+     * Returns the body of the response to a Galera check. Existing checks match the end of this
+     * sentence.
+     */
     private static String text(boolean passes) {
         return passes ? "Cluster Node is synced.\r\n" : "Cluster Node is not synced.\r\n";
     }

@@ -136,8 +136,9 @@ final class Follower {
     }
 
     /**
-     * Only a former primary truncates its log, and only here: the truncated transactions may have
-     * been acknowledged, which is harmless once another node has been promoted with them.
+     * Starts the server as a replica of the primary. Only a former primary truncates its log, and
+     * only here: the truncated transactions may have been acknowledged, which is harmless once
+     * another node has been promoted with them.
      */
     private void start(Session primary) throws IOException, InterruptedException {
         if (instance.isRunning() && !instance.hasOwnOptions()) {
@@ -180,7 +181,8 @@ final class Follower {
     }
 
     /**
-     * The primary may refuse a position after the login, so only a new transaction shows success.
+     * Waits until the replica streams, and returns whether it does. The primary may refuse a
+     * position after the login, so only a new transaction shows success.
      */
     private boolean awaitStreaming(Session session, Position start, Position end)
             throws IOException, InterruptedException {
@@ -202,8 +204,8 @@ final class Follower {
     }
 
     /**
-     * The primary creates a voter's account a moment after the commit, and the server retries only
-     * each second.
+     * Restarts the receiver if its connection has failed. The primary creates a voter's account a
+     * moment after the commit, and the server retries only each second.
      */
     private void retryRefusedLogin(Session session, ReplicaStatus status) throws IOException {
         if (!status.isReceiving()

@@ -82,7 +82,10 @@ final class GaleraJoiner {
         }
     }
 
-    /** Galera would replace foreign data without asking. */
+    /**
+     * Returns the position of the local data, and refuses data of another cluster. Galera would
+     * replace foreign data without asking.
+     */
     private Optional<Position> position() throws IOException, InterruptedException {
         Optional<Position> position =
                 process.recover().filter(each -> GaleraServer.isOf(environment, each));

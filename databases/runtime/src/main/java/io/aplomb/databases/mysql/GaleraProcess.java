@@ -175,7 +175,10 @@ final class GaleraProcess {
                 || (!hasData() && Files.exists(installation.data().resolve("galera.cache")));
     }
 
-    /** The transfer receives into this directory, and removes it when the data is complete. */
+    /**
+     * Returns whether a state transfer was interrupted. The transfer receives into this directory,
+     * and removes it when the data is complete.
+     */
     boolean isHalfTransferred() {
         return Files.isDirectory(installation.data().resolve(".sst"));
     }
@@ -310,7 +313,10 @@ final class GaleraProcess {
                         cacheMib);
     }
 
-    /** The script of a state transfer takes its TLS settings from option files only. */
+    /**
+     * Writes the server's option file, and returns its path. The script of a state transfer takes
+     * its TLS settings from option files only.
+     */
     private Path writeOptionFile(Path credentials) throws IOException, InterruptedException {
         Path file = files.resolve(OPTION_FILE);
         String included =

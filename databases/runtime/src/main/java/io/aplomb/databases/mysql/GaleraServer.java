@@ -160,7 +160,9 @@ public final class GaleraServer implements DatabaseServer {
                 position, Quorum.NONE, view, problem.isEmpty() ? arbitratorProblem(view) : problem);
     }
 
-    /** An arbitrator has no client address. */
+    /**
+     * Returns the nodes whose servers are in the component. An arbitrator has no client address.
+     */
     private Set<String> view(GaleraState state) {
         Set<String> view = new HashSet<>();
         for (Member each : environment.set().members()) {
@@ -264,7 +266,10 @@ public final class GaleraServer implements DatabaseServer {
         }
     }
 
-    /** A lock wait timeout and a deadlock also stand for a long queue and for a change of view. */
+    /**
+     * Returns whether the failure may pass by itself. A lock wait timeout and a deadlock also stand
+     * for a long queue and for a change of view.
+     */
     private static boolean isTransient(IOException failure) {
         return Session.isTimeout(failure)
                 || Set.of(1205, 1213).contains(Session.errorNumber(failure));
@@ -286,8 +291,9 @@ public final class GaleraServer implements DatabaseServer {
     }
 
     /**
-     * Every server of the component has received the writes that have been committed. The other
-     * site needs the end of the binary log.
+     * Ends the writes for a switchover, and returns the last position. Every server of the
+     * component has received the writes that have been committed. The other site needs the end of
+     * the binary log.
      */
     @Override
     public Position handOver(Phase.SwitchingOver switchover)
@@ -333,7 +339,10 @@ public final class GaleraServer implements DatabaseServer {
         ordinary.removeCopy();
     }
 
-    /** A server that leaves in order takes its vote with it, so the others keep their quorum. */
+    /**
+     * Stops the server, in order if it is a member of the group. A server that leaves in order
+     * takes its vote with it, so the others keep their quorum.
+     */
     @Override
     public void stop() throws IOException, InterruptedException {
         if (instance.isMember()) {

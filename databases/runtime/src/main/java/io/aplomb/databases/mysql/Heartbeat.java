@@ -78,8 +78,8 @@ final class Heartbeat implements AutoCloseable {
     }
 
     /**
-     * The condition on read_only is needed because the administrator may write on a MariaDB
-     * replica.
+     * Writes one heartbeat. The condition on read_only is needed because the administrator may
+     * write on a MariaDB replica.
      */
     private boolean write() {
         try {

@@ -129,7 +129,10 @@ final class Inspector {
                 .formatted(option);
     }
 
-    /** The server ID of the primary identifies a set that was made by hand. */
+    /**
+     * Examines the running server, and records its role and identity. The server ID of the primary
+     * identifies a set that was made by hand.
+     */
     private void checkServer(Session session) throws IOException {
         ReplicaStatus status = instance.dialect().status(session);
         role = status.isConfigured() ? Inspection.Role.REPLICA : Inspection.Role.PRIMARY;

@@ -69,8 +69,9 @@ record Installation(
     }
 
     /**
-     * The daemon creates directories at the paths in the result. The program therefore runs with
-     * another primary group, so that the server's processes cannot trace it and forge its output.
+     * Returns the options that the server reads from its option files. The daemon creates
+     * directories at the paths in the result. The program therefore runs with another primary
+     * group, so that the server's processes cannot trace it and forge its output.
      */
     private static Map<String, String> options(Account account, Path server, List<String> defaults)
             throws IOException, InterruptedException {

@@ -113,7 +113,10 @@ final class Instance {
         return found.isPresent();
     }
 
-    /** A server changes to its data directory. Seeing that needs CAP_SYS_PTRACE. */
+    /**
+     * Returns whether the process is a server with the given data directory. A server changes to
+     * its data directory. Seeing that needs CAP_SYS_PTRACE.
+     */
     private boolean runsIn(ProcessStatus process, Path directory) {
         if (!PROCESS_NAMES.contains(process.name())
                 || !installation.account().runs(process.pid())

@@ -79,7 +79,10 @@ public final class MariadbBackups implements BackupEngine {
         return new Dump("base.xbstream", account.command(command), Map.of(), () -> {});
     }
 
-    /** A position is the set's identity and the value of {@code gtid_binlog_state}. */
+    /**
+     * Returns the binary log files that follow a position. A position is the set's identity and the
+     * value of {@code gtid_binlog_state}.
+     */
     @Override
     public LogFiles log(String reader, String position) throws IOException {
         try (Session session = instance.connect(Duration.ofMinutes(1))) {

@@ -121,8 +121,9 @@ record MariadbDialect(Installation installation, DataDirectory data) implements 
     }
 
     /**
-     * With GTIDs, a replica discards its relay log when it starts with both threads stopped. It is
-     * therefore given the file and offset of the first transaction that it has not applied.
+     * Applies the relay log, and returns the position reached. With GTIDs, a replica discards its
+     * relay log when it starts with both threads stopped. It is therefore given the file and offset
+     * of the first transaction that it has not applied.
      */
     @Override
     public Position applyRelayLog(Session session) throws IOException {
@@ -164,7 +165,10 @@ record MariadbDialect(Installation installation, DataDirectory data) implements 
         // CHANGE MASTER does it.
     }
 
-    /** A running applier logs a transaction shortly before it records it as replicated. */
+    /**
+     * Returns whether the replica has transactions that it did not replicate. A running applier
+     * logs a transaction shortly before it records it as replicated.
+     */
     @Override
     public boolean hasErrantTransactions(Session session) throws IOException {
         boolean applying = status(session).isApplying();

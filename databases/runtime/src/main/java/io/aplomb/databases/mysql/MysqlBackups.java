@@ -70,7 +70,8 @@ public final class MysqlBackups implements BackupEngine {
     }
 
     /**
-     * A clone has empty tables in place of those of other storage engines, so these are refused.
+     * Returns a backup that is made with the clone plugin. A clone has empty tables in place of
+     * those of other storage engines, so these are refused.
      */
     @Override
     public Dump dump(Path work) throws IOException {
@@ -90,7 +91,10 @@ public final class MysqlBackups implements BackupEngine {
         return new Dump("base.tar", account.command(command), Map.of(), () -> {});
     }
 
-    /** A position is the set's identity and the value of {@code gtid_executed}. */
+    /**
+     * Returns the binary log files that follow a position. A position is the set's identity and the
+     * value of {@code gtid_executed}.
+     */
     @Override
     public LogFiles log(String reader, String position) throws IOException {
         try (Session session = instance.connect(Duration.ofMinutes(1))) {
@@ -183,8 +187,8 @@ public final class MysqlBackups implements BackupEngine {
     }
 
     /**
-     * The server skips the transactions that it has. The reader leaves out those that only a former
-     * primary had.
+     * Replays the binary log on a restored server. The server skips the transactions that it has.
+     * The reader leaves out those that only a former primary had.
      */
     private void apply(RestoredServer server, Replay replay)
             throws IOException, InterruptedException {

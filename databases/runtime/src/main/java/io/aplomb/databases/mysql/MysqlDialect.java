@@ -63,7 +63,8 @@ record MysqlDialect(Installation installation, DataDirectory data) implements Di
     }
 
     /**
-     * The administrator gets socket authentication at the first start, when the plugin is loaded.
+     * Initializes a data directory. The administrator gets socket authentication at the first
+     * start, when the plugin is loaded.
      */
     @Override
     public void createSystemTables(Path directory) throws IOException, InterruptedException {
@@ -131,7 +132,10 @@ record MysqlDialect(Installation installation, DataDirectory data) implements Di
         return position(session.text("@@global.gtid_executed"));
     }
 
-    /** The difference from the empty set is the union of the two sets in normal form. */
+    /**
+     * Returns the transactions that the replica has executed or received. The difference from the
+     * empty set is the union of the two sets in normal form.
+     */
     @Override
     public Position received(Session session) throws IOException {
         String retrieved = Session.literal(status(session).get("Retrieved_Gtid_Set"));
@@ -156,8 +160,9 @@ record MysqlDialect(Installation installation, DataDirectory data) implements Di
     }
 
     /**
-     * STOP REPLICA waits a minute for the rest of a transaction, even if the receiver has stopped.
-     * A killed coordinator ends at once. It is the oldest thread, because it starts the workers.
+     * Stops the replication threads. STOP REPLICA waits a minute for the rest of a transaction,
+     * even if the receiver has stopped. A killed coordinator ends at once. It is the oldest thread,
+     * because it starts the workers.
      */
     @Override
     public void stopReplica(Session session) throws IOException, InterruptedException {
@@ -176,7 +181,10 @@ record MysqlDialect(Installation installation, DataDirectory data) implements Di
         session.execute("STOP REPLICA");
     }
 
-    /** The server refuses the change while it has the positions of a killed applier's workers. */
+    /**
+     * Discards the relay log. The server refuses the change while it has the positions of a killed
+     * applier's workers.
+     */
     @Override
     public void discardRelayLog(Session session) throws IOException {
         session.execute("RESET REPLICA");
@@ -198,7 +206,8 @@ record MysqlDialect(Installation installation, DataDirectory data) implements Di
     }
 
     /**
-     * The primary's own transactions are left out, because those that wait are not yet in its set.
+     * Returns how the local server has diverged from the primary, if it has. The primary's own
+     * transactions are left out, because those that wait are not yet in its set.
      */
     @Override
     public Optional<Divergence> divergence(Optional<Session> local, Session primary)

@@ -116,7 +116,10 @@ public final class MysqlServer implements DatabaseServer {
         }
     }
 
-    /** An existing user keeps its password, because applications may be using it. */
+    /**
+     * Creates an application's database and user, unless they exist. An existing user keeps its
+     * password, because applications may be using it.
+     */
     private static void create(Instance instance, Session session, OwnedDatabase database)
             throws IOException {
         String user = Session.literal(database.user());
@@ -221,8 +224,8 @@ public final class MysqlServer implements DatabaseServer {
     }
 
     /**
-     * On SIGTERM, MySQL reports success for the commits that are waiting, so writes must have
-     * ended.
+     * Stops the server if it is running. On SIGTERM, MySQL reports success for the commits that are
+     * waiting, so writes must have ended.
      */
     @Override
     public void stop() throws IOException, InterruptedException {

@@ -71,7 +71,10 @@ final class Probe implements AutoCloseable {
                 >= share * Long.parseLong(session.text("@@max_connections"));
     }
 
-    /** The heartbeat goes on through its open connection, because replicas would seem to lag. */
+    /**
+     * Records that the server has refused the probe. The heartbeat goes on through its open
+     * connection, because replicas would seem to lag.
+     */
     private void refused(String reason) {
         problem = reason;
         if (!heartbeat.isPending()) {
@@ -80,7 +83,8 @@ final class Probe implements AutoCloseable {
     }
 
     /**
-     * A server opens its socket before it has recovered, and writes the file of its ID afterwards.
+     * Returns whether the server has finished starting. A server opens its socket before it has
+     * recovered, and writes the file of its ID afterwards.
      */
     static boolean hasStarted(Instance instance) {
         try {

@@ -92,7 +92,10 @@ final class Rebuild {
         remove(work);
     }
 
-    /** An overlay file system cannot rename a directory of its lower layer, so it is copied. */
+    /**
+     * Moves the data directory to the given path. An overlay file system cannot rename a directory
+     * of its lower layer, so it is copied.
+     */
     void setAside(Path replaced) throws IOException, InterruptedException {
         SystemAccount mover = account.actingOn(replaced);
         try {

@@ -81,8 +81,8 @@ final class RestoredServer implements AutoCloseable {
     }
 
     /**
-     * MariaDB opens each table to read its row format, so the query finds those that it cannot
-     * open.
+     * Checks the tables of the restored server, and returns what it contains. MariaDB opens each
+     * table to read its row format, so the query finds those that it cannot open.
      */
     private static BackupEngine.Recovered examine(Session session) throws IOException {
         String own =

@@ -76,7 +76,10 @@ final class ScheduledEvents {
         session.execute("SET collation_connection = " + Session.literal(collation));
     }
 
-    /** ALTER EVENT would give the event the account and the collation of this session. */
+    /**
+     * Enables a scheduled event under its own definer. ALTER EVENT would give the event the account
+     * and the collation of this session.
+     */
     private static void enable(Session session, Session.Row event) {
         String definer = event.get("definer");
         int at = definer.lastIndexOf('@');

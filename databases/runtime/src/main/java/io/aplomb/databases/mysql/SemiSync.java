@@ -119,7 +119,10 @@ final class SemiSync {
         }
     }
 
-    /** A login that began before an account was dropped may still succeed. */
+    /**
+     * Waits until the logins that are in progress have ended. A login that began before an account
+     * was dropped may still succeed.
+     */
     private static void awaitLogins(Session session) throws IOException, InterruptedException {
         Set<Long> begun =
                 Clients.list(session).stream()
@@ -148,7 +151,10 @@ final class SemiSync {
         return session.holds(dialect.spell("@@rpl_semi_sync_source_enabled"));
     }
 
-    /** The status is OFF after a timeout, although the setting is still on. */
+    /**
+     * Returns whether commits wait for a replica. The status is OFF after a timeout, although the
+     * setting is still on.
+     */
     private boolean isWaiting(Session session) throws IOException {
         return session.status(dialect.spell("Rpl_semi_sync_source_status")).equals("ON");
     }

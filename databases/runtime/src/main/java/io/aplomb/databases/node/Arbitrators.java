@@ -173,7 +173,7 @@ final class Arbitrators implements AutoCloseable {
             return Account.of(UserDatabase.user("mysql").isPresent() ? "mysql" : "nobody");
         }
 
-        /** The state directory is closed to other accounts. */
+        /** Returns the arbitrator's directory. The state directory is closed to other accounts. */
         private Path directory(Account account) {
             return (account.switched() ? Path.of("/run") : paths.run())
                     .resolve("aplomb-arbitrator-" + name);

@@ -91,7 +91,10 @@ public final class DatabaseAgent implements ResourceAgent {
         return ActionResult.DONE;
     }
 
-    /** Only SIGKILL keeps every engine from answering a commit that waits for a replica. */
+    /**
+     * Returns the plan that kills the server. Only SIGKILL keeps every engine from answering a
+     * commit that waits for a replica.
+     */
     @Override
     public Optional<EmergencyStopPlan> emergencyStopPlan(AgentCall call) {
         List<StopStep.Target> targets = databases.targets(call.resource());
@@ -100,7 +103,8 @@ public final class DatabaseAgent implements ResourceAgent {
     }
 
     /**
-     * An action can arrive while the daemon is still starting its node. Its timeout ends the wait.
+     * Waits for the node, and returns the name of the resource. An action can arrive while the
+     * daemon is still starting its node. Its timeout ends the wait.
      */
     private String name(AgentContext context) throws InterruptedException {
         new Poll(Poll.UNTIL_INTERRUPTED).until(databases::isAttached);

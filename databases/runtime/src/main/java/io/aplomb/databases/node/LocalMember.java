@@ -109,7 +109,10 @@ final class LocalMember {
         store.set().settings().rolePort().ifPresent(this::openEndpoint);
     }
 
-    /** The cluster's own routes do not need the endpoint, so a failure is only logged. */
+    /**
+     * Opens the HTTP endpoint for role checks. The cluster's own routes do not need the endpoint,
+     * so a failure is only logged.
+     */
     private void openEndpoint(int port) {
         Settings settings = store.set().settings();
         InetSocketAddress address =
@@ -185,7 +188,10 @@ final class LocalMember {
         observer.wake();
     }
 
-    /** The server can report an exit while this object is still being constructed. */
+    /**
+     * Wakes the worker if it exists. The server can report an exit while this object is still being
+     * constructed.
+     */
     private void wakeWorker() {
         Optional.ofNullable(worker).ifPresent(Worker::wake);
     }

@@ -52,7 +52,10 @@ final class NodeEnvironment implements Environment {
         return set.get();
     }
 
-    /** A member that has been removed from the cluster gets an address that matches nothing. */
+    /**
+     * Returns the address of a member or of a server at the other site. A member that has been
+     * removed from the cluster gets an address that matches nothing.
+     */
     @Override
     public String address(String name) {
         return node.state()
@@ -77,7 +80,10 @@ final class NodeEnvironment implements Environment {
         return processes;
     }
 
-    /** The server's account can read this key, so it is not the one that identifies the machine. */
+    /**
+     * Returns the certificate and key of the database servers. The server's account can read this
+     * key, so it is not the one that identifies the machine.
+     */
     @Override
     public HostIdentity certificate() throws IOException {
         return HostIdentity.of(Files.createDirectories(paths.state().resolve("databases")));

@@ -187,8 +187,9 @@ final class Worker {
     }
 
     /**
-     * The planner starts the server again afterwards. A takeover cancels the copy. After any other
-     * change of epoch, such as a switchover at the other site, it begins again.
+     * Stops the server of a standby set, and copies its data. The planner starts the server again
+     * afterwards. A takeover cancels the copy. After any other change of epoch, such as a
+     * switchover at the other site, it begins again.
      */
     private void copyData(ReplicaSet set) {
         CompletableFuture<Path> result = lastCopy();

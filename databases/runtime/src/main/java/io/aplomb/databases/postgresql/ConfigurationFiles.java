@@ -140,7 +140,10 @@ final class ConfigurationFiles {
         return rules.toString();
     }
 
-    /** These rules come last, so that the administrator's own rules take precedence. */
+    /**
+     * Adds the rules that let the owners of databases connect. These rules come last, so that the
+     * administrator's own rules take precedence.
+     */
     private void admitOwners(Path file) throws IOException, InterruptedException {
         List<String> owners = new ArrayList<>(List.of("sameuser +" + Session.OWNERS));
         OwnedDatabase.of(environment.settings())
@@ -156,7 +159,10 @@ final class ConfigurationFiles {
         }
     }
 
-    /** The block comes first, because the server uses the first line that matches. */
+    /**
+     * Replaces Aplomb's block of lines in a file. The block comes first, because the server uses
+     * the first line that matches.
+     */
     private void replaceBlock(Path file, String lines) throws IOException, InterruptedException {
         String known = account.read(file);
         String others =

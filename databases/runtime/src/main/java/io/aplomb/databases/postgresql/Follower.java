@@ -196,7 +196,10 @@ final class Follower {
                                 .formatted(upstream.address(), Upstream.slot(environment.node())));
     }
 
-    /** The receiver starts only after the replay of the WAL that a clone has brought along. */
+    /**
+     * Waits until the standby streams. The receiver starts only after the replay of the WAL that a
+     * clone has brought along.
+     */
     private void awaitStreaming() throws IOException, InterruptedException {
         Poll poll = new Poll(WAIT_LIMIT);
         String replayed = "";

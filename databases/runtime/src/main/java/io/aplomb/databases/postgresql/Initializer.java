@@ -132,7 +132,10 @@ final class Initializer {
         return data.identity();
     }
 
-    /** A primary that has replicas is in use, and works without the new parameters. */
+    /**
+     * Returns whether the server is to be restarted for its new parameters. A primary that has
+     * replicas is in use, and works without the new parameters.
+     */
     private static boolean needsRestart(Session session) throws IOException {
         return session.holds("NOT EXISTS (SELECT FROM pg_stat_replication)");
     }
@@ -186,7 +189,10 @@ final class Initializer {
                 "GRANT EXECUTE ON FUNCTION %s TO %s".formatted(functions, Session.REPLICATION));
     }
 
-    /** The server may log a statement, so it gets only the SCRAM verifier of a password. */
+    /**
+     * Returns a password's verifier as an SQL literal. The server may log a statement, so it gets
+     * only the SCRAM verifier of a password.
+     */
     private static String verifier(String password) {
         return Session.literal(PasswordUtil.encodeScramSha256(password.toCharArray()));
     }
@@ -213,8 +219,9 @@ final class Initializer {
     }
 
     /**
-     * An existing user keeps its password, because applications may be using it. By default, every
-     * user could connect to a new database, and read its catalog.
+     * Creates an application's database and user, unless they exist. An existing user keeps its
+     * password, because applications may be using it. By default, every user could connect to a new
+     * database, and read its catalog.
      */
     private void create(Session session, OwnedDatabase database) throws IOException {
         if (!hasRole(session, database.user())) {

@@ -156,7 +156,10 @@ final class Instance implements AutoCloseable {
         awaitConnection(user);
     }
 
-    /** Without root, the directory that the packages use for sockets is not writable. */
+    /**
+     * Returns the server's arguments that select its socket directory. Without root, the directory
+     * that the packages use for sockets is not writable.
+     */
     private String[] socketArguments() throws IOException {
         if (installation.account().switched()) {
             installation.account().system().createDirectory(SYSTEM_SOCKETS, "rwxrwxr-x");
@@ -198,7 +201,10 @@ final class Instance implements AutoCloseable {
         }
     }
 
-    /** SQLSTATE class 28 is "invalid authorization specification". */
+    /**
+     * Returns whether the server has refused the login itself. SQLSTATE class 28 is "invalid
+     * authorization specification".
+     */
     static boolean isPermanent(IOException refused) {
         return refused.getCause() instanceof SQLException cause
                 && String.valueOf(cause.getSQLState()).startsWith("28");

@@ -106,7 +106,10 @@ public final class PostgresqlBackups implements BackupEngine {
         return instance.connect(Session.MONITOR, Duration.ofMinutes(1));
     }
 
-    /** The WAL is added at the end of the copy, and a temporary slot keeps it until then. */
+    /**
+     * Returns a backup that is made with pg_basebackup. The WAL is added at the end of the copy,
+     * and a temporary slot keeps it until then.
+     */
     @Override
     public Dump dump(Path work) throws IOException {
         if (!installation.hasProgram("pg_basebackup")) {
@@ -217,7 +220,10 @@ public final class PostgresqlBackups implements BackupEngine {
         }
     }
 
-    /** Without a target, the server takes a missing or damaged file for the end of the log. */
+    /**
+     * Fails unless the recovery has reached the end of the archive. Without a target, the server
+     * takes a missing or damaged file for the end of the log.
+     */
     private static void requireEnd(Session session, Replay replay) throws IOException {
         Optional<WalArchive.End> end = WalArchive.End.parse(replay.position());
         Lsn reached = Lsn.parse(session.text("SELECT pg_last_wal_replay_lsn()"));
@@ -255,7 +261,10 @@ public final class PostgresqlBackups implements BackupEngine {
         return command;
     }
 
-    /** The segments of the backup itself are complete, and the archived versions may not be. */
+    /**
+     * Returns the {@code restore_command} of a recovery. The segments of the backup itself are
+     * complete, and the archived versions may not be.
+     */
     private String restoreCommand(Path work, Path data, Replay replay)
             throws IOException, InterruptedException {
         if (replay.files().isEmpty()) {
@@ -277,8 +286,9 @@ public final class PostgresqlBackups implements BackupEngine {
     }
 
     /**
-     * Debian keeps the configuration outside the data directory, so the copy may have none. If it
-     * has one, that may name the files of the live server. postgresql.auto.conf is read last.
+     * Makes the configuration of a restored copy independent of the live server. Debian keeps the
+     * configuration outside the data directory, so the copy may have none. If it has one, that may
+     * name the files of the live server. postgresql.auto.conf is read last.
      */
     @Override
     public String makeStandalone(Path data) throws IOException, InterruptedException {

@@ -54,7 +54,10 @@ final class Primary {
                                 .formatted(epoch, timeline, System.currentTimeMillis()));
     }
 
-    /** A failure must not end the promotion. Each replica tries again, and reports it. */
+    /**
+     * Creates the replication slots of all replicas. A failure must not end the promotion. Each
+     * replica tries again, and reports it.
+     */
     private void reserveSlots() {
         String slots =
                 Stream.concat(

@@ -153,7 +153,8 @@ final class Rebuild {
     }
 
     /**
-     * An earlier attempt may have moved the old data already, and left a copy that never worked.
+     * Moves the old data directory out of the way. An earlier attempt may have moved the old data
+     * already, and left a copy that never worked.
      */
     private void moveOldData(boolean diverged) throws IOException, InterruptedException {
         String data = installation.data().toString();
@@ -177,7 +178,10 @@ final class Rebuild {
         instance.startStandby(upstream.parameters());
     }
 
-    /** A standby does not start with lower limits, and Debian's configuration is not cloned. */
+    /**
+     * Returns the primary's limits, by the names of their parameters. A standby does not start with
+     * lower limits, and Debian's configuration is not cloned.
+     */
     private Map<String, Integer> primaryLimits() throws IOException {
         String query =
                 """

@@ -88,7 +88,10 @@ record SqlBaseBackup(Upstream upstream, Account account, Path target) {
         }
     }
 
-    /** A file that changes or vanishes meanwhile is repaired by the replay. */
+    /**
+     * Copies one file from the primary. A file that changes or vanishes meanwhile is repaired by
+     * the replay.
+     */
     private void copyFile(Session primary, String path) throws IOException, InterruptedException {
         Path file = target.resolve(path);
         try (OutputStream out =

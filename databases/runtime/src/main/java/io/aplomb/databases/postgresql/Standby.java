@@ -108,7 +108,10 @@ final class Standby {
                 && Lsn.parse(state.get(1)).isAfter(Lsn.parse(state.getFirst()));
     }
 
-    /** The server's answer is checked, because root sends the signal. */
+    /**
+     * Stops the WAL receiver with the given process ID. The server's answer is checked, because
+     * root sends the signal.
+     */
     private void stopReceiver(int pid) throws IOException {
         Optional<ProcessStatus> process = ProcessTable.running(pid);
         if (process.isEmpty()) {

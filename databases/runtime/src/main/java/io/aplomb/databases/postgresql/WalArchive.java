@@ -46,8 +46,9 @@ record WalArchive(DataDirectory data) {
     private record Fork(int timeline, Lsn at) {}
 
     /**
-     * The message is a transaction of its own. It gives a position at the end of a flushed record,
-     * and a commit at which a recovery to any earlier time can stop.
+     * Returns the WAL files that follow a position, after writing a message to the WAL. The message
+     * is a transaction of its own. It gives a position at the end of a flushed record, and a commit
+     * at which a recovery to any earlier time can stop.
      */
     BackupEngine.LogFiles files(Session primary, String reader, String position)
             throws IOException {
@@ -100,7 +101,10 @@ record WalArchive(DataDirectory data) {
 
     /** The primary's log, up to the position that it has flushed. */
     private record Range(int timeline, List<Fork> forks, long segmentBytes, Lsn flushed) {
-        /** A former primary may have archived records that this one has never had. */
+        /**
+         * Returns the position at which archiving continues, or empty if there is none. A former
+         * primary may have archived records that this one has never had.
+         */
         Optional<Lsn> resumption(End archived) {
             if (archived.timeline() == timeline) {
                 return Optional.of(archived.lsn()).filter(lsn -> !lsn.isAfter(flushed));
@@ -115,7 +119,10 @@ record WalArchive(DataDirectory data) {
             return resumption(end).equals(Optional.of(end.lsn()));
         }
 
-        /** The segment in which a timeline begins also has the records before the fork. */
+        /**
+         * Returns the path of a segment, relative to the data directory. The segment in which a
+         * timeline begins also has the records before the fork.
+         */
         String file(long segment) {
             int owner =
                     forks.stream()

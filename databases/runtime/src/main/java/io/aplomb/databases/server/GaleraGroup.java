@@ -79,7 +79,10 @@ public record GaleraGroup(Environment environment) {
                 "socket.ssl_ca=" + credentials);
     }
 
-    /** {@link Duration#toString} would use minutes, and Galera's parser is not that of ISO 8601. */
+    /**
+     * Formats a duration in seconds, for Galera's options. {@link Duration#toString} would use
+     * minutes, and Galera's parser is not that of ISO 8601.
+     */
     private static String seconds(Duration duration) {
         return String.format(Locale.ROOT, "PT%.3fS", duration.toMillis() / 1000.0);
     }

@@ -58,8 +58,9 @@ final class UnixSocket extends Socket {
     }
 
     /**
-     * The daemon must not talk to another of root's services through a link that the server's
-     * account has planted, nor to a local user who has taken the name of the socket.
+     * Fails unless the peer of the socket is the server's account. The daemon must not talk to
+     * another of root's services through a link that the server's account has planted, nor to a
+     * local user who has taken the name of the socket.
      */
     private void requireServerAccount() throws IOException {
         UserPrincipal peer = channel.getOption(ExtendedSocketOptions.SO_PEERCRED).user();

@@ -147,7 +147,10 @@ record BalancerText(Platform platform) {
                 + section("frontend origin", origin);
     }
 
-    /** An application with a host comes before one without, and a longer path before a shorter. */
+    /**
+     * Returns the rules that route requests to the applications. An application with a host comes
+     * before one without, and a longer path before a shorter.
+     */
     private List<String> routes() {
         List<Application> ordered =
                 platform.applications().stream()

@@ -125,7 +125,10 @@ public record DataOperations(Platform platform) {
         return operations;
     }
 
-    /** A Galera server has no binary log unless its option files ask for one. */
+    /**
+     * Returns the options of a backup job for archiving the database's log. A Galera server has no
+     * binary log unless its option files ask for one.
+     */
     private static Map<String, String> archive(Database database) {
         return database.engine() == Engine.GALERA
                 ? Map.of(JobOption.ARCHIVE_EVERY.label(), "off")

@@ -98,7 +98,10 @@ public record Desired(
         return files;
     }
 
-    /** The marker comes last, so that errors have the line numbers of the user's file. */
+    /**
+     * Returns the text with the platform's marker. The marker comes last, so that errors have the
+     * line numbers of the user's file.
+     */
     private static String marked(String text) {
         return text.stripTrailing() + "\n\n" + MARKER;
     }

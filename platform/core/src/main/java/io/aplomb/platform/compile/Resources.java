@@ -116,8 +116,9 @@ record Resources(Platform platform, LocalFiles files) {
     }
 
     /**
-     * A mandatory order after a clone would restart the instance whenever the clone restarts on
-     * another machine. The colocation alone keeps it off a machine without the mount.
+     * Returns the constraints that make an instance depend on another resource. A mandatory order
+     * after a clone would restart the instance whenever the clone restarts on another machine. The
+     * colocation alone keeps it off a machine without the mount.
      */
     private static List<List<String>> dependency(String id, String first, String label) {
         String kind = first.equals(ADDRESS) ? "Mandatory" : "Optional";

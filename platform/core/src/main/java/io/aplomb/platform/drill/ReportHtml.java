@@ -58,7 +58,10 @@ public final class ReportHtml {
                         .collect(Collectors.joining()));
     }
 
-    /** All bars have one scale, on which the longest, or one second, fills the width. */
+    /**
+     * Returns the bar chart of the trials. All bars have one scale, on which the longest, or one
+     * second, fills the width.
+     */
     private static String chart(List<Report.Trial> trials) {
         long scaleMs = 1000;
         for (Report.Trial each : trials) {

@@ -135,7 +135,10 @@ public final class PlatformReader {
         return applications;
     }
 
-    /** If the section is missing, which has been reported, an empty one stands for it. */
+    /**
+     * Returns the section {@code entry}. If the section is missing, which has been reported, an
+     * empty one stands for it.
+     */
     private Value entrySection() {
         return root.get("entry").orElse(new Value(root.at(), "", List.of(), Map.of(), Set.of()));
     }

@@ -85,7 +85,10 @@ final class SiteMachines {
         return parent.texts(key);
     }
 
-    /** Without any machine, that error is the only one worth reporting. */
+    /**
+     * Returns whether the machine exists, and reports it if not. Without any machine, that error is
+     * the only one worth reporting.
+     */
     private boolean isKnown(Value name) {
         boolean known = names.contains(name.text());
         if (!known && !names.isEmpty()) {

@@ -44,7 +44,8 @@ record DataSteps(Draft draft) {
     }
 
     /**
-     * A second application changes the default of the first, which must not lose its data unawares.
+     * Asks for confirmation if an application would get another database. A second application
+     * changes the default of the first, which must not lose its data unawares.
      */
     private void confirmOtherDatabases(Database set) {
         List<Instance> known = Instance.all(draft.observed.cib());
@@ -68,7 +69,10 @@ record DataSteps(Draft draft) {
         }
     }
 
-    /** The standby site gets the directories with its copy of the files, which is read-only. */
+    /**
+     * Plans the directories in the shared files, and their owners. The standby site gets the
+     * directories with its copy of the files, which is read-only.
+     */
     private void directories(SharedFiles files) {
         String key = "files-owner";
         Optional<Journal.Entry> before = draft.observed.entry(key);
@@ -104,14 +108,20 @@ record DataSteps(Draft draft) {
         }
     }
 
-    /** For a new replica set, the journal has at most the entries of an earlier one. */
+    /**
+     * Plans an operation in the replica set, unless this set has already had it. For a new replica
+     * set, the journal has at most the entries of an earlier one.
+     */
     private void performInSet(Operation operation) {
         if (!draft.perform(operation) && draft.observed.database().isEmpty()) {
             draft.changes.add(new Step.Perform(operation));
         }
     }
 
-    /** The first backup would fail on a new volume, because restic stores no empty directory. */
+    /**
+     * Plans the creation of a first file in the shared files. The first backup would fail on a new
+     * volume, because restic stores no empty directory.
+     */
     private void firstFile(SharedFiles files) {
         draft.perform(
                 new Operation.CreateFile(
@@ -134,8 +144,8 @@ record DataSteps(Draft draft) {
     }
 
     /**
-     * An interrupted setup is finished on the nodes with which it began; later steps add the
-     * others.
+     * Plans the creation of the replica set and the changes to it. An interrupted setup is finished
+     * on the nodes with which it began; later steps add the others.
      */
     private void database(Database database) {
         Optional<DatabaseStatus> known = draft.observed.database();

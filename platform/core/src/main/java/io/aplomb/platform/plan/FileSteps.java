@@ -79,7 +79,10 @@ final class FileSteps {
         others();
     }
 
-    /** A file that the platform neither needs nor has written stays. */
+    /**
+     * Returns the text that a machine's file is to have. A file that the platform neither needs nor
+     * has written stays.
+     */
     private String wanted(String machine, String file) {
         String text = desired.file(machine, file);
         String current = current(machine, file);

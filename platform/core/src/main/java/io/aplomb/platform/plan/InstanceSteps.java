@@ -30,8 +30,9 @@ final class InstanceSteps {
     }
 
     /**
-     * An interrupted change is finished first, because the journal names only one instance. Of the
-     * others, those that do not serve are replaced first, because that takes no capacity away.
+     * Plans the start of new instances and the replacement of changed ones. An interrupted change
+     * is finished first, because the journal names only one instance. Of the others, those that do
+     * not serve are replaced first, because that takes no capacity away.
      */
     void startAndReplace() {
         List<Instance> instances = draft.desired.instances();

@@ -50,7 +50,10 @@ record MachineSteps(Draft draft) {
         return steps;
     }
 
-    /** The machine that runs the command must be one of them. */
+    /**
+     * Returns the machines that form the cluster. The machine that runs the command must be one of
+     * them.
+     */
     private List<String> founders() {
         String self = draft.observed.snapshot().self();
         return platform().nodes().stream()

@@ -109,7 +109,10 @@ final class Planner {
         return any;
     }
 
-    /** Each site must consent to a copy, and the main site can do so only once they are linked. */
+    /**
+     * Plans the link to the other site. Each site must consent to a copy, and the main site can do
+     * so only once they are linked.
+     */
     private void link() {
         SiteLink link = platform.link().orElseThrow();
         draft.changes.add(new Step.Link(link.peer(), link.peerAddress()));
@@ -122,7 +125,7 @@ final class Planner {
                         .formatted(platform.link().orElseThrow().peer()));
     }
 
-    /** A new cluster gets its profile when it is formed. */
+    /** Plans a change of the timing profile. A new cluster gets its profile when it is formed. */
     private void timing() {
         if (observed.cluster().isPresent() && !observed.timing().equals(platform.timing())) {
             draft.changes.add(
@@ -132,7 +135,10 @@ final class Planner {
         }
     }
 
-    /** The recovery site copies the applications' secrets from the main site. */
+    /**
+     * Plans the creation of the missing secrets. The recovery site copies the applications' secrets
+     * from the main site.
+     */
     private void secrets() {
         Set<String> missing = new TreeSet<>(desired.siteSecrets());
         missing.addAll(platform.isRecoverySite() ? Set.of() : desired.secrets());

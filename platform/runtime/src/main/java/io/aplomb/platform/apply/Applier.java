@@ -108,8 +108,8 @@ public final class Applier {
     }
 
     /**
-     * The daemon finishes a change of the members that an interrupted run has begun, which takes a
-     * moment.
+     * Returns why a cluster without resources is not ready yet, if it is not. The daemon finishes a
+     * change of the members that an interrupted run has begun, which takes a moment.
      */
     private Optional<String> newClusterProblem() throws IOException {
         return Optional.ofNullable(cluster.snapshot().cluster())

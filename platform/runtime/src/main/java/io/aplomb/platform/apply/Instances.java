@@ -60,7 +60,10 @@ record Instances(Cluster cluster, Desired desired, Consumer<String> progress) {
         cluster.local().record(journal -> journal.withPending(""));
     }
 
-    /** The last instance that serves must not be taken away, unless it is the only one there is. */
+    /**
+     * Returns why no other instance could serve in place of this one, or empty if one could. The
+     * last instance that serves must not be taken away, unless it is the only one there is.
+     */
     private Optional<String> lackOfPeer(Instance instance) throws IOException {
         PlatformSnapshot snapshot = cluster.snapshot();
         List<Instance> peers =
@@ -153,7 +156,10 @@ record Instances(Cluster cluster, Desired desired, Consumer<String> progress) {
         return cluster.machine(machine.get()).check(instance.health(), host);
     }
 
-    /** The balancers have been reloaded without it, but finish the requests that they had sent. */
+    /**
+     * Waits until an instance has no connections, and deletes it. The balancers have been reloaded
+     * without it, but finish the requests that they had sent.
+     */
     void retire(Instance instance) throws IOException, InterruptedException {
         Optional<String> machine = Health.location(cluster.snapshot(), instance.id());
         if (machine.isPresent()) {

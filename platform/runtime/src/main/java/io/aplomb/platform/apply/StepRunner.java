@@ -72,7 +72,10 @@ record StepRunner(
         }
     }
 
-    /** A rollout that fails has reverted itself, and its inverse then has nothing to do. */
+    /**
+     * Rolls out a file to the machines that have another text. A rollout that fails has reverted
+     * itself, and its inverse then has nothing to do.
+     */
     private void configure(Step.Configure step) throws IOException {
         Map<String, Map<String, String>> files = cluster.files();
         List<String> machines =

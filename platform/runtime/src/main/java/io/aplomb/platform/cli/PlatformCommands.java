@@ -81,7 +81,10 @@ public record PlatformCommands(
         return source.compile(isInLab() ? site.inLab() : site);
     }
 
-    /** On any other computer, it shows what empty machines would get. */
+    /**
+     * Runs the subcommand {@code plan}. On any other computer, it shows what empty machines would
+     * get.
+     */
     private int plan(ParseResult command) throws IOException {
         Source source = Source.read(PlatformSpec.file(command));
         DaemonCluster cluster = cluster();

@@ -56,7 +56,10 @@ record JournalStore(Path directory, Supplier<Optional<ClusterNode>> nodes) {
                 .update(_ -> Optional.of(journal), ReplicatedValue.Option.READ_LATEST);
     }
 
-    /** The caller cannot choose the secret, so that the service reveals no other. */
+    /**
+     * Returns the password of the platform's database. The caller cannot choose the secret, so that
+     * the service reveals no other.
+     */
     String databasePassword() throws IOException, InterruptedException {
         String secret =
                 new ReplicatedValue<>(node(), TYPE, NAME)

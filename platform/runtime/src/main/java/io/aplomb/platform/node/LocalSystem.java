@@ -91,7 +91,8 @@ final class LocalSystem {
     }
 
     /**
-     * A directory of root's holds those of other accounts, which must be able to pass through it.
+     * Creates a directory for the first of the accounts that exists. A directory of root's holds
+     * those of other accounts, which must be able to pass through it.
      */
     static void own(Path directory, List<String> accounts) throws IOException {
         SystemAccount owner =

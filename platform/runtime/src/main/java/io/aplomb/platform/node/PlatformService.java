@@ -82,7 +82,10 @@ public final class PlatformService implements DaemonService {
         return List.of(new PlatformFileCheck());
     }
 
-    /** The timeline shows the event as the cause of what follows. */
+    /**
+     * Kills the server that listens on a port, and records an event. The timeline shows the event
+     * as the cause of what follows.
+     */
     private static void kill(int port) throws IOException {
         try (EventJournal events = EventJournal.open(System.getenv(), "drill")) {
             String title =

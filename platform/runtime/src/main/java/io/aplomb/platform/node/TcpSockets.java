@@ -43,7 +43,10 @@ final class TcpSockets {
         return inodes;
     }
 
-    /** The daemon and systemd hold listening sockets on behalf of others, and are spared. */
+    /**
+     * Kills the processes that listen on a port. The daemon and systemd hold listening sockets on
+     * behalf of others, and are spared.
+     */
     static void killListeners(int port) throws IOException {
         Set<String> sockets =
                 inodes(port, LISTENING).stream()

@@ -30,7 +30,10 @@ record DrillFiles(List<String> writers, WriteLedger ledger) implements DrillData
         return INTERVAL_MS;
     }
 
-    /** A site that boots mounts its volume before it protects it, but runs no application then. */
+    /**
+     * Returns false. A site that boots mounts its volume before it protects it, but runs no
+     * application then.
+     */
     @Override
     public boolean isSelfFencing() {
         return false;
@@ -72,8 +75,8 @@ record DrillFiles(List<String> writers, WriteLedger ledger) implements DrillData
     }
 
     /**
-     * With a second site the files stay, empty: deleting a directory's only files would hold its
-     * mirror.
+     * Clears the files that the drill has written. With a second site the files stay, empty:
+     * deleting a directory's only files would hold its mirror.
      */
     @Override
     public void remove(DrillSite site) throws IOException {

@@ -89,7 +89,10 @@ final class RequestLoad implements AutoCloseable {
         }
     }
 
-    /** The drill measures availability, and sends nothing confidential. */
+    /**
+     * Returns a TLS socket that accepts any certificate. The drill measures availability, and sends
+     * nothing confidential.
+     */
     private static Socket encrypted(Socket plain, String host)
             throws IOException, GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");

@@ -24,7 +24,10 @@ record SiteEvents(DrillSite from, DrillSite to, Clients clients) {
 
     private static final Duration BOOT_LIMIT = Duration.ofSeconds(30);
 
-    /** The site stays off until the clients are served at the other. */
+    /**
+     * Returns the event that cuts the power of a whole site. The site stays off until the clients
+     * are served at the other.
+     */
     Event loss() {
         Power power = from.power().orElseThrow();
         return new Event(
@@ -41,7 +44,10 @@ record SiteEvents(DrillSite from, DrillSite to, Clients clients) {
                 });
     }
 
-    /** The machines of a lab share its processors, so they boot one at a time. */
+    /**
+     * Boots all machines of the site. The machines of a lab share its processors, so they boot one
+     * at a time.
+     */
     private void bootAll(Power power) throws IOException, InterruptedException {
         for (String machine : from.platform().machines().keySet()) {
             power.on(machine);
@@ -71,7 +77,10 @@ record SiteEvents(DrillSite from, DrillSite to, Clients clients) {
                                 }));
     }
 
-    /** The clients move when the site becomes active, which is when it updates the public name. */
+    /**
+     * Runs a move between the sites, and returns its problem, if any. The clients move when the
+     * site becomes active, which is when it updates the public name.
+     */
     private Optional<String> move(Callable<Takeover> work)
             throws IOException, InterruptedException {
         Instant began = Instant.now();

@@ -78,7 +78,8 @@ final class Trial implements AutoCloseable {
     }
 
     /**
-     * Only if the copies have some of the clients' writes does a takeover test its announcement.
+     * Waits until the other site's copies are newer than the clients' first writes. Only if the
+     * copies have some of the clients' writes does a takeover test its announcement.
      */
     private void awaitFreshCopies() throws IOException, InterruptedException {
         cluster.await(SERVICE_LIMIT, clients::problem);
@@ -173,7 +174,8 @@ final class Trial implements AutoCloseable {
     }
 
     /**
-     * The machine stays off until the cluster has noticed, and the clients are served without it.
+     * Cuts the power of a machine, and returns the problem that follows, if any. The machine stays
+     * off until the cluster has noticed, and the clients are served without it.
      */
     private Optional<String> cut(String machine, Power power)
             throws IOException, InterruptedException {
@@ -205,7 +207,10 @@ final class Trial implements AutoCloseable {
                 .filter(_ -> cluster.nowMs() - healthySinceMs < STABLE_MS);
     }
 
-    /** A daemon that has just booted may fail to answer. */
+    /**
+     * Returns the first problem of a site, if it has one. A daemon that has just booted may fail to
+     * answer.
+     */
     private Optional<String> problem(DrillSite examined) {
         try {
             PlatformSnapshot snapshot = examined.cluster().snapshot();

@@ -84,7 +84,10 @@ final class WriteLoad implements AutoCloseable {
         }
     }
 
-    /** The time that the first connection takes is no pause. */
+    /**
+     * Counts an acknowledged write, and records the longest pause. The time that the first
+     * connection takes is no pause.
+     */
     private synchronized void count() {
         long nowNs = System.nanoTime();
         pauseNs = acknowledged++ == 0 ? 0 : Math.max(pauseNs, nowNs - lastNs);

@@ -176,7 +176,10 @@ public final class Decisions {
         };
     }
 
-    /** The holder adds the lease itself, so it enforces one before any other relies on it. */
+    /**
+     * Returns the next state of the active site. The holder adds the lease itself, so it enforces
+     * one before any other relies on it.
+     */
     private Pairing active() {
         Optional<Lease> wanted = site.configuration().arbitration().map(Arbitration::lease);
         boolean known =
@@ -195,7 +198,10 @@ public final class Decisions {
         return isLate() ? cancelled("the application has not stopped") : site;
     }
 
-    /** Only the holder ends a switchover, so a cancellation cannot cross a takeover. */
+    /**
+     * Returns the next state of a site that is ending its writes for a switchover. Only the holder
+     * ends a switchover, so a cancellation cannot cross a takeover.
+     */
     private Pairing freezing() {
         boolean drained =
                 peer.map(Situation.Peer::progress)
@@ -289,7 +295,10 @@ public final class Decisions {
                 .orElse(site);
     }
 
-    /** After another renewal, no copy of the claim that is still on its way can succeed. */
+    /**
+     * Returns whether the arbitrator's answer refuses this site's claim for good. After another
+     * renewal, no copy of the claim that is still on its way can succeed.
+     */
     private boolean refusesClaim(Arbiter.Answer answer) {
         return answer.ticket().equals(site.ticket()) && answer.renewals() != progress.attempt();
     }

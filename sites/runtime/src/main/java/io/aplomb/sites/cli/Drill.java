@@ -136,8 +136,8 @@ final class Drill {
     private record Start(DrillServer server, String node, String directory) {}
 
     /**
-     * The directories are copied meanwhile, so that they differ from the databases as in a
-     * takeover.
+     * Copies the databases and directories for the drill. The directories are copied meanwhile, so
+     * that they differ from the databases as in a takeover.
      */
     private List<Start> copy() throws CommandFailure, IOException, InterruptedException {
         FutureTask<List<String>> directories = new FutureTask<>(this::copyDirectories);

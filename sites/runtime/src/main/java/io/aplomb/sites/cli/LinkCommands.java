@@ -64,7 +64,10 @@ final class LinkCommands {
         return call.finish();
     }
 
-    /** A server runs on for the daemon timeout if its daemon dies just before the lease expires. */
+    /**
+     * Returns the lease that the arguments ask for. A server runs on for the daemon timeout if its
+     * daemon dies just before the lease expires.
+     */
     private static Lease lease(SiteCall call, SiteReport peer) throws CommandFailure {
         String seconds = call.arguments().value("--lease").orElse(Long.toString(DEFAULT_LEASE_S));
         if (!seconds.matches("\\d{1,5}") || Long.parseLong(seconds) < MIN_LEASE_S) {
@@ -102,7 +105,10 @@ final class LinkCommands {
         return 0;
     }
 
-    /** With a lease, the other site would take the silence for a loss, or lose its renewals. */
+    /**
+     * Runs the subcommand {@code unlink}, which refuses while the ticket is a lease. With a lease,
+     * the other site would take the silence for a loss, or lose its renewals.
+     */
     static int unlink(SiteCall call) throws CommandFailure, IOException, InterruptedException {
         Pairing site = call.pairing();
         if (site.ticket().lease().isPresent()) {

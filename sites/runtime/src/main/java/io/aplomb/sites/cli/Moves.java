@@ -51,7 +51,10 @@ final class Moves {
 
     private Moves() {}
 
-    /** Only the site that is not the destination is ever asked to hand over. */
+    /**
+     * Switches over to the destination, or waits for it if it already holds the ticket. Only the
+     * site that is not the destination is ever asked to hand over.
+     */
     static void move(SiteCall call, Pairing site, String destination)
             throws CommandFailure, IOException, InterruptedException {
         if (site.ticket().holder().equals(destination)) {
@@ -107,7 +110,10 @@ final class Moves {
                         .isPresent();
     }
 
-    /** Whatever is copied now does not prolong the outage. */
+    /**
+     * Waits until the mirrors have caught up, before a switchover. Whatever is copied now does not
+     * prolong the outage.
+     */
     private static void catchUp(SiteCall call, Pairing site)
             throws CommandFailure, IOException, InterruptedException {
         try {
@@ -281,7 +287,10 @@ final class Moves {
         return takeover;
     }
 
-    /** The last report may be from just before the loss, so this waits a moment for the next. */
+    /**
+     * Returns whether the other site answers. The last report may be from just before the loss, so
+     * this waits a moment for the next.
+     */
     private static boolean answers(SiteMember member) throws InterruptedException {
         Poll poll = new Poll(Poll.UNTIL_INTERRUPTED, ANSWER_POLL_MS);
         while (member.silentMs() < ANSWER_LIMIT_MS) {

@@ -226,7 +226,10 @@ final class SiteItems {
         commit(item);
     }
 
-    /** The order is optional, so that the check never restarts anything. */
+    /**
+     * Orders a resource after the site's check, and creates the check if it is missing. The order
+     * is optional, so that the check never restarts anything.
+     */
     private void orderAfterCheck(String resource)
             throws CommandFailure, IOException, InterruptedException {
         if (call.items().application().find(CHECK + "-clone").isEmpty()) {
@@ -262,7 +265,10 @@ final class SiteItems {
                         && hasConstraint("site-ticket-" + item.name()));
     }
 
-    /** At a standby site, nothing may begin to serve because it no longer follows the ticket. */
+    /**
+     * Removes an item from those that follow the ticket. At a standby site, nothing may begin to
+     * serve because it no longer follows the ticket.
+     */
     void remove(Item item) throws CommandFailure, IOException, InterruptedException {
         LocalItems items = call.items();
         SiteDatabase database =

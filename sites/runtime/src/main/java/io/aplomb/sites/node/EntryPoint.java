@@ -61,7 +61,10 @@ public record EntryPoint(Pairing site, SecretStore secrets) {
         }
     }
 
-    /** The commands of nsupdate(1). The key is among them, so that no process list shows it. */
+    /**
+     * Returns the commands for nsupdate(1). The key is among them, so that no process list shows
+     * it.
+     */
     private String script() throws IOException {
         List<String> lines = new ArrayList<>();
         if (!option(SiteOption.DNS_SERVER).isEmpty()) {

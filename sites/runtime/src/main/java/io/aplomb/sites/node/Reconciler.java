@@ -111,7 +111,10 @@ final class Reconciler {
                 .toList();
     }
 
-    /** The application of a drill may have the port of the real one. */
+    /**
+     * Returns whether the site must wait for a drill to end. The application of a drill may have
+     * the port of the real one.
+     */
     private boolean awaitsDrill() {
         String resource = site.configuration().text(SiteOption.DRILL_RESOURCE);
         return !resource.isEmpty()

@@ -56,7 +56,10 @@ public final class SiteAgent implements ResourceAgent {
         return ActionResult.DONE;
     }
 
-    /** A start that fails would hold up nothing, so an error counts as not yet. */
+    /**
+     * Returns whether the site has settled. A start that fails would hold up nothing, so an error
+     * counts as not yet.
+     */
     private boolean isSettled() {
         try {
             return sites.isEmpty() || sites.get().isSettled();

@@ -93,7 +93,10 @@ public record SiteDatabase(SetStore store, MemberClient servers) {
                 && best().filter(each -> has(set, each, source.end().get().sequence())).isPresent();
     }
 
-    /** A position of an earlier epoch may belong to another history. */
+    /**
+     * Returns whether the candidate has reached the sequence number in the current epoch. A
+     * position of an earlier epoch may belong to another history.
+     */
     private static boolean has(ReplicaSet set, Candidate candidate, long sequence) {
         return candidate.member().status().epoch() == set.epoch()
                 && candidate.server().sequence() >= sequence;

@@ -258,7 +258,10 @@ public final class SiteMember {
         return ownReport(site, Decisions.renews(site, theirs.state().ticket()));
     }
 
-    /** Any node may report the machines, because a new coordinator is not yet known here. */
+    /**
+     * Records a report from the other site. Any node may report the machines, because a new
+     * coordinator is not yet known here.
+     */
     private void learn(SiteReport theirs) throws IOException, InterruptedException {
         if (!theirs.identity().equals(store.pairing().link().identity())) {
             throw new IOException(
@@ -404,7 +407,8 @@ public final class SiteMember {
     }
 
     /**
-     * The servers are killed before anything is committed, because the store may be unavailable.
+     * Stops the writes if the site may not write, or its lease has expired. The servers are killed
+     * before anything is committed, because the store may be unavailable.
      */
     private void guard() throws IOException, InterruptedException {
         Pairing site = store.pairing();

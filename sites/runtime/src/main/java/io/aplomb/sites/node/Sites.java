@@ -308,7 +308,10 @@ public final class Sites implements ForeignMachines, AutoCloseable {
         return items.text(item);
     }
 
-    /** A repeated request gets the same answer, in case the first one was lost. */
+    /**
+     * Links this site to a recovery site, and returns the link. A repeated request gets the same
+     * answer, in case the first one was lost.
+     */
     private Link link(Site recovery) throws IOException, InterruptedException {
         Site local = localSite();
         if (local.name().equals(recovery.name())) {

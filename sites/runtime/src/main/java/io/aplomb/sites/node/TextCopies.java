@@ -87,7 +87,8 @@ final class TextCopies {
     }
 
     /**
-     * After a failover, this site's value may be the newer one. A file has its history for that.
+     * Keeps a copy of a secret before it is overwritten. After a failover, this site's value may be
+     * the newer one. A file has its history for that.
      */
     private static void keepSecret(LocalItems items, Item item)
             throws IOException, InterruptedException {

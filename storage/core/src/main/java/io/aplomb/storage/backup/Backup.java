@@ -60,7 +60,10 @@ public record Backup(
         return with(diverged, new Trial(problem.isEmpty() ? nowMs : trial.verifiedAtMs, problem));
     }
 
-    /** The outcome of a failed trial is kept, because it may have another cause. */
+    /**
+     * Returns the backup after its data has been found complete or damaged. The outcome of a failed
+     * trial is kept, because it may have another cause.
+     */
     Backup afterExamination(boolean complete) {
         return isVerified() || isDamaged()
                 ? with(diverged, new Trial(trial.verifiedAtMs, complete ? "" : Trial.DAMAGED))

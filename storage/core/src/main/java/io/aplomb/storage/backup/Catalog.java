@@ -180,7 +180,10 @@ public record Catalog(List<Destination> destinations, List<Job> jobs, List<Run> 
                 runs);
     }
 
-    /** An imported job may be kept for its old backups while a new job archives the log. */
+    /**
+     * Returns whether the job is expected to archive the log. An imported job may be kept for its
+     * old backups while a new job archives the log.
+     */
     private boolean expectsLog(Job job, Set<Source> served) {
         Source source = job.settings().source();
         return served.contains(source)

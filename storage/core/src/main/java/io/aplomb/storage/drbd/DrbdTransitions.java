@@ -83,7 +83,8 @@ public final class DrbdTransitions {
     }
 
     /**
-     * An existing record stays, so that its time is that of the first write that the copy lacks.
+     * Marks a node's copy as outdated. An existing record stays, so that its time is that of the
+     * first write that the copy lacks.
      */
     private static DrbdVolume outdate(DrbdVolume volume, String node, long nowMs) {
         return volume.outdated().isPresent()

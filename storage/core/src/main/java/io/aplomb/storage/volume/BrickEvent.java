@@ -68,7 +68,10 @@ public record BrickEvent(Kind kind, String node, String text) {
         };
     }
 
-    /** Each brick of a set lists the same file, and one alert is enough. */
+    /**
+     * Returns whether the report lists a file that no brick has listed before. Each brick of a set
+     * lists the same file, and one alert is enough.
+     */
     private static boolean isNew(
             Volume before, BrickReport now, Function<BrickReport, List<String>> files) {
         return !before.reports().values().stream()

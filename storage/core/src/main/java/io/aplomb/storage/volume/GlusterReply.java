@@ -211,7 +211,10 @@ public final class GlusterReply {
         return find(parent, path).stream().findFirst().map(each -> each.text.toString()).orElse("");
     }
 
-    /** Gluster prints a hyphen for the statistics of a brick that it cannot reach. */
+    /**
+     * Returns the number at a path, or 0 if there is none. Gluster prints a hyphen for the
+     * statistics of a brick that it cannot reach.
+     */
     private static long number(Element parent, String path) {
         String text = text(parent, path);
         return text.matches("\\d{1,18}") ? Long.parseLong(text) : 0;

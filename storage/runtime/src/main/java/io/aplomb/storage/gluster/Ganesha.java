@@ -31,7 +31,10 @@ public record Ganesha(Path run, String volume) {
     /** A server that has lost its bricks may never finish an orderly shutdown. */
     private static final long STOP_GRACE_MS = 5_000;
 
-    /** A client states its user ID itself, and only root can send from a privileged port. */
+    /**
+     * Returns the configuration of the NFS server. A client states its user ID itself, and only
+     * root can send from a privileged port.
+     */
     private String configuration(String host, List<String> clients) {
         return """
             NFS_CORE_PARAM { Protocols = 3, 4; Enable_RQUOTA = false; Enable_NLM = false; mount_path_pseudo = true; }
@@ -100,7 +103,10 @@ public record Ganesha(Path run, String volume) {
         awaitExport(start);
     }
 
-    /** The server also starts without an export that it cannot open, and only its log says so. */
+    /**
+     * Waits until the server's log shows the outcome of the export. The server also starts without
+     * an export that it cannot open, and only its log says so.
+     */
     private void awaitExport(long logStart) throws IOException, InterruptedException {
         Poll poll = new Poll(Poll.UNTIL_INTERRUPTED, POLL_MS);
         do {

@@ -110,7 +110,10 @@ public record Gluster(Shell shell) {
                         file.argument()));
     }
 
-    /** The heal commands ignore {@code --xml}. */
+    /**
+     * Runs a command, and fails unless its output matches the pattern. The heal commands ignore
+     * {@code --xml}.
+     */
     private void expect(String success, List<String> arguments)
             throws IOException, InterruptedException {
         String output = shell.run(arguments).strip();

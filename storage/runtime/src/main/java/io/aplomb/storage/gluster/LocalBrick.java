@@ -118,7 +118,10 @@ public record LocalBrick(String volume, Brick brick) {
                 Files.setPosixFilePermissions(parent, PosixFilePermissions.fromString("rwx------"));
     }
 
-    /** This index has a link for each file whose last change did not reach all bricks. */
+    /**
+     * Returns the number of files that wait to be healed. This index has a link for each file whose
+     * last change did not reach all bricks.
+     */
     private long pending() throws IOException {
         try (Stream<Path> index = Files.list(root().resolve(".glusterfs/indices/xattrop"))) {
             return index.filter(each -> String.valueOf(each.getFileName()).length() == GFID_LENGTH)
@@ -143,7 +146,10 @@ public record LocalBrick(String volume, Brick brick) {
                 || hasConnection(Path.of("/proc/net/tcp6"), port);
     }
 
-    /** A connection that waits to be accepted has no inode. */
+    /**
+     * Returns whether a table of sockets has an accepted connection on the port. A connection that
+     * waits to be accepted has no inode.
+     */
     private static boolean hasConnection(Path table, String port) throws IOException {
         try (Stream<String> lines = Files.lines(table)) {
             return lines.map(each -> each.strip().split(" +", -1))

@@ -107,7 +107,10 @@ public record RepositoryRepair(Restic restic) {
         return List.copyOf(found);
     }
 
-    /** The name of a file is its SHA-256. A destination that is unreachable is not damaged. */
+    /**
+     * Returns whether a pack file has the content that its name promises. The name of a file is its
+     * SHA-256. A destination that is unreachable is not damaged.
+     */
     private boolean isIntact(String pack) throws IOException, InterruptedException {
         try {
             restic.pipe(

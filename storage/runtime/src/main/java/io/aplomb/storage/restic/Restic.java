@@ -524,7 +524,10 @@ public final class Restic implements AutoCloseable {
         return command;
     }
 
-    /** The database's account must not see the keys of the repository. */
+    /**
+     * Returns the command without restic's secrets in its environment. The database's account must
+     * not see the keys of the repository.
+     */
     private static List<String> withoutSecrets(List<String> command) {
         return Stream.concat(
                         Stream.of(
@@ -558,7 +561,10 @@ public final class Restic implements AutoCloseable {
         return result.output();
     }
 
-    /** Damage has too many symptoms to list, so an extraction that fails is enough. */
+    /**
+     * Returns whether a failure of restic suggests a damaged repository. Damage has too many
+     * symptoms to list, so an extraction that fails is enough.
+     */
     private static boolean suggestsDamage(List<String> command, int status, String errors) {
         boolean extracts = command.contains("restore") || command.contains("dump");
         return DAMAGE.matcher(errors).find()

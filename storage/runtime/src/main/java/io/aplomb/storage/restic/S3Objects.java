@@ -53,7 +53,10 @@ record S3Objects(String url, String accessKey, String secretKey) {
                 .normalize();
     }
 
-    /** A server in another region names it when it refuses the request. */
+    /**
+     * Sends a signed request, and repeats it for another region if necessary. A server in another
+     * region names it when it refuses the request.
+     */
     private void send(HttpClient client, String method, URI uri, Map<String, String> headers)
             throws IOException, InterruptedException {
         HttpResponse<String> response =

@@ -47,7 +47,10 @@ public record ScratchDirectory(Path path) implements AutoCloseable {
         return new ScratchDirectory(Files.createTempDirectory(parent, prefix + "."));
     }
 
-    /** Anybody can create and remove an entry with a given prefix in /var/tmp. */
+    /**
+     * Returns whether the entry is a directory of this process's user. Anybody can create and
+     * remove an entry with a given prefix in /var/tmp.
+     */
     private static boolean isOwnDirectory(Path entry) throws IOException {
         try {
             return Files.readAttributes(entry, "unix:uid,isDirectory", LinkOption.NOFOLLOW_LINKS)
@@ -93,7 +96,7 @@ public record ScratchDirectory(Path path) implements AutoCloseable {
                 : String.format(Locale.ROOT, "%.1f GiB", mib / 1024);
     }
 
-    /** The removal also takes place if the thread has been interrupted. */
+    /** Removes the directory. The removal also takes place if the thread has been interrupted. */
     @Override
     public void close() {
         Path shared = path.resolve(SHARED);

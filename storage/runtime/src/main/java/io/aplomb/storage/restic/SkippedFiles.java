@@ -89,7 +89,10 @@ record SkippedFiles(Path directory, long startedAtMs) {
         return value != null && value.isJsonPrimitive() ? value.getAsString() : "";
     }
 
-    /** Older versions print an errno or nothing at all, and newer ones a message. */
+    /**
+     * Returns whether restic's error means that the file no longer exists. Older versions print an
+     * errno or nothing at all, and newer ones a message.
+     */
     private boolean hasVanished(JsonObject error, String item) {
         if (text(error, "Err").matches("\\d{1,4}")) {
             return GONE_ERRNOS.contains(error.get("Err").getAsInt());

@@ -144,7 +144,8 @@ public record Supplement(String top, long specialFiles, List<Entry> entries) {
     }
 
     /**
-     * A pattern of restic matches a file or one of its parents, at any depth unless it is absolute.
+     * Returns whether one of the patterns excludes the file. A pattern of restic matches a file or
+     * one of its parents, at any depth unless it is absolute.
      */
     private static boolean isExcluded(Path file, List<String> patterns) {
         for (String pattern : patterns) {
@@ -236,7 +237,10 @@ public record Supplement(String top, long specialFiles, List<Entry> entries) {
         setModified(file, FileTime.from(entry.modifiedNs, TimeUnit.NANOSECONDS));
     }
 
-    /** An argument of a program cannot have arbitrary bytes, so printf(1) makes the name. */
+    /**
+     * Makes a file sparse, and keeps its modification time. An argument of a program cannot have
+     * arbitrary bytes, so printf(1) makes the name.
+     */
     private static void punchHoles(Path file) throws IOException, InterruptedException {
         FileTime modified = Files.getLastModifiedTime(file);
         StringBuilder escaped = new StringBuilder();

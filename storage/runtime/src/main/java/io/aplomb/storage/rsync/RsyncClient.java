@@ -165,7 +165,10 @@ public final class RsyncClient {
         return command;
     }
 
-    /** Only on a virtual thread does an interrupt end the wait for a dead node. */
+    /**
+     * Connects to the source on a virtual thread. Only on a virtual thread does an interrupt end
+     * the wait for a dead node.
+     */
     private Connection connectInterruptibly(
             Mirror mirror, Set<String> online, String node, Run run, Optional<Since> since)
             throws IOException, InterruptedException {

@@ -137,7 +137,10 @@ public final class TreeListing {
             }
         }
 
-        /** A change of the top directory is listed through its first entry. */
+        /**
+         * Records the stamp of a path, and whether it has changed. A change of the top directory is
+         * listed through its first entry.
+         */
         private void addStamp(Path path, long stamp) {
             stamps.add(stamp);
             boolean changed =
@@ -157,7 +160,8 @@ public final class TreeListing {
         }
 
         /**
-         * Each entry is examined at once, while a network file system has its attributes cached.
+         * Adds the entries of a directory. Each entry is examined at once, while a network file
+         * system has its attributes cached.
          */
         private void addChildren(Path directory) throws IOException, InterruptedException {
             try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
@@ -173,7 +177,10 @@ public final class TreeListing {
             }
         }
 
-        /** FNV-1a, followed by a mixing step, so that similar texts do not cancel out in a sum. */
+        /**
+         * Returns the hash of a text. It is FNV-1a, followed by a mixing step, so that similar
+         * texts do not cancel out in a sum.
+         */
         private static long hash(String text) {
             long hash = FNV_OFFSET;
             for (int i = 0; i < text.length(); i++) {

@@ -114,7 +114,10 @@ record LocalBackupAdmin(BackupCall call) implements BackupAdmin {
         }
     }
 
-    /** A key is never replaced, because an earlier repository may depend on it. */
+    /**
+     * Creates the key of a destination unless it exists. A key is never replaced, because an
+     * earlier repository may depend on it.
+     */
     private String password(String name) throws IOException, InterruptedException {
         String secret = Destination.keySecret(name);
         if (!call.local().node().state().secrets().containsKey(secret)) {
@@ -126,7 +129,8 @@ record LocalBackupAdmin(BackupCall call) implements BackupAdmin {
     }
 
     /**
-     * Any node may have to continue a schedule, and a directory on one node's disk is lost with it.
+     * Fails unless every node can reach the destination. Any node may have to continue a schedule,
+     * and a directory on one node's disk is lost with it.
      */
     private void requireReachable(Destination destination) throws CommandFailure, IOException {
         Map<String, String> tasks = new LinkedHashMap<>();

@@ -97,7 +97,10 @@ final class RestoreCommand {
         return result;
     }
 
-    /** The time to restore may lie after the last regular copy of the log. */
+    /**
+     * Archives the latest log if the restore may need it. The time to restore may lie after the
+     * last regular copy of the log.
+     */
     private void archiveLatest() throws IOException {
         Optional<String> primary = call.local().reader(source);
         if (job.settings().archivesLog()
@@ -112,7 +115,10 @@ final class RestoreCommand {
         }
     }
 
-    /** The set keeps serving until the restored copy has been started and queried. */
+    /**
+     * Replaces the data of a replica set by the restored copy. The set keeps serving until the
+     * restored copy has been started and queried.
+     */
     private String replaceDatabase(String set)
             throws CommandFailure, IOException, InterruptedException {
         if (call.siteRole(source) != DatabaseCatalog.SiteRole.NONE) {

@@ -139,7 +139,10 @@ public final class Backups implements AutoCloseable {
         return engine;
     }
 
-    /** A set that does not exist may have had the data directory that another one has now. */
+    /**
+     * Fails if another set on the node uses the data directory. A set that does not exist may have
+     * had the data directory that another one has now.
+     */
     static void requireUnshared(DatabaseCatalog databases, String set, String node, Path data)
             throws IOException, InterruptedException {
         for (DatabaseCatalog.Description other : databases.sets()) {

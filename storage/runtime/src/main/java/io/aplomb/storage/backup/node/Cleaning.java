@@ -58,7 +58,10 @@ record Cleaning(RunContext context) {
         }
     }
 
-    /** Several machines may have the same host name, so all are asked. */
+    /**
+     * Returns what the machines know about the owner of a lock. Several machines may have the same
+     * host name, so all are asked.
+     */
     private RepositoryLock.Owner owner(RepositoryLock lock) {
         ClusterState state = context.local().node().state();
         Set<RepositoryLock.Owner> answers = EnumSet.noneOf(RepositoryLock.Owner.class);

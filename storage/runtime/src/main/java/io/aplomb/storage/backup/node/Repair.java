@@ -140,7 +140,10 @@ record Repair(NodeContext local, Runs runs, Task task, Job job) {
                                                 job.name(), now -> now.withExamined(complete)));
     }
 
-    /** Without a repair, it is unknown which backups depend on the damaged data. */
+    /**
+     * Marks all backups at the destination as damaged. Without a repair, it is unknown which
+     * backups depend on the damaged data.
+     */
     private void distrustAll() throws IOException, InterruptedException {
         for (Job each : local.store().catalog().jobsOf(destination())) {
             Map<String, Boolean> none =

@@ -134,7 +134,10 @@ record RequestSteps(NodeContext local, Runs runs, Task task) {
                         .formatted(result, stored.vanishedFiles());
     }
 
-    /** A backup is useful without the log, and the archive reports its own failures. */
+    /**
+     * Archives the job's log, and only logs a failure. A backup is useful without the log, and the
+     * archive reports its own failures.
+     */
     private void tryToArchive(Job job) throws InterruptedException {
         if (job.settings().archivesLog()) {
             try {
@@ -279,8 +282,8 @@ record RequestSteps(NodeContext local, Runs runs, Task task) {
     }
 
     /**
-     * The server's account controls its log, so restic reads copies that were opened as that
-     * account.
+     * Copies log files to the spool directory, and returns the copies. The server's account
+     * controls its log, so restic reads copies that were opened as that account.
      */
     private static List<Path> copy(SystemAccount account, List<Path> files, Path spool)
             throws IOException {

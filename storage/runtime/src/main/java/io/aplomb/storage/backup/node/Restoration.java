@@ -198,7 +198,10 @@ record Restoration(RunContext context) {
                 .resolveSibling(engine.dataDirectory().getFileName() + ".aplomb-restored");
     }
 
-    /** The copy gets its name last, so that no command can install an incomplete one. */
+    /**
+     * Restores a database into the staging directory. The copy gets its name last, so that no
+     * command can install an incomplete one.
+     */
     private String stageDatabase(Recovery recovery) throws IOException, InterruptedException {
         BackupEngine engine = recovery.engine();
         Path staging = staging(engine);
@@ -365,7 +368,10 @@ record Restoration(RunContext context) {
                         () -> measure(target, owner, backup.sizeBytes()));
     }
 
-    /** The free space would also show the writes of others, so the files are measured. */
+    /**
+     * Returns the progress of a restore into the directory, as text. The free space would also show
+     * the writes of others, so the files are measured.
+     */
     private static String measure(Path directory, SystemAccount owner, long totalBytes) {
         try {
             long bytes =

@@ -89,7 +89,9 @@ final class Runs {
         } while (poll.pause());
     }
 
-    /** If the commit fails, the run is later ended as an abandoned one. */
+    /**
+     * Records the end of a run. If the commit fails, the run is later ended as an abandoned one.
+     */
     private void end(CatalogStore store, Run run, String problem) throws InterruptedException {
         try {
             Catalog _ = store.commit(known -> known.end(run, System.currentTimeMillis(), problem));

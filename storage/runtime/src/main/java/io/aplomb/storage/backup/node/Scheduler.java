@@ -116,7 +116,8 @@ final class Scheduler {
     }
 
     /**
-     * A run waits for a cleaning, but not for another of its kind, which may make it unnecessary.
+     * Starts a scheduled run, unless one of its kind is in progress. A run waits for a cleaning,
+     * but not for another of its kind, which may make it unnecessary.
      */
     private void start(Catalog catalog, String destination, Request request) {
         boolean duplicate =

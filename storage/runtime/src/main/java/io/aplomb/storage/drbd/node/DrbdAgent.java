@@ -161,7 +161,10 @@ public final class DrbdAgent implements ResourceAgent {
         return report(device);
     }
 
-    /** A promotion before the nodes have met is safe, but would outdate the peer for no reason. */
+    /**
+     * Waits a limited time for the connection to the peer. A promotion before the nodes have met is
+     * safe, but would outdate the peer for no reason.
+     */
     private static void awaitConnection(DrbdDevice device)
             throws IOException, InterruptedException {
         new Poll(CONNECT_WAIT, POLL_MS).until(() -> device.state().isConnected());
@@ -223,7 +226,10 @@ public final class DrbdAgent implements ResourceAgent {
         return report(device);
     }
 
-    /** The action has succeeded even if this fails, and the copy repeats the report by itself. */
+    /**
+     * Reports the state of the local copy after an action. The action has succeeded even if this
+     * fails, and the copy repeats the report by itself.
+     */
     private ActionResult report(DrbdDevice device) throws InterruptedException {
         Optional<LocalCopy> copy = volumes.copy(device.name());
         try {

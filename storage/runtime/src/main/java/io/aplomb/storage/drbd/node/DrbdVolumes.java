@@ -52,7 +52,8 @@ public final class DrbdVolumes implements AutoCloseable {
     }
 
     /**
-     * An action can arrive while the daemon is still starting its node. Its timeout ends the wait.
+     * Waits for the node, and returns the store. An action can arrive while the daemon is still
+     * starting its node. Its timeout ends the wait.
      */
     DrbdStore awaitStore() throws InterruptedException {
         Poll poll = new Poll(Poll.UNTIL_INTERRUPTED);

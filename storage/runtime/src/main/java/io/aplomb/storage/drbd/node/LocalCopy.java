@@ -194,7 +194,10 @@ final class LocalCopy implements AutoCloseable {
         }
     }
 
-    /** DRBD stops connecting after a split brain, or after it has met a former primary. */
+    /**
+     * Connects the device again if it has stayed disconnected. DRBD stops connecting after a split
+     * brain, or after it has met a former primary.
+     */
     private void reconnect() throws IOException, InterruptedException {
         if (last.role() == DeviceState.Role.DOWN || last.link() != DeviceState.Link.STANDALONE) {
             connectingMs = SystemClock.nowMs();

@@ -67,7 +67,10 @@ final class ReportCommands {
         return call.print(history.toArray(MirrorEvent[]::new), TextTable.of(rows));
     }
 
-    /** Both ends may have kept files, because each may have been the target. */
+    /**
+     * Runs the subcommand {@code kept}, which lists the kept files. Both ends may have kept files,
+     * because each may have been the target.
+     */
     static int kept(MirrorCall call) throws CommandFailure, IOException, InterruptedException {
         MirrorStore.View view = call.store().view();
         String part = call.arguments().operands().size() > 1 ? call.operand(1) : "";

@@ -285,7 +285,10 @@ final class Copier {
         return result;
     }
 
-    /** The lag may count only what a loss of power would not remove. */
+    /**
+     * Flushes the target's file system to disk. The lag may count only what a loss of power would
+     * not remove.
+     */
     private void sync() throws IOException, InterruptedException {
         List<String> command =
                 List.of("/bin/sh", "-c", "exec sync -f \"$0\"", directory.path().toString());

@@ -40,7 +40,10 @@ public record DirectoryInspection(boolean hasFiles, @Nullable Mark mark) {
         return new DirectoryInspection(directory.hasFiles(), directory.mark().orElse(null));
     }
 
-    /** A switchover could not make another mount read-only, and its disk has no mark. */
+    /**
+     * Fails if another file system is mounted below the path. A switchover could not make another
+     * mount read-only, and its disk has no mark.
+     */
     static void requireOneFileSystem(Path path) throws IOException {
         for (Mounts.Mount mount : Mounts.read().under(path)) {
             if (!mount.directory().equals(path)) {

@@ -88,14 +88,18 @@ public final class MirrorAgent implements ResourceAgent {
         return ActionResult.DONE;
     }
 
-    /** All data of a run passes through the daemon, so rsync cannot go on without it. */
+    /**
+     * Returns no plan. All data of a run passes through the daemon, so rsync cannot go on without
+     * it.
+     */
     @Override
     public Optional<EmergencyStopPlan> emergencyStopPlan(AgentCall call) {
         return Optional.empty();
     }
 
     /**
-     * An action can arrive while the daemon is still starting its node. Its timeout ends the wait.
+     * Waits for the node, and returns the name of the resource. An action can arrive while the
+     * daemon is still starting its node. Its timeout ends the wait.
      */
     private String name(AgentContext context) throws InterruptedException {
         new Poll(Poll.UNTIL_INTERRUPTED).until(mirrors::isAttached);

@@ -52,7 +52,10 @@ public record MirrorDirectory(Path path) {
         }
     }
 
-    /** The owner of the directory can rename the subdirectory, and put another in its place. */
+    /**
+     * Opens the subdirectory, so that its path cannot be redirected. The owner of the directory can
+     * rename the subdirectory, and put another in its place.
+     */
     private PinnedFile pinMetadata() throws IOException {
         return PinnedFile.beneath(path, Path.of(METADATA));
     }

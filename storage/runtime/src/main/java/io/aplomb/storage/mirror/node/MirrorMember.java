@@ -184,7 +184,10 @@ final class MirrorMember {
         }
     }
 
-    /** The demotion comes first, so that the resources that depend on the source stop in order. */
+    /**
+     * Makes the source read-only for a switchover. The demotion comes first, so that the resources
+     * that depend on the source stop in order.
+     */
     private void freeze(MirrorPhase.SwitchingOver switching)
             throws IOException, InterruptedException {
         if (Files.exists(files.promoted())) {
@@ -227,7 +230,10 @@ final class MirrorMember {
         }
     }
 
-    /** What a former source's processes write after the first run would not be set aside. */
+    /**
+     * Fails if a process can still write to a rejoining directory. What a former source's processes
+     * write after the first run would not be set aside.
+     */
     private void requireNoWriters(Mirror mirror) throws IOException {
         List<String> writers =
                 mirror.phase() instanceof MirrorPhase.Rejoining

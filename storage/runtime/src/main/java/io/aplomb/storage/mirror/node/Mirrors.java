@@ -235,7 +235,10 @@ public final class Mirrors implements AutoCloseable {
         boolean _ = Files.deleteIfExists(files.started());
     }
 
-    /** If these commits fail, the node has lost its quorum, and its session is about to end. */
+    /**
+     * Cancels a switchover in progress, and releases this node's part in the mirror. If these
+     * commits fail, the node has lost its quorum, and its session is about to end.
+     */
     private static void leave(MirrorStore store) throws InterruptedException {
         String self = store.node().self();
         try {

@@ -180,8 +180,8 @@ final class DrbdRepairCommands {
     }
 
     /**
-     * A copy can be chosen in a split brain, or if it is outdated and the current one is not
-     * running.
+     * Returns whether the node's copy can be chosen as the current one. A copy can be chosen in a
+     * split brain, or if it is outdated and the current one is not running.
      */
     private static boolean isChoice(DrbdVolume volume, String node) {
         DeviceState.Disk disk = volume.state(node).disk();

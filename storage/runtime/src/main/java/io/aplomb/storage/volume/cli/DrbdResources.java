@@ -170,7 +170,7 @@ record DrbdResources(String name, String directory, String clients, String addre
                 });
     }
 
-    /** The subcommand {@code export}. It restarts the volume, and what depends on it. */
+    /** Runs the subcommand {@code export}. It restarts the volume, and what depends on it. */
     static int export(VolumeCall call) throws CommandFailure, IOException, InterruptedException {
         String name = call.operand(0);
         DrbdVolume volume = volume(call, name);
@@ -194,8 +194,8 @@ record DrbdResources(String name, String directory, String clients, String addre
     }
 
     /**
-     * The subcommand {@code remove}. The disks keep their data unless {@code --destroy} repeats the
-     * name.
+     * Runs the subcommand {@code remove}. The disks keep their data unless {@code --destroy}
+     * repeats the name.
      */
     static int remove(VolumeCall call) throws CommandFailure, IOException, InterruptedException {
         String name = call.operand(0);

@@ -154,7 +154,10 @@ final class NewBricks {
         call.await(POOL_LIMIT, () -> missingPeer(call, servers));
     }
 
-    /** Only a member of an existing pool can invite others. */
+    /**
+     * Returns the node that is to invite the others into the pool. Only a member of an existing
+     * pool can invite others.
+     */
     private String poolMember(Collection<String> nodes) throws IOException, InterruptedException {
         for (String node : nodes) {
             Gluster gluster = call.peers().gluster(node);

@@ -89,7 +89,7 @@ public final class ExportAgent implements ResourceAgent {
                 : new MonitorResult.Stopped("");
     }
 
-    /** Any number of nodes may export a volume. */
+    /** Returns no plan. Any number of nodes may export a volume. */
     @Override
     public Optional<EmergencyStopPlan> emergencyStopPlan(AgentCall call) {
         return Optional.empty();

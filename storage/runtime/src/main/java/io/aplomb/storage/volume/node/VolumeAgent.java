@@ -91,7 +91,10 @@ public final class VolumeAgent implements ResourceAgent {
         return ActionResult.DONE;
     }
 
-    /** A volume without quorum is no failure of the mount, which recovers with the bricks. */
+    /**
+     * Reports whether the volume is mounted. A volume without quorum is no failure of the mount,
+     * which recovers with the bricks.
+     */
     @Override
     public MonitorResult monitor(AgentContext context) throws IOException {
         Optional<MountPoint> point = mountPoint(context.call());
@@ -115,7 +118,7 @@ public final class VolumeAgent implements ResourceAgent {
         }
     }
 
-    /** Any number of nodes may mount a volume. */
+    /** Returns no plan. Any number of nodes may mount a volume. */
     @Override
     public Optional<EmergencyStopPlan> emergencyStopPlan(AgentCall call) {
         return Optional.empty();
