@@ -7,7 +7,6 @@ import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.host.metrics.PrometheusWriter;
 import io.aplomb.sites.model.Pairing;
 import io.aplomb.sites.model.SiteEvent;
-import io.aplomb.sites.model.Step;
 import io.aplomb.sites.ticket.Divergences;
 import java.io.IOException;
 import java.time.Instant;
@@ -61,7 +60,7 @@ final class StatusCommands {
         PrometheusWriter page = new PrometheusWriter();
         List<String> site = List.of("site", status.name());
         page.gauge("aplomb_site_active", "1 if this site serves.")
-                .add(status.step().equals(Step.ACTIVE.label()) ? 1 : 0, site);
+                .add(status.step() == SiteStatus.SiteStep.ACTIVE ? 1 : 0, site);
         page.gauge("aplomb_site_epoch", "The number that rises with each grant of the ticket.")
                 .add((double) status.epoch(), site);
         page.gauge("aplomb_site_problems", "The number of problems.")
