@@ -3,12 +3,12 @@ package io.aplomb.cluster.node;
 import java.time.Duration;
 
 /**
- * Interprets the results of a node's periodic barriers. A barrier succeeds only if a leader commits
- * an entry and this node applies it.
+ * Interprets the results of a node's periodic checks. A check succeeds only if a leader responds
+ * and this node has applied its entries.
  *
- * <p>Failures are timed from the end of the first failed barrier, not from the last success, so
- * that a pause of this process does not count. {@link #hasContact} is thread-safe; the other
- * methods are for one thread.
+ * <p>Failures are timed from the end of the first failed check, not from the last success, so that
+ * a pause of this process does not count. {@link #hasContact} is thread-safe; the other methods are
+ * for one thread.
  */
 final class LeaderContact {
     /** Number of timeouts for which a starting node waits for the others before it lacks quorum. */
@@ -35,7 +35,7 @@ final class LeaderContact {
     /**
      * Creates an instance.
      *
-     * @param timeout the time after which a barrier fails
+     * @param timeout the time after which a check fails
      */
     LeaderContact(Duration timeout) {
         this.timeoutNs = timeout.toNanos();
@@ -50,7 +50,7 @@ final class LeaderContact {
     }
 
     /**
-     * Records a failed barrier.
+     * Records a failed check.
      *
      * @param explained whether there is a known reason, such as a missing majority
      */
@@ -67,18 +67,18 @@ final class LeaderContact {
         stuckTimeouts = Math.min(2 * stuckTimeouts, MAX_STUCK_TIMEOUTS);
     }
 
-    /** Returns whether a barrier succeeded within the last timeout. */
+    /** Returns whether a check succeeded within the last timeout. */
     boolean hasContact(long nowNs) {
         return everSucceeded && nowNs - succeededNs <= timeoutNs;
     }
 
-    /** Returns whether barriers have failed for longer than a pause and an election explain. */
+    /** Returns whether checks have failed for longer than a pause and an election explain. */
     boolean isQuorumLost(long nowNs) {
         int timeouts = everSucceeded ? 1 : STARTUP_TIMEOUTS;
         return failing && nowNs - failingSinceNs >= timeouts * timeoutNs;
     }
 
-    /** Returns whether barriers have kept failing without a known reason. */
+    /** Returns whether checks have kept failing without a known reason. */
     boolean isStuck(long nowNs) {
         return unexplained && nowNs - unexplainedSinceNs >= stuckTimeouts * timeoutNs;
     }

@@ -11,16 +11,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Checks the store from end to end with periodic barriers, and reports failures and the loss of the
- * quorum. A store is stuck if its barriers fail and it applies nothing, although a majority of the
- * voters is reachable and accepts connections. This covers deadlocks, hung disks and internal
+ * Runs the {@linkplain Store#check periodic check} of the store, and reports failures and the loss
+ * of the quorum. A store is stuck if its checks fail and it applies nothing, although a majority of
+ * the voters is reachable and accepts connections. This covers deadlocks, hung disks and internal
  * errors alike.
  *
  * <p>{@link #probe}, {@link #outOfService} and {@link #pause} are for one thread. The other methods
  * are thread-safe.
  */
 final class StoreMonitor {
-    /** Pause after a failed barrier, which fails immediately while the store is being replaced. */
+    /** Pause after a failed check, which fails immediately while the store is being replaced. */
     private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
 
     private final Duration timeout;
@@ -54,7 +54,7 @@ final class StoreMonitor {
         return remoteProblem;
     }
 
-    /** Returns the time until the next barrier. Two barriers fit into one timeout. */
+    /** Returns the time until the next check. Two checks fit into one timeout. */
     Duration pause() {
         return succeeded ? timeout.multipliedBy(2).dividedBy(5) : RETRY_PAUSE;
     }
@@ -66,16 +66,16 @@ final class StoreMonitor {
         }
     }
 
-    /** Records that no barrier can be tried, because the local store has failed. */
+    /** Records that no check can be tried, because the local store has failed. */
     void outOfService(String description) {
         failed(true, description);
     }
 
-    /** Waits for a barrier of the store, and returns the reason if the store is stuck. */
-    Optional<String> probe(CompletableFuture<?> barrier, Store store) {
+    /** Waits for a check of the store, and returns the reason if the store is stuck. */
+    Optional<String> probe(CompletableFuture<?> check, Store store) {
         long appliedBefore = store.status().appliedIndex();
         // The store's own deadline depends on a thread that may be stuck too.
-        if (barrier.handle((_, failure) -> failure == null)
+        if (check.handle((_, failure) -> failure == null)
                 .completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .join()) {
             succeeded();

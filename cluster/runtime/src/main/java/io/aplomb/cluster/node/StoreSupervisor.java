@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -152,9 +153,13 @@ final class StoreSupervisor implements AutoCloseable {
 
     /** Returns a state that contains everything committed before this call. */
     CompletableFuture<ClusterState> currentState() {
+        return stateAfter(Store::barrier);
+    }
+
+    private CompletableFuture<ClusterState> stateAfter(
+            Function<Store, CompletableFuture<Void>> wait) {
         Opened now = opened;
-        return now.store()
-                .barrier()
+        return wait.apply(now.store())
                 .thenApply(
                         _ -> {
                             now.replica().caughtUp();
@@ -215,7 +220,7 @@ final class StoreSupervisor implements AutoCloseable {
                 reopen(false);
             }
             if (failure.isEmpty()) {
-                monitor.probe(currentState(), store()).ifPresent(this::fail);
+                monitor.probe(stateAfter(Store::check), store()).ifPresent(this::fail);
             } else {
                 monitor.outOfService(failure);
             }

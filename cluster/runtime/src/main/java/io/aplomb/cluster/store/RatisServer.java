@@ -191,16 +191,30 @@ final class RatisServer implements Closeable {
         }
     }
 
-    /** Starts an empty linearizable read on this node. */
-    CompletableFuture<RaftClientReply> read() {
+    /** Starts a linearizable read on a member. */
+    CompletableFuture<RaftClientReply> read(RaftPeerId member) {
         return send(
                 RaftClientRequest.newBuilder()
                         .setClientId(client)
-                        .setServerId(self)
+                        .setServerId(member)
                         .setGroupId(group)
                         .setCallId(calls.incrementAndGet())
                         .setType(RaftClientRequest.readRequestType())
                         .build());
+    }
+
+    /** Asks a member for the index of its last entry. The future fails if the member refuses. */
+    CompletableFuture<Long> lastIndexOf(RaftPeerId member) {
+        return read(member)
+                .thenCompose(
+                        reply ->
+                                reply.getException() == null
+                                        ? CompletableFuture.completedFuture(
+                                                reply.getMessage()
+                                                        .getContent()
+                                                        .asReadOnlyByteBuffer()
+                                                        .getLong())
+                                        : CompletableFuture.failedFuture(reply.getException()));
     }
 
     boolean isLeader() {

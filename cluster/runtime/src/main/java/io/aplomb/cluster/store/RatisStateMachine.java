@@ -4,6 +4,7 @@ import io.aplomb.cluster.store.ratis.SnapshotStateMachine;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.file.AtomicFile.Mode;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -125,13 +126,13 @@ final class RatisStateMachine extends SnapshotStateMachine {
         }
     }
 
-    /**
-     * Returns an empty reply. Only {@link CommitIndexPropagator} reads through Ratis, and it
-     * ignores the result.
-     */
+    /** Returns the index of the last entry in the log, committed or not, in eight bytes. */
     @Override
     public CompletableFuture<Message> query(Message request) {
-        return CompletableFuture.completedFuture(Message.EMPTY);
+        long last = Objects.requireNonNull(division()).getRaftLog().getNextIndex() - 1;
+        return CompletableFuture.completedFuture(
+                Message.valueOf(
+                        ByteString.copyFrom(ByteBuffer.allocate(Long.BYTES).putLong(0, last))));
     }
 
     /**

@@ -60,6 +60,7 @@ public final class Store implements AutoCloseable {
     private final Elections elections;
     private final Submissions submissions;
     private final ReadBarriers barriers;
+    private final StoreCheck check;
     private final CommitIndexPropagator commitPropagator =
             new CommitIndexPropagator(this::propagateCommitIndex);
     private final ReentrantLock changing = new ReentrantLock();
@@ -85,6 +86,14 @@ public final class Store implements AutoCloseable {
         this.barriers =
                 new ReadBarriers(
                         submissions::mark, adapter::applied, settings.timings().deadline());
+        this.check =
+                new StoreCheck(
+                        () ->
+                                CompletableFuture.allOf(
+                                        leadersLastIndex().thenCompose(adapter::applied),
+                                        directory.flush()),
+                        barriers::barrier,
+                        settings.timings().deadline().dividedBy(5));
         try {
             this.server = RatisServer.build(settings, directory, marker, adapter);
             server.start();
@@ -287,6 +296,26 @@ public final class Store implements AutoCloseable {
     }
 
     /**
+     * Checks the connection to the leader, the local disk and the state machine. The future fails
+     * as that of a {@link #barrier} does, but an idle store that works appends nothing. Only the
+     * first success makes reads linearizable: a leader that has lost its majority answers until it
+     * steps down. For one thread.
+     */
+    public CompletableFuture<Void> check() {
+        return check.start(submissions.isIdle());
+    }
+
+    private CompletableFuture<Long> leadersLastIndex() {
+        return new LeaderTransport()
+                .leader()
+                .map(server::lastIndexOf)
+                .orElseGet(
+                        () ->
+                                CompletableFuture.failedFuture(
+                                        new StoreException.NoLeader("there is no leader")));
+    }
+
+    /**
      * Changes the membership while the store is running. New members are added, catch up and then
      * become voters. A leader that is to be removed first transfers leadership. May be called on
      * any member, and repeated after a failure. Takes as long as the new members need to catch up,
@@ -396,7 +425,9 @@ public final class Store implements AutoCloseable {
     }
 
     private CompletableFuture<?> propagateCommitIndex() {
-        return stopped ? CompletableFuture.completedFuture(null) : server.read();
+        return stopped
+                ? CompletableFuture.completedFuture(null)
+                : server.read(RatisConversions.peerId(identity.self()));
     }
 
     private Optional<MemberId> leader() {

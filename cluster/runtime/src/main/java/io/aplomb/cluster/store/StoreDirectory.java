@@ -5,14 +5,19 @@ import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.file.AtomicFile.Mode;
 import java.io.IOException;
 import java.io.StringReader;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Layout of a node's store directory:
@@ -20,6 +25,7 @@ import java.util.Properties;
  * <pre>
  * identity      owner of the data and initial members; created last, when all else is in place
  * raft/GROUP/   Ratis's log and snapshots for the current generation
+ * disk-test     one byte, which is rewritten to find out whether the disk works
  * old/          data of the previous generation, kept for the operator
  * </pre>
  *
@@ -181,6 +187,24 @@ final class StoreDirectory {
         for (Path other : others) {
             Files.move(other, old.resolve(other.getFileName()));
         }
+    }
+
+    /** Writes a byte through to the disk, on another thread. */
+    CompletableFuture<Void> flush() {
+        return CompletableFuture.runAsync(
+                () -> {
+                    try (FileChannel file =
+                            FileChannel.open(
+                                    root.resolve("disk-test"),
+                                    StandardOpenOption.CREATE,
+                                    StandardOpenOption.WRITE)) {
+                        file.write(ByteBuffer.allocate(1));
+                        file.force(false);
+                    } catch (IOException failed) {
+                        throw new UncheckedIOException(failed);
+                    }
+                },
+                Thread::startVirtualThread);
     }
 
     /** Deletes the identity and the data, so that the node can be initialized again. */

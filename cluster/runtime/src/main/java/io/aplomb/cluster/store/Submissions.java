@@ -150,6 +150,11 @@ final class Submissions {
         return submission.result;
     }
 
+    /** Returns whether no command is in flight. */
+    boolean isIdle() {
+        return open.isEmpty();
+    }
+
     /** Resends the commands that went to another node or are waiting for a leader. */
     void leaderChanged() {
         Optional<RaftPeerId> leader = transport.leader();

@@ -17,6 +17,7 @@ import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.SystemTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -28,6 +29,7 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -73,6 +75,32 @@ class StoreSupervisorTest {
         assertThat(comment(listener.state.state())).isEqualTo("third");
         assertThat(listener.published).extracting(state -> state.history().size()).isSorted();
         await("contact", listener.store::hasLeaderContact);
+    }
+
+    @Test
+    void idleStore_isCheckedWithoutAppending_untilItsDiskFails() throws Exception {
+        Node first = start(Member.Kind.VOTER, Member.Kind.VOTER, Member.Kind.LISTENER);
+        AtomicLong index = new AtomicLong();
+        AtomicLong sinceNs = new AtomicLong();
+        await(
+                "three timeouts without an entry",
+                () -> {
+                    long now = first.store.status().commitIndex();
+                    if (index.getAndSet(now) != now) {
+                        sinceNs.set(System.nanoTime());
+                    }
+                    return System.nanoTime() - sinceNs.get()
+                                    > TIMINGS.deadline().multipliedBy(3).toNanos()
+                            && nodes.stream().allMatch(each -> each.store.hasLeaderContact());
+                });
+
+        Path file = directory.resolve("node2/store/disk-test");
+        Files.move(
+                Files.createSymbolicLink(directory.resolve("full"), Path.of("/dev/full")),
+                file,
+                StandardCopyOption.ATOMIC_MOVE);
+
+        await("barriers", () -> first.store.status().commitIndex() > index.get() + 2);
     }
 
     @Test
