@@ -41,7 +41,9 @@ public final class LeaseKeeper {
     /** The expiry of the lease that an earlier process obtained for this session. */
     private long inheritedUntilNs;
 
-    private Heartbeat.Sender announced = new Heartbeat.Sender(0, phase, false, Map.of());
+    private long phaseNs;
+
+private Heartbeat.Sender announced = new Heartbeat.Sender(0, phase, false, Map.of());
 
     /**
      * A heartbeat to send.
@@ -72,6 +74,18 @@ public final class LeaseKeeper {
         names.stream()
                 .filter(name -> !name.equals(self))
                 .forEach(name -> peers.computeIfAbsent(name, _ -> new PeerContact()));
+    }
+
+    /**
+     * Schedules the regular heartbeats at the multiples of their interval on another clock. If the
+     * nodes share that clock, all heartbeats of an interval are sent and received together, which
+     * takes much less processor time than one at a time. No interval becomes longer, whatever the
+     * value.
+     *
+     * @param offsetNs the time of that clock minus the time of this class
+     */
+    public void align(long offsetNs) {
+        phaseNs = offsetNs;
     }
 
     /** Applies a configuration from the daemon. */
@@ -169,7 +183,7 @@ public final class LeaseKeeper {
         List<Outgoing> due = new ArrayList<>();
         peers.forEach(
                 (name, peer) -> {
-                    if (peer.dueNs(configuration.timing(), nowNs) <= nowNs) {
+                    if (peer.dueNs(configuration.timing(), phaseNs, nowNs) <= nowNs) {
                         due.add(new Outgoing(name, heartbeat(name, peer, nowNs)));
                     }
                 });
@@ -196,7 +210,7 @@ public final class LeaseKeeper {
         LeaseTiming timing = configuration.timing();
         long dueNs = Math.min(nowNs + timing.heartbeatMs() * NS_PER_MS, detector.dueNs(nowNs));
         for (PeerContact peer : peers.values()) {
-            dueNs = Math.min(dueNs, peer.dueNs(timing, nowNs));
+            dueNs = Math.min(dueNs, peer.dueNs(timing, phaseNs, nowNs));
         }
         return untilNs > nowNs ? Math.min(dueNs, untilNs) : dueNs;
     }

@@ -85,8 +85,10 @@ final class PeerContact {
     /**
      * Returns when the next heartbeat is due. Both nodes use the shorter of their intervals, so a
      * node that has not learned of new settings yet still satisfies the other's timeout.
+     *
+     * @param phaseNs see {@link LeaseKeeper#align}
      */
-    long dueNs(LeaseTiming timing, long nowNs) {
+    long dueNs(LeaseTiming timing, long phaseNs, long nowNs) {
         if (replyDue) {
             return nowNs;
         }
@@ -95,7 +97,8 @@ final class PeerContact {
             intervalMs = Math.min(intervalMs, latest.intervalMs());
         }
         boolean mayRecover = isOverdue(timing, nowNs) && answeredWithin(timing.leaseNs(), nowNs);
-        return sentNs + intervalMs * NS_PER_MS / (mayRecover ? URGENCY : 1);
+        long intervalNs = intervalMs * NS_PER_MS / (mayRecover ? URGENCY : 1);
+        return sentNs + intervalNs - Math.floorMod(sentNs + phaseNs, intervalNs);
     }
 
     private boolean isOverdue(LeaseTiming timing, long nowNs) {

@@ -1,5 +1,6 @@
 package io.aplomb.cluster.node;
 
+import java.util.function.BooleanSupplier;
 import io.aplomb.cluster.controller.Controller;
 import io.aplomb.cluster.controller.Effect;
 import io.aplomb.cluster.controller.Input;
@@ -21,21 +22,31 @@ final class ControlLoop implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ControlLoop.class);
     private static final long BUSY_TICK_MS = 10;
     private static final long IDLE_TICK_MS = 50;
+    
+    /** Exceeds the interval of the watchdog's statuses, which wake the loop of a node at rest. */
+    private static final long RESTING_TICK_MS = 300;
+
+    /** Time after an event in which the controller's retries and short delays may be due. */
+    private static final long SETTLING_NS = TimeUnit.SECONDS.toNanos(5);
+
     private static final long SHUTDOWN_TIMEOUT_MS = 5_000;
 
     private final LinkedBlockingQueue<Input> inputs = new LinkedBlockingQueue<>();
     private final Controller controller;
     private final Supplier<List<Input>> polledInputs;
-    private final Consumer<Effect> effects;
+    private final BooleanSupplier atRest;
+private final Consumer<Effect> effects;
     private final Consumer<Throwable> onFatalError;
     private final Thread thread;
-    private volatile boolean ended;
+    private long lastEventNs = System.nanoTime();
+private volatile boolean ended;
 
     /**
      * Creates a loop.
      *
      * @param polledInputs polls for inputs that are not pushed; they are delivered first in each
      *     iteration, because queued inputs are older
+     * @param atRest whether no timeout is running that needs frequent ticks
      * @param effects applies the controller's effects, and must not block
      * @param onFatalError receives any error that terminates the thread, which would otherwise
      *     leave a node that looks alive but does nothing
@@ -44,8 +55,10 @@ final class ControlLoop implements AutoCloseable {
             String name,
             Controller controller,
             Supplier<List<Input>> polledInputs,
-            Consumer<Effect> effects,
+            BooleanSupplier atRest,
+Consumer<Effect> effects,
             Consumer<Throwable> onFatalError) {
+this.atRest = atRest;
         this.controller = controller;
         this.polledInputs = polledInputs;
         this.effects = effects;
@@ -65,16 +78,26 @@ final class ControlLoop implements AutoCloseable {
     private void run() {
         try {
             while (!ended) {
-                long wait = controller.isBusy() ? BUSY_TICK_MS : IDLE_TICK_MS;
-                Input next = inputs.poll(wait, TimeUnit.MILLISECONDS);
+                Input next = inputs.poll(tickMs(), TimeUnit.MILLISECONDS);
                 polledInputs.get().forEach(this::step);
-                step(next == null ? new Input.Tick() : next);
+                if (next != null && !(next instanceof Input.LeaseChanged)) {
+ lastEventNs = System.nanoTime();
+}
+step(next == null ? new Input.Tick() : next);
             }
         } catch (InterruptedException interrupted) {
             LOG.debug("the controller is stopping");
         } catch (RuntimeException | Error failure) {
             onFatalError.accept(failure);
         }
+    }
+
+    private long tickMs() {
+        if (controller.isBusy()) {
+            return BUSY_TICK_MS;
+        }
+        boolean recent = System.nanoTime() - lastEventNs < SETTLING_NS;
+        return !recent && atRest.getAsBoolean() ? RESTING_TICK_MS : IDLE_TICK_MS;
     }
 
     private void step(Input input) {

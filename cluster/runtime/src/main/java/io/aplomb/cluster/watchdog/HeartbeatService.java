@@ -1,5 +1,8 @@
 package io.aplomb.cluster.watchdog;
 
+import java.time.temporal.ChronoUnit;
+import java.time.Instant;
+import java.util.List;
 import io.aplomb.cluster.lease.LeaseConfiguration;
 import io.aplomb.cluster.lease.LeaseKeeper;
 import io.aplomb.cluster.lease.LeaseStatus;
@@ -22,8 +25,14 @@ import java.util.stream.Collectors;
  */
 final class HeartbeatService implements Closeable {
 
-    /** Pause after a flood of datagrams, so that a real-time thread does not occupy a processor. */
-    private static final long FLOOD_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(2);
+    /**
+     * Pause after a flood of datagrams, so that a real-time thread does not occupy a processor, and
+     * after sending, so that the heartbeats that the peers send at the same time are read together.
+     */
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(2);
+
+    /** A smaller change of the wall clock's offset is an error of the measurement. */
+    private static final long MIN_REALIGNMENT_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private static final long NS_PER_MS = 1_000_000;
 
@@ -39,7 +48,9 @@ final class HeartbeatService implements Closeable {
     /** The status with which later ones are compared to detect a change. */
     private LeaseStatus observed;
 
-    private boolean closed;
+    private long wallOffsetNs;
+private boolean paused;
+private boolean closed;
 
     /**
      * A consistent view of the protocol.
@@ -123,7 +134,7 @@ final class HeartbeatService implements Closeable {
         try {
             for (long waitNs = exchange(); waitNs != Long.MAX_VALUE; waitNs = exchange()) {
                 if (waitNs < 0) {
-                    LockSupport.parkNanos(FLOOD_PAUSE_NS);
+                    LockSupport.parkNanos(PAUSE_NS);
                 } else {
                     int _ = selector.select(_ -> {}, Math.max(1, Math.ceilDiv(waitNs, NS_PER_MS)));
                 }
@@ -138,7 +149,7 @@ final class HeartbeatService implements Closeable {
     /**
      * Processes the datagrams that have arrived, and sends the heartbeats that are due.
      *
-     * @return the time until the next call, a negative value after a flood, or {@link
+     * @return the time until the next call, a negative value if a short pause is due, or {@link
      *     Long#MAX_VALUE} once the service is closed
      */
     synchronized long exchange() {
@@ -148,9 +159,16 @@ final class HeartbeatService implements Closeable {
         sockets.bindMissing(BootClock.nowNs());
         boolean drained = sockets.receive(this::receive);
         long nowNs = BootClock.nowNs();
-        for (LeaseKeeper.Outgoing due : keeper.poll(nowNs)) {
-            sockets.send(due.peer(), codec.encode(due.peer(), due.heartbeat()));
+        List<LeaseKeeper.Outgoing> due = keeper.poll(nowNs);
+        for (LeaseKeeper.Outgoing each : due) {
+            sockets.send(each.peer(), codec.encode(each.peer(), each.heartbeat()));
         }
+        if (!due.isEmpty() && !paused) {
+            paused = true;
+            alignWithWallClock();
+            return -1;
+        }
+        paused = false;
         LeaseStatus status = keeper.status(nowNs);
         resolution.update(network, status, configuration.timing());
         if (status.differsFrom(observed)) {
@@ -158,6 +176,14 @@ final class HeartbeatService implements Closeable {
             onChange.run();
         }
         return drained ? Math.max(0, keeper.dueNs(nowNs) - nowNs) : -1;
+    }
+
+    private void alignWithWallClock() {
+        long offsetNs = ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now()) - BootClock.nowNs();
+        if (Math.abs(offsetNs - wallOffsetNs) > MIN_REALIGNMENT_NS) {
+            wallOffsetNs = offsetNs;
+            keeper.align(offsetNs);
+        }
     }
 
     synchronized void receive(ByteBuffer datagram) {

@@ -1,5 +1,7 @@
 package io.aplomb.cluster.watchdog;
 
+import java.io.BufferedOutputStream;
+import java.util.List;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import java.io.BufferedInputStream;
@@ -103,23 +105,29 @@ final class MessageChannel implements Closeable {
 
     private void write() {
         try {
-            OutputStream out = Channels.newOutputStream(socket);
-            for (MessageLite next = take(); next != null; next = take()) {
-                next.writeDelimitedTo(out);
+            OutputStream out = new BufferedOutputStream(Channels.newOutputStream(socket));
+            for (List<MessageLite> next = take(); !next.isEmpty(); next = take()) {
+                for (MessageLite message : next) {
+                    message.writeDelimitedTo(out);
+                }
+                out.flush();
             }
         } catch (IOException | InterruptedException ended) {
             // The reading thread closes the socket, after it has read the peer's last messages.
         }
     }
 
-    private synchronized @Nullable MessageLite take() throws InterruptedException {
+    /** Waits for queued messages. Returns none once the channel is closed. */
+ private synchronized List<MessageLite> take() throws InterruptedException {
         writing = false;
         notifyAll();
         while (!closed && unwritten.isEmpty()) {
             wait();
         }
         writing = true;
-        return unwritten.poll();
+        List<MessageLite> taken = List.copyOf(unwritten);
+ unwritten.clear();
+ return taken;
     }
 
     /** Closes the socket and discards the queued messages. */

@@ -22,6 +22,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class WatchdogOutbox {
 
+    /** The interval of the requests for a status. */
+    static final long STATUS_INTERVAL_MS = 100;
+
+    /** The same while the node {@linkplain #isAtRest is at rest}. */
+    static final long RESTING_INTERVAL_MS = 250;
+
+    /** A status shows when the lease ends, and must be renewed long before then. */
+    private static final int MIN_STATUSES_PER_LEASE = 10;
+
     private final Consumer<LeaseStatus> statusListener;
     private final Map<String, LeasedResource> resources = new LinkedHashMap<>();
 
@@ -34,8 +43,11 @@ final class WatchdogOutbox {
     private LeaseStatus status;
     private Set<String> starting = Set.of();
     private @Nullable WatchdogConnection connection;
-    private boolean stopping;
+    private boolean hearsAll;
+private boolean stopping;
     private boolean deviceFed;
+    private WatchdogCommand.@Nullable Keepalive keepalive;
+    private boolean keepaliveDue;
     private long marks;
     private long acknowledged;
 
@@ -125,13 +137,44 @@ final class WatchdogOutbox {
     }
 
     synchronized CompletableFuture<Void> setStarting(Set<String> ids) {
+        // The watchdog expects frequent keepalives during a start, so the last one must be recent.
+        keepaliveDue |= isAtRest();
         starting = Set.copyOf(ids);
         send(new WatchdogCommand.Starting(starting));
         return acknowledgement();
     }
 
+    /** Sends a keepalive. At rest, an unchanged one waits for the next request for a status. */
+    synchronized void keepalive(boolean leaderContact) {
+        WatchdogCommand.Keepalive next = new WatchdogCommand.Keepalive(leaderContact);
+        keepaliveDue = next.equals(keepalive) && isAtRest();
+        keepalive = next;
+        if (!keepaliveDue) {
+            send(next);
+        }
+    }
+
+    /**
+     * Returns whether nothing depends on frequent messages: the node holds a lease that is long
+     * enough, hears all peers that have a session, and neither starts nor stops anything.
+     */
+    synchronized boolean isAtRest() {
+        return connection != null
+                && configuration.timing().leaseMs() >= MIN_STATUSES_PER_LEASE * RESTING_INTERVAL_MS
+                && starting.isEmpty()
+                && !stopping
+                && status.own().held()
+                && status.own().phase() == LeasePhase.ACTIVE
+                && status.verdicts().isEmpty()
+                && hearsAll;
+    }
+
     /** Requests a status. */
     synchronized void ping() {
+        if (keepaliveDue && keepalive != null) {
+            send(keepalive);
+            keepaliveDue = false;
+        }
         marks++;
         send(new WatchdogCommand.Mark(marks));
     }
@@ -152,6 +195,10 @@ final class WatchdogOutbox {
             }
             status = received.lease();
             stopping = received.stopping();
+            hearsAll =
+                    configuration.sessions().keySet().stream()
+                            .map(status.peers()::get)
+                            .allMatch(peer -> peer == null || isCurrent(peer));
             deviceFed = received.deviceFed();
             acknowledged = Math.max(acknowledged, received.mark());
             if (received.mark() >= registeredMark) {
@@ -164,6 +211,10 @@ final class WatchdogOutbox {
             due.clear();
         }
         done.forEach(future -> future.complete(null));
+    }
+
+    private boolean isCurrent(LeaseStatus.Peer peer) {
+        return peer.heard() && peer.silentMs() < configuration.timing().silenceMs() / 2;
     }
 
     /** Returns whether the last known lease has run out, so that resources must stop. */

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * running if it is ready before that expires. A process of another build stays while it runs a
  * {@link HostedService}.
  *
- * <p>Checks are counted instead of measuring time, so that a pause of the daemon or of the whole
+ * <p>The intervals of the checks are added up instead of measuring time, so that a pause of the daemon or of the whole
  * machine is not blamed on the watchdog. Neither is a delay of the daemon's own I/O threads on an
  * overloaded machine: a check is missed only if the request was written and no input is waiting.
  */
@@ -25,20 +25,17 @@ final class WatchdogSupervisor {
 
     private static final Logger LOG = LoggerFactory.getLogger(WatchdogSupervisor.class);
 
-    /** Interval of the requests for a status. */
-    private static final long CHECK_INTERVAL_MS = 100;
-
-    /** Unanswered checks after which a process counts as hung, if a successor is ready. */
-    private static final int HUNG_CHECKS = 10;
+    /** Time without an answer after which a process counts as hung, if a successor is ready. */
+    private static final long HUNG_MS = 1_000;
 
     /**
      * The same without a successor, and for a process that is starting, is stopping resources, or
      * has not been given all commands.
      */
-    private static final int BUSY_HUNG_CHECKS = 50;
+    private static final long BUSY_HUNG_MS = 5_000;
 
-    /** Unanswered checks after which a successor is started, in case the process is hung. */
-    private static final int SUSPECT_CHECKS = 3;
+    /** Time without an answer after which a successor is started, in case the process is hung. */
+    private static final long SUSPECT_MS = 300;
 
     private static final long START_POLL_MS = 5;
 
@@ -138,31 +135,32 @@ final class WatchdogSupervisor {
         CompletableFuture<Void> ended = connection.ended();
         var _ = ended.thenRun(wakeups::release);
         boolean answered = false;
-        int missed = 0;
-        int silent = 0;
+        long missedMs = 0;
+ long silentMs = 0;
         while (!stopped) {
             long before = outbox.acknowledged();
             outbox.ping();
-            boolean _ = wakeups.tryAcquire(CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS);
+            long intervalMs = silentMs == 0 && outbox.isAtRest() ? WatchdogOutbox.RESTING_INTERVAL_MS : WatchdogOutbox.STATUS_INTERVAL_MS;
+ boolean _ = wakeups.tryAcquire(intervalMs, TimeUnit.MILLISECONDS);
             if (ended.isDone()) {
                 return Optional.of("it has exited");
             }
             if (connection.hasUnreadInput() || outbox.acknowledged() != before) {
                 answered |= outbox.acknowledged() != before;
                 failedStarts = 0;
-                missed = 0;
-                silent = 0;
+                missedMs = 0;
+ silentMs = 0;
             } else {
-                missed += connection.isFlushed() ? 1 : 0;
-                silent++;
+                missedMs += connection.isFlushed() ? intervalMs : 0;
+ silentMs += intervalMs;
             }
             boolean busy = !answered || outbox.isStopping();
-            if (silent >= BUSY_HUNG_CHECKS || (!busy && isHung(missed))) {
+            if (silentMs >= BUSY_HUNG_MS || (!busy && isHung(missedMs))) {
                 return Optional.of("it does not answer");
             }
             boolean outdated = otherBuild && !launcher.isShared(connection);
-            if (!busy && (outdated || missed >= SUSPECT_CHECKS)) {
-                if (prepareSuccessor() && outdated && silent == 0) {
+            if (!busy && (outdated || missedMs >= SUSPECT_MS)) {
+                if (prepareSuccessor() && outdated && silentMs == 0) {
                     return Optional.of("it is of another build");
                 }
             } else {
@@ -172,10 +170,10 @@ final class WatchdogSupervisor {
         return Optional.empty();
     }
 
-    private boolean isHung(int missed) {
+    private boolean isHung(long missedMs) {
         // On an overloaded machine, the process may recover before its successor has started.
-        return (missed >= HUNG_CHECKS && prepareSuccessor())
-                || (missed >= SUSPECT_CHECKS && outbox.hasRunOut(BootClock.nowNs()));
+        return (missedMs >= HUNG_MS && prepareSuccessor())
+                || (missedMs >= SUSPECT_MS && outbox.hasRunOut(BootClock.nowNs()));
     }
 
     private void retire(WatchdogConnection connection, String cause) {
