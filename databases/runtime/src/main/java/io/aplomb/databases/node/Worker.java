@@ -30,8 +30,13 @@ import org.slf4j.LoggerFactory;
 final class Worker {
     private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
 
-    /** The interval between observations while nothing happens. */
-    private static final long IDLE_MS = 250;
+    /** The interval between observations while the planner waits. */
+    private static final long WAITING_MS = 250;
+
+    /** The interval while the set is serving, and nothing has happened for some time. */
+    private static final long RESTING_MS = 1_000;
+
+    private static final long SETTLING_MS = 10_000;
 
     private static final Duration DEFECT_PAUSE = Duration.ofSeconds(1);
 
@@ -56,6 +61,7 @@ final class Worker {
     private final AtomicLong steps = new AtomicLong();
 
     private volatile long stalledAtStep = -1;
+    private volatile long lastEventMs = SystemClock.nowMs();
     private volatile Observation observation = new Observation.Unavailable("not yet observed");
 
     /** The copy of the data that was last requested, and its identifier. Guarded by this. */
@@ -92,7 +98,7 @@ final class Worker {
         this.session = session;
         this.planner = Planner.of(store.set().settings().engine(), node.self());
         this.loop =
-                new Loop("db-" + store.set().name(), this::round, () -> IDLE_MS)
+                new Loop("db-" + store.set().name(), this::round, this::pauseMs)
                         .onPlatformThread()
                         .retryingAfter(DEFECT_PAUSE);
     }
@@ -103,7 +109,13 @@ final class Worker {
 
     /** Has the server observed again at once. It does not block. */
     void wake() {
+        lastEventMs = SystemClock.nowMs();
         loop.wake();
+    }
+
+    private long pauseMs() {
+        boolean settled = SystemClock.nowMs() - lastEventMs > SETTLING_MS && !uncertain;
+        return settled && store.set().phase() instanceof Phase.Serving ? RESTING_MS : WAITING_MS;
     }
 
     private void round() {
@@ -125,6 +137,9 @@ final class Worker {
         Observation observed = server.observe();
         Observation before = observation;
         observation = observed;
+        if (!isSteady(observed)) {
+            lastEventMs = SystemClock.nowMs();
+        }
         try {
             if (!store.isPaused() && store.isPausedOn(node.self())) {
                 // A replica in maintenance would not report in an election, so it must not vote.
@@ -158,6 +173,11 @@ final class Worker {
             uncertain = true;
             return false;
         }
+    }
+
+    private static boolean isSteady(Observation observed) {
+        return observed instanceof Observation.Primary
+                || (observed instanceof Observation.Replica replica && replica.streaming());
     }
 
     private void admitServers(ReplicaSet set, Observation observed) throws InterruptedException {
@@ -338,6 +358,9 @@ final class Worker {
     /** Records the result of a probe that began at a {@link #stepCount}. */
     void probed(long stepCount, boolean stalled) {
         stalledAtStep = stalled ? stepCount : -1;
+        if (stalled) {
+            wake();
+        }
     }
 
     Observation observation() {

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** A PostgreSQL server with streaming replication and quorum commit. */
@@ -58,6 +59,7 @@ public final class PostgresqlServer implements DatabaseServer {
     private final Instance instance;
     private final Standby standby;
     private final Primary primary;
+    private final ProbeConnection probes;
     private volatile long lagBytes = -1;
 
     private PostgresqlServer(Environment environment, Instance instance) {
@@ -65,6 +67,7 @@ public final class PostgresqlServer implements DatabaseServer {
         this.instance = instance;
         this.standby = new Standby(environment, instance);
         this.primary = new Primary(environment, instance);
+        this.probes = new ProbeConnection(instance, environment.processes());
     }
 
     /**
@@ -143,25 +146,38 @@ public final class PostgresqlServer implements DatabaseServer {
         if (!instance.isRunning()) {
             return Health.ALIVE;
         }
-        try (Session session = instance.connect(Session.MONITOR, hangLimit)) {
-            if (session.holds("pg_is_in_recovery()")) {
-                return Health.ALIVE;
-            }
-            if (session.holds(EARLIER_PROBE)) {
-                // Its write has not finished, and holds the row. Other locks mean nothing.
-                session.execute("SET lock_timeout = 0");
-            }
-            session.execute("UPDATE aplomb.heartbeat SET at_ms = " + System.currentTimeMillis());
-            if (!session.text("SHOW " + SynchronousStandbys.PARAMETER).isEmpty()
-                    && !Primary.awaitReplication(session, replicaLimit)) {
-                return Health.UNACKNOWLEDGED;
-            }
-            return DiskSpace.of(instance.installation().data()) == DiskSpace.EXHAUSTED
-                    ? Health.DISK_FULL
-                    : Health.ALIVE;
+        Session session = null;
+        try {
+            session = probes.take(hangLimit);
+            Health health = probe(session, replicaLimit);
+            probes.keep(session);
+            session = null;
+            return health;
         } catch (IOException failed) {
             return Session.isTimeout(failed) ? Health.UNRESPONSIVE : Health.ALIVE;
+        } finally {
+            Optional.ofNullable(session).ifPresent(Session::close);
         }
+    }
+
+    private Health probe(Session session, Duration replicaLimit)
+            throws IOException, InterruptedException {
+        if (session.holds("pg_is_in_recovery()")) {
+            return Health.ALIVE;
+        }
+        if (probes.isNew() && session.holds(EARLIER_PROBE)) {
+            // Its write has not finished, and holds the row. Other locks mean nothing.
+            session.execute("SET lock_timeout = 0");
+            probes.expire();
+        }
+        session.execute("UPDATE aplomb.heartbeat SET at_ms = " + System.currentTimeMillis());
+        if (!session.text("SHOW " + SynchronousStandbys.PARAMETER).isEmpty()
+                && !Primary.awaitReplication(session, replicaLimit)) {
+            return Health.UNACKNOWLEDGED;
+        }
+        return DiskSpace.of(instance.installation().data()) == DiskSpace.EXHAUSTED
+                ? Health.DISK_FULL
+                : Health.ALIVE;
     }
 
     @Override
@@ -263,6 +279,7 @@ public final class PostgresqlServer implements DatabaseServer {
 
     @Override
     public void close() {
+        probes.close();
         instance.close();
     }
 }

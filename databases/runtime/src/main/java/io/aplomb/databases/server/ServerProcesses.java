@@ -121,6 +121,15 @@ public final class ServerProcesses {
         return pid().isPresent();
     }
 
+    /** Returns whether the main process is suspended, or in an uninterruptible wait. */
+    public synchronized boolean isStalled() {
+        ProcessStatus known = main;
+        return known != null
+                && ProcessTable.running(known.pid())
+                        .filter(now -> "DTt".indexOf(now.state()) >= 0)
+                        .isPresent();
+    }
+
     /** Returns the ID of the main process, if it is running. */
     public synchronized OptionalInt pid() {
         ProcessStatus known = main;
