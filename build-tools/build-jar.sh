@@ -1,4 +1,4 @@
-# Builds app/target/aplomb.jar for the launcher, and the start-up cache beside it. Sourced after launch.sh; plain sh.
+# Builds app/target/aplomb.jar for the launcher, and the start-up caches beside it. Sourced after launch.sh; plain sh.
 
 # jar_is_old HOME JAR: succeeds if the jar is missing or one of its sources is newer.
 jar_is_old() {
@@ -49,7 +49,7 @@ build_jar() {
   run_maven "$1" "$2" "$log" "$reason" "-Daplomb.jar=$making" -pl app -am || return 1
   touch "$target/$making" # the packager sets a fixed timestamp
   mv -f "$target/$making" "$3"
-  train_cache "$2" "$3" 9>&-
+  train_caches "$1" "$2" "$3" 9>&-
   [ ! -t 2 ] || progress "$reason"
   printf '%s s\n' "$(($(date +%s) - started))" >&2
 }
@@ -72,20 +72,6 @@ build_example() {
   touch "$1/examples/progres/target/progres.war"
   [ ! -t 2 ] || progress "$reason"
   printf '%s s\n' "$(($(date +%s) - started))" >&2
-}
-
-# train_demo_cache HOME JAR: creates the start-up cache of the demo's daemons, unless it is up to date. It cannot do so
-# without namespaces, but then the demo runs no daemon.
-train_demo_cache() {
-  daemon_cache=${2%/*}/daemon.aot
-  [ -z "$(find "$daemon_cache" -newer "$2" 2>/dev/null)" ] && [ -w "${2%/*}" ] || return 0
-  started=$(date +%s)
-  printf "aplomb: building, the start-up cache of the demo's daemons ... " >&2
-  if sh "$1/build-tools/train-daemon-cache.sh" "$daemon_cache" 2>"${2%/*}/daemon-training.log"; then
-    printf '%s s\n' "$(($(date +%s) - started))" >&2
-  else
-    printf 'skipped; see %s\n' "${2%/*}/daemon-training.log" >&2
-  fi
 }
 
 # run_maven HOME JAVA_HOME LOG REASON ARGUMENTS...: packages without tests or checks, and shows progress.
@@ -113,17 +99,25 @@ progress() { # REASON [TIME]
   printf 'aplomb: building, %s ... %s' "$1" "${2:-}" >&2
 }
 
-# train_cache JAVA_HOME JAR: creates the start-up cache (JEP 483, JEP 514) beside the jar. It runs the proxy on
-# training.cfg until the proxy has logged the result of its own requests.
-train_cache() {
-  directory=${2%/*}
-  training=$directory/training
-  rm -rf "$training" "${2%.jar}.aot"
-  mkdir -p "$training"
+# train_caches HOME JAVA_HOME JAR: creates the start-up caches (JEP 483, JEP 514) beside the jar, and removes those of earlier
+# jars. The logs are in the directory "training". A cache that cannot be created is omitted.
+train_caches() {
+  training=${3%/*}/training
+  rm -rf "$training" "${3%/*}"/startup-* "${3%/*}"/*.aot
+  mkdir -p "$training/caches"
+  sh "$1/build-tools/train-daemon-cache.sh" "$2" "$3" "$training/caches" >"$training/daemon.log" 2>&1 </dev/null &
+  daemon_training=$!
+  train_proxy_cache "$1" "$2" "$3"
+  wait "$daemon_training" || rm -f "$training"/caches/daemon.* "$training"/caches/watchdog.* "$training"/caches/command.*
+  mv "$training/caches" "$(cache_directory "$3")"
+}
+
+# train_proxy_cache HOME JAVA_HOME JAR: runs the proxy on training.cfg until it has logged the result of its own requests.
+train_proxy_cache() {
   # shellcheck disable=SC2086 # a list of options
-  (cd "$training" && APLOMB_EVENTS=events APLOMB_RUN=run exec "$1/bin/java" $jvm_options $proxy_collector \
-    "-XX:AOTCacheOutput=${2%.jar}.aot" -jar "$2" \
-    proxy -W -S unix@master -f "$directory/../../build-tools/training.cfg" -p pid) >"$training/log" 2>&1 </dev/null &
+  (cd "$training" && APLOMB_EVENTS=events APLOMB_RUN=run exec "$2/bin/java" $jvm_options $proxy_collector \
+    "-XX:AOTCacheOutput=$training/caches/proxy.aot" -jar "$3" \
+    proxy -W -S unix@master -f "$1/build-tools/training.cfg" -p pid) >"$training/log" 2>&1 </dev/null &
   run=$!
   seconds=0
   while kill -0 "$run" 2>/dev/null && [ "$seconds" -lt 120 ]; do # allows for a busy machine

@@ -21,12 +21,19 @@ usual_collector='-XX:+UseSerialGC'
 proxy_collector='-XX:+UseG1GC -XX:G1HeapRegionSize=1m -XX:MaxGCPauseMillis=5 -XX:GCTimeRatio=4 -XX:NewSize=8m
   -XX:+UnlockExperimentalVMOptions -XX:G1ExpandByPercentOfAvailable=0 -XX:MaxHeapFreeRatio=50 -XX:+ExplicitGCInvokesConcurrent'
 
-# The daemon is small rather than fast (tests/bench/footprint/README.md). It does without the optimizing compiler and the
-# start-up cache, and returns freed memory. It maps the JDK's class archive at a fixed address, as its watchdog and data planes
-# then do, so that they share its pages. The store's buffers come in chunks of 128 kB rather than 4 MB.
+# The daemon is small rather than fast (tests/bench/footprint/README.md). It does without the optimizing compiler and without
+# a generated class for each kind of system call, and returns freed memory. It maps its cache at a fixed address, which leaves
+# most of its pages unchanged. The store's buffers come in chunks of 128 kB rather than 4 MB.
 daemon_options='-XX:TieredStopAtLevel=1 -XX:TrimNativeHeapInterval=10000 -XX:MinHeapFreeRatio=20 -XX:MaxHeapFreeRatio=40
   -XX:NewRatio=5 -XX:CompileThresholdScaling=3 -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0
-  -Dorg.apache.ratis.thirdparty.io.netty.allocator.maxOrder=4'
+  -Dorg.apache.ratis.thirdparty.io.netty.allocator.maxOrder=4 -Djdk.internal.foreign.DowncallLinker.USE_SPEC=false'
+
+# cache_directory JAR: prints the directory of the jar's start-up caches. JDK 25 would run the classes of a cache that was made
+# from another jar, so the name has a checksum. It covers the jar's index, which is at its end and has the checksum of each entry.
+cache_directory() {
+  sum=$(tail -c 6000000 "$1" | cksum)
+  echo "${1%/*}/startup-${sum%% *}"
+}
 
 # launch NAME PROGRAM JAVA_HOME JAR ARGUMENT...: replaces this shell with java, which therefore keeps the file descriptors
 # and the process ID. NAME is the name by which the launcher was called, and selects the command of a drop-in replacement.
@@ -34,7 +41,7 @@ daemon_options='-XX:TieredStopAtLevel=1 -XX:TrimNativeHeapInterval=10000 -XX:Min
 launch() {
   name=$1 program=$2 java_home=$3 jar=$4
   shift 4
-  cache=${jar%.jar}.aot
+  caches=$(cache_directory "$jar")
   case $name in
     haproxy) set -- proxy "$@" ;;
     varnishd) set -- cache "$@" ;;
@@ -47,7 +54,12 @@ launch() {
     *:proxy | *:cache) jvm_options="$jvm_options $proxy_collector" ;;
     *) jvm_options="$jvm_options $usual_collector" ;;
   esac
-  [ "${1:-}" != daemon ] || jvm_options="$jvm_options $daemon_options" cache=${APLOMB_DAEMON_CACHE:-}
+  case ${1:-} in
+    daemon) cache=$caches/daemon.aot jvm_options="$jvm_options $daemon_options" ;;
+    proxy | cache | vrrp | mon) cache=$caches/proxy.aot ;;
+    *) cache=$caches/command.aot ;;
+  esac
+  [ -f "$cache" ] || [ "${1:-}" = daemon ] || cache=$caches/proxy.aot
   # `proxy -m MEGABYTES`: JVM limits can only be set at start-up. Half goes to the heap, half to direct buffers.
   if [ "${1:-}" = proxy ]; then
     before=
@@ -63,15 +75,16 @@ launch() {
       before=$argument
     done
   fi
-  set -- "-Daplomb.name=$name" "-Daplomb.program=$program" -jar "$jar" "$@"
+  set -- "-Daplomb.name=$name" "-Daplomb.program=$program" "-Daplomb.caches=$caches" -jar "$jar" "$@"
   if [ -n "${APLOMB_JAVA_OPTS:-}" ]; then
     # shellcheck disable=SC2086 # a list of options, split at spaces
     set -- $APLOMB_JAVA_OPTS "$@"
   fi
-  if [ -f "$cache" ]; then
-    # A cache that does not match (another jar or JDK, or ZGC) is ignored silently: the start is only slower.
-    set -- "-XX:AOTCache=$cache" -Xlog:aot=off -Xlog:cds=off "$@"
-  fi
+  case ${APLOMB_JAVA_OPTS:-} in
+    *-XX:AOTCache*) ;;
+    # A cache of another JDK, or one that the options rule out (ZGC), is ignored silently: the start is only slower.
+    *) [ ! -f "$cache" ] || set -- "-XX:AOTCache=$cache" -Xlog:aot=off -Xlog:cds=off "$@" ;;
+  esac
   # In another locale, Java cannot open every file name. Nothing else in the program depends on the locale.
   export LC_ALL=C.UTF-8
   # shellcheck disable=SC2086 # a list of options

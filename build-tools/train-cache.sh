@@ -1,4 +1,4 @@
-# train-cache.sh JAVA_HOME JAR: creates the start-up cache for a jar that Maven built directly (see app/pom.xml).
+# train-cache.sh JAVA_HOME JAR: creates the start-up caches for a jar that Maven built directly (see app/pom.xml).
 . "${0%/*}/launch.sh"
 . "${0%/*}/build-jar.sh"
-train_cache "$1" "$2"
+train_caches "$(cd "${0%/*}/.." && pwd)" "$1" "$2"

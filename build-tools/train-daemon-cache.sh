@@ -1,12 +1,11 @@
-# train-daemon-cache.sh FILE: creates a start-up cache for APLOMB_DAEMON_CACHE, from a daemon that forms a cluster of one
-# node, and starts a resource and a load balancer. FILE must be an absolute path. Requires network and PID namespaces.
+# train-daemon-cache.sh JAVA_HOME JAR DIRECTORY: creates the start-up caches of the daemon, its watchdog and the commands in a
+# directory, from a daemon that forms a cluster of one node, and starts a resource and a load balancer. The paths must be
+# absolute. Requires network and PID namespaces.
 set -eu
-rm -f "$1"
 state=$(mktemp -d)
-partial=$1.$$
-trap 'rm -rf "$state" "$partial" "$partial.config"' EXIT
+trap 'rm -rf "$state"' EXIT
 trap 'exit 130' INT TERM HUP
-export APLOMB_STATE="$state/state" APLOMB_EVENTS="$state/events" APLOMB_RUN="$state/run" APLOMB_TRUST_TREE=yes
+export APLOMB_STATE="$state/state" APLOMB_EVENTS="$state/events" APLOMB_RUN="$state/run"
 mkdir "$state/etc"
 cat >"$state/etc/haproxy.cfg" <<END
 defaults
@@ -24,20 +23,17 @@ listen web
 END
 # shellcheck disable=SC2016 # expanded by the inner shell
 timeout --foreground -s KILL 180 unshare $([ "$(id -u)" = 0 ] || echo --map-root-user) --net --pid --mount-proc --kill-child sh -euc '
+  . "$1/launch.sh"
+  tools=$1 jdk=$2 jar=$3 output=$4 etc=$5
+  aplomb() { launch aplomb "$tools/../aplomb" "$jdk" "$jar" "$@"; }
   ip link set lo up
-  APLOMB_JAVA_OPTS="-XX:AOTCacheOutput=$2" APLOMB_DAEMON_CACHE= "$1" daemon --config-dir "$3/etc" &
+  APLOMB_JAVA_OPTS="-XX:AOTCacheOutput=$output/daemon.aot -Daplomb.training=$output" aplomb daemon --config-dir "$etc" &
   daemon=$!
-  "$1" cluster init training addr=127.0.0.1
-  "$1" resource create sleeper aplomb:Process command="/bin/sleep 600" --wait=60
-  echo training | "$1" secret set password
-  "$1" config list
-  "$1" status
-  "$1" status --json
+  (aplomb cluster init training addr=127.0.0.1 >/dev/null)
+  (aplomb resource create sleeper aplomb:Process command="/bin/sleep 600" --wait=60)
+  echo training | aplomb secret set password
+  (APLOMB_JAVA_OPTS="-XX:AOTCacheOutput=$output/command.aot" aplomb --log-format human status)
   kill "$daemon"
   wait "$daemon" || true # the JVM writes the cache when it exits
-  test -s "$2"
-' sh "${0%/*}/../aplomb" "$partial" "$state" >"$state/log" 2>&1 </dev/null || {
-  tail -n 20 "$state/log" >&2
-  exit 1
-}
-mv "$partial" "$1"
+  test -s "$output/daemon.aot"
+' sh "$(cd "${0%/*}" && pwd)" "$1" "$2" "$3" "$state/etc"

@@ -28,17 +28,18 @@ install_program() {
   ln -s ../lib/aplomb/aplomb "$tree/bin/aplomb"
 }
 
-# A start-up cache is valid only for one runtime, and for a jar with the size and modification time that it had in training.
+# A start-up cache is valid only for one runtime and one jar.
 install_jar_and_caches() {
   install -m 644 "$root/app/target/aplomb.jar" "$target/aplomb.jar"
   touch -d "$timestamp" "$target/aplomb.jar"
-  train_cache "$home/runtime" "$target/aplomb.jar"
-  mv "$target/aplomb.jar" "$target"/*.aot "$home/"
-  chmod 644 "$home"/*.aot
+  train_caches "$root" "$home/runtime" "$target/aplomb.jar"
+  mv "$target/aplomb.jar" "$target"/startup-* "$home/"
   APLOMB_JAVA_OPTS=-XX:AOTMode=on "$tree/bin/aplomb" --version >/dev/null || {
-    echo "assemble.sh: the start-up cache is not usable; see $target/training/log" >&2
+    echo "assemble.sh: the start-up cache is not usable; see $target/training" >&2
     exit 1
   }
+  [ -f "$(cache_directory "$home/aplomb.jar")/daemon.aot" ] ||
+    echo "assemble.sh: warning: the daemon has no start-up cache; see $target/training/daemon.log" >&2
 }
 
 # Prints the output of `aplomb ARGUMENT... --help` as preformatted roff.

@@ -22,7 +22,7 @@ record DemoRun(ProcessBuilder builder, Path directory) {
                 new ProcessBuilder(Launcher.built().toString(), "demo", "--once")
                         .redirectErrorStream(true);
         // The demo runs its daemons as a user would.
-        builder.environment().remove("APLOMB_DAEMON_CACHE");
+
         builder.environment().put("APLOMB_JAVA_OPTS", "-Djava.io.tmpdir=" + directory);
         // The embedded programs, which clone without pg_basebackup. Other tests use Debian's.
         Path embedded =

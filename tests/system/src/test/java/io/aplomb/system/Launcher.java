@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.testkit.ProjectDirectory;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,7 @@ final class Launcher {
             Path root = ProjectDirectory.root();
             launcher = root.resolve("aplomb");
             succeed(launcher.toString(), "--version");
-            if (!hasCache(root.resolve("app/target"))) {
+            if (!Files.isDirectory(caches())) {
                 succeed(
                         "sh",
                         root.resolve("build-tools/train-cache.sh").toString(),
@@ -36,17 +37,22 @@ final class Launcher {
         return launcher;
     }
 
-    /** Returns whether an up-to-date AOT cache exists for the jar. */
-    private static boolean hasCache(Path target) {
+    /** Returns the directory of the jar's AOT caches, which need not exist. */
+    static Path caches() {
+        Path root = ProjectDirectory.root();
         try {
-            Path cache = target.resolve("aplomb.aot");
-            return Files.exists(cache)
-                    && Files.getLastModifiedTime(cache)
-                                    .compareTo(
-                                            Files.getLastModifiedTime(target.resolve("aplomb.jar")))
-                            >= 0;
+            Process shell =
+                    new ProcessBuilder(
+                                    "sh",
+                                    "-c",
+                                    ". \"$0/build-tools/launch.sh\"; cache_directory \"$0/app/target/aplomb.jar\"",
+                                    root.toString())
+                            .start();
+            return Path.of(
+                    new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
+                            .strip());
         } catch (IOException failure) {
-            throw new AssertionError("the jar is missing", failure);
+            throw new AssertionError("the shell does not start", failure);
         }
     }
 

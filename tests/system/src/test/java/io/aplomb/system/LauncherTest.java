@@ -13,6 +13,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests ./aplomb as a user invokes it. */
 @Timeout(300)
 class LauncherTest {
+    /**
+     * The distance between an entry's CRC-32 and its name in a jar's index (APPNOTE.TXT, 4.3.12).
+     */
+    private static final int CHECKSUM_BEFORE_NAME_BYTES = 30;
+
     private static final Path LAUNCHER = ProjectDirectory.root().resolve("aplomb");
 
     @TempDir private Path directory;
@@ -194,7 +200,32 @@ class LauncherTest {
         assertThat(target.resolve("training/log"))
                 .content()
                 .contains("client/front succeeded", "TLSv1.3");
-        assertThat(target.resolve("aplomb.aot")).isNotEmptyFile();
+        assertThat(Launcher.caches().resolve("proxy.aot")).isNotEmptyFile();
+    }
+
+    @Test
+    void cache_ofAJarWithAnotherEntryOfTheSameSizeAndTime_isNotUsed() throws Exception {
+        Path original = Launcher.built().resolveSibling("app/target/aplomb.jar");
+        Path target = Files.createDirectories(directory.resolve("app/target"));
+        Path jar = Files.copy(original, target.resolve("aplomb.jar"));
+        Files.createSymbolicLink(
+                target.resolve(Launcher.caches().getFileName()), Launcher.caches());
+        Files.createSymbolicLink(
+                directory.resolve("build-tools"), LAUNCHER.resolveSibling("build-tools"));
+        String launcher = Files.copy(LAUNCHER, directory.resolve("aplomb")).toString();
+        Map<String, String> flags = Map.of("APLOMB_JAVA_OPTS", "-XX:+PrintCommandLineFlags");
+        assertThat(run(flags, "/bin/sh", launcher, "--version").out()).contains("-XX:AOTCache=");
+
+        FileTime modified = Files.getLastModifiedTime(jar);
+        byte[] bytes = Files.readAllBytes(jar);
+        int name =
+                new String(bytes, StandardCharsets.ISO_8859_1)
+                        .lastIndexOf("io/aplomb/app/Main.class");
+        bytes[name - CHECKSUM_BEFORE_NAME_BYTES]++;
+        Files.setLastModifiedTime(Files.write(jar, bytes), modified);
+
+        Result result = run(flags, "/bin/sh", launcher, "--version");
+        assertThat(result.out()).contains("aplomb ").doesNotContain("-XX:AOTCache=");
     }
 
     @Test

@@ -77,37 +77,37 @@ final class CacheProtocol {
     record Remote(Supervisor supervisor) implements CacheReplica {
         @Override
         public Batch take(long acknowledged) throws IOException {
-            return supervisor.serving().call(TAKE, new Take(acknowledged));
+            return supervisor.caching().call(TAKE, new Take(acknowledged));
         }
 
         @Override
         public void apply(List<CacheInvalidation> invalidations) throws IOException {
-            var _ = supervisor.serving().call(APPLY, new Invalidations(invalidations));
+            var _ = supervisor.caching().call(APPLY, new Invalidations(invalidations));
         }
 
         @Override
         public Optional<Long> version() throws IOException {
-            return supervisor.serving().call(VERSION, EMPTY).number();
+            return supervisor.caching().call(VERSION, EMPTY).number();
         }
 
         @Override
         public List<HotObject> hottest() throws IOException {
-            return supervisor.serving().call(HOTTEST, EMPTY).all();
+            return supervisor.caching().call(HOTTEST, EMPTY).all();
         }
 
         @Override
         public List<HotObject> missing(List<HotObject> offered) throws IOException {
-            return supervisor.serving().call(MISSING, new HotObjects(offered)).all();
+            return supervisor.caching().call(MISSING, new HotObjects(offered)).all();
         }
 
         @Override
         public List<ObjectCopy> copy(List<HotObject> wanted) throws IOException {
-            return supervisor.serving().call(COPY, new HotObjects(wanted)).all();
+            return supervisor.caching().call(COPY, new HotObjects(wanted)).all();
         }
 
         @Override
         public void add(List<ObjectCopy> copies, long version) throws IOException {
-            var _ = supervisor.serving().call(ADD, new Add(copies, version));
+            var _ = supervisor.caching().call(ADD, new Add(copies, version));
         }
     }
 }

@@ -82,6 +82,9 @@ final class Supervisor {
     /** The ids of the ACME certificates in {@link #trusted}. */
     private volatile Set<String> acmeIds = Set.of();
 
+    /** Whether the configuration has a cache, or only the data plane can tell. */
+    private volatile boolean mayCache = true;
+
     private boolean restarting;
     private Duration restartDelay = Duration.ZERO;
     private long startedNs = System.nanoTime();
@@ -295,7 +298,7 @@ final class Supervisor {
                 nginx.openLogs(config, Preparation.trustCheck(deployment.confinement().uid()));
         Applied applied;
         try {
-            applied = workers.start(deployment, sockets, logs, restarting);
+            applied = workers.start(deployment, sockets, logs);
         } finally {
             SocketTransfer.closeAll(logs.descriptors());
         }
@@ -315,6 +318,7 @@ final class Supervisor {
         trusted = preparation.loaded().config();
         List<AcmeCertificate> ordered = trusted == null ? List.of() : trusted.acmeCertificates();
         acmeIds = ordered.stream().map(AcmeReport::idOf).collect(Collectors.toUnmodifiableSet());
+        mayCache = trusted == null || !trusted.caches().isEmpty();
         watched = preparation.watched();
         renewed = PrivilegedFileSet.EMPTY;
         files.save(deployment);
@@ -482,6 +486,14 @@ final class Supervisor {
     WorkerProcess serving() throws IOException {
         return workers.serving()
                 .orElseThrow(() -> new IOException("the data plane is not running"));
+    }
+
+    /** Returns the serving process, unless it is known to have no cache. */
+    WorkerProcess caching() throws IOException {
+        if (!mayCache) {
+            throw new IOException("there is no cache");
+        }
+        return serving();
     }
 
     Set<String> acmeIds() {

@@ -7,6 +7,7 @@ import io.aplomb.balancer.engine.HeapTrimmer;
 import io.aplomb.balancer.service.cli.ProxyProgram.Setup;
 import io.aplomb.host.events.EventDirectory;
 import io.aplomb.host.process.ProgramVersion;
+import io.aplomb.host.process.StartupCache;
 import io.aplomb.linux.Landlock;
 import io.aplomb.linux.PathTrustCheck;
 import io.aplomb.linux.ProcessTable;
@@ -52,27 +53,21 @@ final class WorkerCommand {
      */
     private static final Pattern SHARED_OPTION =
             Pattern.compile(
-                    "-D|-Xlog|-XX:(.UseCompactObjectHeaders|CompileCommand="
+                    "-D(?!jdk.internal.foreign)|-Xlog|-XX:(.UseCompactObjectHeaders|CompileCommand="
                             + "|.UnlockDiagnosticVMOptions|ArchiveRelocationMode=|TrimNativeHeapInterval=)");
 
     private static final Pattern COLLECTOR_CHOICE = Pattern.compile("\\+Use\\w+GC");
     private static final Set<String> END_OF_OPTIONS = Set.of("-jar", "-cp", "-classpath");
-    private static final String AOT_CACHE = "-XX:AOTCache=";
 
-    /** The option of a training run, whose cache only the parent process may write. */
-    private static final String AOT_OUTPUT = "-XX:AOTCacheOutput";
+    /** The options that name a cache to read or, in a training run, to write. */
+    private static final String AOT_OPTIONS = "-XX:AOTCache";
 
     /** The occasion on which a process starts, which determines its JVM options. */
     enum Launch {
         /** Under {@code aplomb proxy}, which has the right options and name itself. */
         STAND_ALONE,
-        /**
-         * Under the daemon, while no client waits. The startup cache is not worth its 25 MB, unless
-         * the daemon has been given one too.
-         */
-        PLANNED,
-        /** Under the daemon, after a crash. Clients wait, and the startup cache saves a second. */
-        RECOVERY
+        /** Under the daemon. */
+        HOSTED
     }
 
     private WorkerCommand() {}
@@ -115,10 +110,12 @@ final class WorkerCommand {
         List<String> command = new ArrayList<>(List.of(java().toString()));
         command.addAll(
                 switch (launch) {
-                    case STAND_ALONE -> ownOptions();
-                    case PLANNED ->
-                            daemonOptions(deployment, startupCache().filter(_ -> hasOwnCache()));
-                    case RECOVERY -> daemonOptions(deployment, startupCache());
+                    case STAND_ALONE ->
+                            Stream.concat(
+                                            ownOptions().stream(),
+                                            StartupCache.PROXY.options().stream())
+                                    .toList();
+                    case HOSTED -> daemonOptions(deployment);
                 });
         command.addAll(REQUIRED);
         if (launch == Launch.STAND_ALONE) {
@@ -130,42 +127,29 @@ final class WorkerCommand {
         return command.stream().map(each -> new String(each.getBytes(UTF_8), ISO_8859_1)).toList();
     }
 
-    private static List<String> daemonOptions(Deployment deployment, Optional<Path> cache) {
+    private static List<String> daemonOptions(Deployment deployment) {
         List<String> options = new ArrayList<>(List.of("-Xms16m"));
         ownOptions().stream()
                 .filter(each -> SHARED_OPTION.matcher(each).lookingAt())
                 .forEach(options::add);
-        cache.ifPresent(
-                file ->
-                        options.addAll(
-                                List.of(AOT_CACHE + file, "-Xlog:aot=off", "-Xlog:cds=off")));
+        options.addAll(StartupCache.PROXY.options());
         String extra = deployment.setup().environment().getOrDefault("APLOMB_JAVA_OPTS", "");
         if (!COLLECTOR_CHOICE.matcher(extra).find()) {
             options.addAll(COLLECTOR);
         }
         Stream.of(extra.split("\\s+"))
-                .filter(each -> !each.isEmpty() && !each.startsWith(AOT_OUTPUT))
+                .filter(each -> !each.isEmpty() && !each.startsWith(AOT_OPTIONS))
                 .forEach(options::add);
         options.add("-Daplomb.name=" + deployment.kind().processName());
         return options;
     }
 
-    /** Returns the cache that was trained on the proxy. */
-    private static Optional<Path> startupCache() {
-        return Optional.of(classPath().getFirst().resolveSibling("aplomb.aot"))
-                .filter(Files::exists);
-    }
-
-    private static boolean hasOwnCache() {
-        return ownOptions().stream().anyMatch(each -> each.startsWith(AOT_CACHE));
-    }
-
-    /** Returns the JVM options of this process. */
+    /** Returns the JVM options of this process, except those of its startup cache. */
     static List<String> ownOptions() {
         return ProcessTable.find(Math.toIntExact(ProcessHandle.current().pid())).stream()
                 .flatMap(self -> self.commandLine().stream().skip(1))
                 .takeWhile(each -> each.startsWith("-") && !END_OF_OPTIONS.contains(each))
-                .filter(each -> !each.startsWith(AOT_OUTPUT))
+                .filter(each -> !each.startsWith(AOT_OPTIONS))
                 .toList();
     }
 
@@ -173,7 +157,7 @@ final class WorkerCommand {
     static List<Landlock.Rule> rules(Setup setup, Path temporary) throws IOException {
         List<Path> read = new ArrayList<>(classPath());
         read.add(Path.of(System.getProperty("java.home")));
-        startupCache().ifPresent(read::add);
+        StartupCache.PROXY.file().ifPresent(read::add);
         List<Landlock.Rule> rules = new ArrayList<>();
         read.forEach(path -> rules.add(new Landlock.Rule(path, Landlock.Access.READ)));
         rules.add(new Landlock.Rule(java(), Landlock.Access.EXECUTE));

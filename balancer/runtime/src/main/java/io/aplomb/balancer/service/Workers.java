@@ -107,19 +107,12 @@ final class Workers {
         }
     }
 
-    /**
-     * Starts a process. If it serves, the previous one finishes its connections.
-     *
-     * @param recovery whether it replaces a process that has died
-     */
+    /** Starts a process. If it serves, the previous one finishes its connections. */
     Applied start(
-            Deployment deployment,
-            ListeningSockets sockets,
-            Message<WorkerProtocol.LogPaths> logs,
-            boolean recovery)
+            Deployment deployment, ListeningSockets sockets, Message<WorkerProtocol.LogPaths> logs)
             throws IOException {
-        Launch underDaemon = recovery ? Launch.RECOVERY : Launch.PLANNED;
-        Launch launch = options.master().isPresent() ? Launch.STAND_ALONE : underDaemon;
+
+        Launch launch = options.master().isPresent() ? Launch.STAND_ALONE : Launch.HOSTED;
         Path temporary = TemporaryDirectory.create("aplomb-libraries-");
         try {
             WorkerProcess worker =

@@ -43,7 +43,7 @@ public final class LeaseKeeper {
 
     private long phaseNs;
 
-private Heartbeat.Sender announced = new Heartbeat.Sender(0, phase, false, Map.of());
+    private Heartbeat.Sender announced = new Heartbeat.Sender(0, phase, false, Map.of());
 
     /**
      * A heartbeat to send.

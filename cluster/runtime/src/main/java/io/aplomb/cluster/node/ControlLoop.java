@@ -1,6 +1,5 @@
 package io.aplomb.cluster.node;
 
-import java.util.function.BooleanSupplier;
 import io.aplomb.cluster.controller.Controller;
 import io.aplomb.cluster.controller.Effect;
 import io.aplomb.cluster.controller.Input;
@@ -9,6 +8,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -22,7 +22,7 @@ final class ControlLoop implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ControlLoop.class);
     private static final long BUSY_TICK_MS = 10;
     private static final long IDLE_TICK_MS = 50;
-    
+
     /** Exceeds the interval of the watchdog's statuses, which wake the loop of a node at rest. */
     private static final long RESTING_TICK_MS = 300;
 
@@ -35,11 +35,11 @@ final class ControlLoop implements AutoCloseable {
     private final Controller controller;
     private final Supplier<List<Input>> polledInputs;
     private final BooleanSupplier atRest;
-private final Consumer<Effect> effects;
+    private final Consumer<Effect> effects;
     private final Consumer<Throwable> onFatalError;
     private final Thread thread;
     private long lastEventNs = System.nanoTime();
-private volatile boolean ended;
+    private volatile boolean ended;
 
     /**
      * Creates a loop.
@@ -56,9 +56,9 @@ private volatile boolean ended;
             Controller controller,
             Supplier<List<Input>> polledInputs,
             BooleanSupplier atRest,
-Consumer<Effect> effects,
+            Consumer<Effect> effects,
             Consumer<Throwable> onFatalError) {
-this.atRest = atRest;
+        this.atRest = atRest;
         this.controller = controller;
         this.polledInputs = polledInputs;
         this.effects = effects;
@@ -81,9 +81,9 @@ this.atRest = atRest;
                 Input next = inputs.poll(tickMs(), TimeUnit.MILLISECONDS);
                 polledInputs.get().forEach(this::step);
                 if (next != null && !(next instanceof Input.LeaseChanged)) {
- lastEventNs = System.nanoTime();
-}
-step(next == null ? new Input.Tick() : next);
+                    lastEventNs = System.nanoTime();
+                }
+                step(next == null ? new Input.Tick() : next);
             }
         } catch (InterruptedException interrupted) {
             LOG.debug("the controller is stopping");

@@ -181,7 +181,12 @@ final class LiveNode implements ClusterNode {
 
     private ControlLoop createLoop() {
         return new ControlLoop(
-                self, controller, this::poll, this::isAtRest, this::applyEffect, LiveNode::haltOnError);
+                self,
+                controller,
+                this::poll,
+                this::isAtRest,
+                this::applyEffect,
+                LiveNode::haltOnError);
     }
 
     private boolean isAtRest() {

@@ -142,7 +142,8 @@ final class NodeWatchdog implements LeaseWatchdog.Listener {
     }
 
     /**
-     * Sends a keepalive and performs the periodic checks. The controller thread calls this several times a second.
+     * Sends a keepalive and performs the periodic checks. The controller thread calls this several
+     * times a second.
      *
      * @param isLinked whether the link to a peer is up
      */

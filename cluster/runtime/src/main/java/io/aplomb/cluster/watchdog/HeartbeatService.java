@@ -1,8 +1,5 @@
 package io.aplomb.cluster.watchdog;
 
-import java.time.temporal.ChronoUnit;
-import java.time.Instant;
-import java.util.List;
 import io.aplomb.cluster.lease.LeaseConfiguration;
 import io.aplomb.cluster.lease.LeaseKeeper;
 import io.aplomb.cluster.lease.LeaseStatus;
@@ -13,6 +10,9 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.Selector;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
@@ -49,8 +49,8 @@ final class HeartbeatService implements Closeable {
     private LeaseStatus observed;
 
     private long wallOffsetNs;
-private boolean paused;
-private boolean closed;
+    private boolean paused;
+    private boolean closed;
 
     /**
      * A consistent view of the protocol.

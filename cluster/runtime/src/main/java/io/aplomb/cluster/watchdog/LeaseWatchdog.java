@@ -48,7 +48,9 @@ public final class LeaseWatchdog {
 
     /** Receiver of the watchdog's messages. */
     public interface Listener {
-        /** Receives a status on every change and several times a second, in order. Must not block. */
+        /**
+         * Receives a status on every change and several times a second, in order. Must not block.
+         */
         void status(LeaseStatus status);
 
         /** Receives the reports in order. */
@@ -212,7 +214,8 @@ public final class LeaseWatchdog {
     }
 
     /**
-     * Shows that the daemon can manage its resources. Call this ten times a second, or after each status while the node {@linkplain #isAtRest is at rest}.
+     * Shows that the daemon can manage its resources. Call this ten times a second, or after each
+     * status while the node {@linkplain #isAtRest is at rest}.
      *
      * @param leaderContact whether the daemon is in contact with a leader, or is the leader
      */

@@ -1,10 +1,9 @@
 package io.aplomb.cluster.watchdog;
 
-import java.io.BufferedOutputStream;
-import java.util.List;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,6 +12,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -118,7 +118,7 @@ final class MessageChannel implements Closeable {
     }
 
     /** Waits for queued messages. Returns none once the channel is closed. */
- private synchronized List<MessageLite> take() throws InterruptedException {
+    private synchronized List<MessageLite> take() throws InterruptedException {
         writing = false;
         notifyAll();
         while (!closed && unwritten.isEmpty()) {
@@ -126,8 +126,8 @@ final class MessageChannel implements Closeable {
         }
         writing = true;
         List<MessageLite> taken = List.copyOf(unwritten);
- unwritten.clear();
- return taken;
+        unwritten.clear();
+        return taken;
     }
 
     /** Closes the socket and discards the queued messages. */

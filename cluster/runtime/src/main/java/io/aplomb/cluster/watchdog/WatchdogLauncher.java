@@ -1,5 +1,6 @@
 package io.aplomb.cluster.watchdog;
 
+import io.aplomb.host.process.StartupCache;
 import io.aplomb.linux.Descriptors;
 import io.aplomb.linux.Processes;
 import io.aplomb.linux.SystemCallException;
@@ -36,8 +37,7 @@ record WatchdogLauncher(Path directory, String build, WatchdogProgram program) {
 
     /**
      * Options for a small JVM: a serial collector, one compiler thread, no performance counters and
-     * a small heap, which grows only with very many resources. The startup cache is not used: it is
-     * trained on the balancer, and would add 25 MB without saving time.
+     * a small heap, which grows only with very many resources.
      */
     private static final List<String> JVM_OPTIONS =
             List.of(
@@ -63,6 +63,8 @@ record WatchdogLauncher(Path directory, String build, WatchdogProgram program) {
                     "-XX:+UnlockDiagnosticVMOptions",
                     "-XX:ArchiveRelocationMode=0",
                     "-XX:+ExitOnOutOfMemoryError",
+                    // saves generating a class for each kind of system call
+                    "-Djdk.internal.foreign.DowncallLinker.USE_SPEC=false",
                     // for protobuf
                     "--sun-misc-unsafe-memory-access=allow",
                     "-Xlog:disable",
@@ -119,6 +121,11 @@ record WatchdogLauncher(Path directory, String build, WatchdogProgram program) {
         List<String> arguments = new ArrayList<>();
         arguments.add(Files.readSymbolicLink(Path.of("/proc/self/exe")).toString());
         arguments.addAll(JVM_OPTIONS);
+        arguments.addAll(
+                StartupCache.WATCHDOG
+                        .trainingOption()
+                        .map(List::of)
+                        .orElseGet(StartupCache.WATCHDOG::options));
         arguments.add("-cp");
         arguments.add(System.getProperty("java.class.path"));
         arguments.add(program.mainClass().getName());

@@ -44,7 +44,7 @@ final class WatchdogOutbox {
     private Set<String> starting = Set.of();
     private @Nullable WatchdogConnection connection;
     private boolean hearsAll;
-private boolean stopping;
+    private boolean stopping;
     private boolean deviceFed;
     private WatchdogCommand.@Nullable Keepalive keepalive;
     private boolean keepaliveDue;

@@ -17,9 +17,10 @@ import org.slf4j.LoggerFactory;
  * running if it is ready before that expires. A process of another build stays while it runs a
  * {@link HostedService}.
  *
- * <p>The intervals of the checks are added up instead of measuring time, so that a pause of the daemon or of the whole
- * machine is not blamed on the watchdog. Neither is a delay of the daemon's own I/O threads on an
- * overloaded machine: a check is missed only if the request was written and no input is waiting.
+ * <p>The intervals of the checks are added up instead of measuring time, so that a pause of the
+ * daemon or of the whole machine is not blamed on the watchdog. Neither is a delay of the daemon's
+ * own I/O threads on an overloaded machine: a check is missed only if the request was written and
+ * no input is waiting.
  */
 final class WatchdogSupervisor {
 
@@ -136,12 +137,15 @@ final class WatchdogSupervisor {
         var _ = ended.thenRun(wakeups::release);
         boolean answered = false;
         long missedMs = 0;
- long silentMs = 0;
+        long silentMs = 0;
         while (!stopped) {
             long before = outbox.acknowledged();
             outbox.ping();
-            long intervalMs = silentMs == 0 && outbox.isAtRest() ? WatchdogOutbox.RESTING_INTERVAL_MS : WatchdogOutbox.STATUS_INTERVAL_MS;
- boolean _ = wakeups.tryAcquire(intervalMs, TimeUnit.MILLISECONDS);
+            long intervalMs =
+                    silentMs == 0 && outbox.isAtRest()
+                            ? WatchdogOutbox.RESTING_INTERVAL_MS
+                            : WatchdogOutbox.STATUS_INTERVAL_MS;
+            boolean _ = wakeups.tryAcquire(intervalMs, TimeUnit.MILLISECONDS);
             if (ended.isDone()) {
                 return Optional.of("it has exited");
             }
@@ -149,10 +153,10 @@ final class WatchdogSupervisor {
                 answered |= outbox.acknowledged() != before;
                 failedStarts = 0;
                 missedMs = 0;
- silentMs = 0;
+                silentMs = 0;
             } else {
                 missedMs += connection.isFlushed() ? intervalMs : 0;
- silentMs += intervalMs;
+                silentMs += intervalMs;
             }
             boolean busy = !answered || outbox.isStopping();
             if (silentMs >= BUSY_HUNG_MS || (!busy && isHung(missedMs))) {

@@ -17,7 +17,8 @@ class ControlLoopTest {
         CompletableFuture<Throwable> fatalError = new CompletableFuture<>();
         Controller controller = new Controller("n1", "1", Map.of(), System.nanoTime());
         try (ControlLoop loop =
-                new ControlLoop("n1", controller, poll, () -> false, _ -> {}, fatalError::complete)) {
+                new ControlLoop(
+                        "n1", controller, poll, () -> false, _ -> {}, fatalError::complete)) {
             loop.start();
             return fatalError.get(60, TimeUnit.SECONDS);
         }

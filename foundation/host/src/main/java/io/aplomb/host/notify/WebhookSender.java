@@ -19,6 +19,7 @@ import java.util.Optional;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /** Posts notifications to a URL as JSON objects. Thread-safe. */
 final class WebhookSender implements AutoCloseable {
@@ -26,7 +27,10 @@ final class WebhookSender implements AutoCloseable {
     private static final int REQUEST_TIMEOUT = 408;
     private static final int TOO_MANY = 429;
 
-    private final HttpClient client = builder().build();
+    /** Null until the first delivery, because it has a thread and takes time to create. */
+    private @Nullable HttpClient client;
+
+    private boolean closed;
 
     private static HttpClient.Builder builder() {
         return HttpClient.newBuilder()
@@ -38,12 +42,22 @@ final class WebhookSender implements AutoCloseable {
             throws UndeliveredException, InterruptedException {
         Optional<SSLContext> trust = TrustFile.of(destination);
         if (trust.isEmpty()) {
-            send(destination, notification, client);
+            send(destination, notification, client());
             return;
         }
         try (HttpClient own = builder().sslContext(trust.get()).build()) {
             send(destination, notification, own);
         }
+    }
+
+    private synchronized HttpClient client() throws UndeliveredException {
+        if (closed) {
+            throw new UndeliveredException("the process is shutting down", false);
+        }
+        if (client == null) {
+            client = builder().build();
+        }
+        return client;
     }
 
     private static void send(Destination destination, Notification notification, HttpClient client)
@@ -132,7 +146,10 @@ final class WebhookSender implements AutoCloseable {
     }
 
     @Override
-    public void close() {
-        client.shutdownNow();
+    public synchronized void close() {
+        closed = true;
+        if (client != null) {
+            client.shutdownNow();
+        }
     }
 }

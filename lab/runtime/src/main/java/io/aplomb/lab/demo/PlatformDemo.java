@@ -65,11 +65,7 @@ final class PlatformDemo {
                 new ProcessBuilder(command)
                         .redirectOutput(ProcessBuilder.Redirect.INHERIT)
                         .redirectError(ProcessBuilder.Redirect.INHERIT);
-        // Here a daemon's start matters more than its memory. The launcher has built the cache.
-        builder.environment()
-                .putIfAbsent(
-                        "APLOMB_DAEMON_CACHE",
-                        DemoFiles.launcher().resolveSibling("app/target/daemon.aot").toString());
+
         Process demo = builder.start();
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> stop(demo)));
         return demo.waitFor();

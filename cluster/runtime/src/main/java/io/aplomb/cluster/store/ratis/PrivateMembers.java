@@ -48,6 +48,14 @@ final class PrivateMembers {
         }
     }
 
+    static void writeStatic(String type, String name, Object value) {
+        try {
+            field(type, name).set(null, value);
+        } catch (IllegalAccessException denied) {
+            throw new LinkageError(type + "." + name, denied);
+        }
+    }
+
     static Object read(Field field, Object target) {
         try {
             return field.get(target);

@@ -26,7 +26,8 @@
  *   <li>{@code ListenerTimer}: the class of the timer thread, and that a listener does not need it.
  *       Remove this once Ratis promotes a listener without waiting under its monitor.
  *   <li>{@code RatisProcess}: {@code ExitUtils} is the only way in which Ratis exits the process or
- *       replaces the uncaught exception handler.
+ *       replaces the uncaught exception handler. The fields of the shaded Netty's {@code
+ *       BouncyCastleUtil}.
  * </ul>
  */
 @NullMarked
