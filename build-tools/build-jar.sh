@@ -108,7 +108,10 @@ train_caches() {
   sh "$1/build-tools/train-daemon-cache.sh" "$2" "$3" "$training/caches" >"$training/daemon.log" 2>&1 </dev/null &
   daemon_training=$!
   train_proxy_cache "$1" "$2" "$3"
-  wait "$daemon_training" || rm -f "$training"/caches/daemon.* "$training"/caches/watchdog.* "$training"/caches/command.*
+  wait "$daemon_training" || true
+  for recording in "$training"/caches/*.config; do # remains if the JVM was killed while it wrote the cache
+    rm -f "$recording" "${recording%.config}"
+  done
   mv "$training/caches" "$(cache_directory "$3")"
 }
 

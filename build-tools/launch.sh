@@ -54,12 +54,8 @@ launch() {
     *:proxy | *:cache) jvm_options="$jvm_options $proxy_collector" ;;
     *) jvm_options="$jvm_options $usual_collector" ;;
   esac
-  case ${1:-} in
-    daemon) cache=$caches/daemon.aot jvm_options="$jvm_options $daemon_options" ;;
-    proxy | cache | vrrp | mon) cache=$caches/proxy.aot ;;
-    *) cache=$caches/command.aot ;;
-  esac
-  [ -f "$cache" ] || [ "${1:-}" = daemon ] || cache=$caches/proxy.aot
+  cache=$caches/proxy.aot # also suits the short commands
+  [ "${1:-}" != daemon ] || jvm_options="$jvm_options $daemon_options" cache=$caches/daemon.aot
   # `proxy -m MEGABYTES`: JVM limits can only be set at start-up. Half goes to the heap, half to direct buffers.
   if [ "${1:-}" = proxy ]; then
     before=

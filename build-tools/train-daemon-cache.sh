@@ -1,4 +1,4 @@
-# train-daemon-cache.sh JAVA_HOME JAR DIRECTORY: creates the start-up caches of the daemon, its watchdog and the commands in a
+# train-daemon-cache.sh JAVA_HOME JAR DIRECTORY: creates the start-up caches of the daemon and its watchdog in a
 # directory, from a daemon that forms a cluster of one node, and starts a resource and a load balancer. The paths must be
 # absolute. Requires network and PID namespaces.
 set -eu
@@ -29,10 +29,13 @@ timeout --foreground -s KILL 180 unshare $([ "$(id -u)" = 0 ] || echo --map-root
   ip link set lo up
   APLOMB_JAVA_OPTS="-XX:AOTCacheOutput=$output/daemon.aot -Daplomb.training=$output" aplomb daemon --config-dir "$etc" &
   daemon=$!
+  until [ -S "$APLOMB_STATE/admin.sock" ]; do kill -0 "$daemon"; sleep 0.2; done # bounded by the timeout
   (aplomb cluster init training addr=127.0.0.1 >/dev/null)
   (aplomb resource create sleeper aplomb:Process command="/bin/sleep 600" --wait=60)
   echo training | aplomb secret set password
-  (APLOMB_JAVA_OPTS="-XX:AOTCacheOutput=$output/command.aot" aplomb --log-format human status)
+  (aplomb config list)
+  (aplomb status)
+  (aplomb status --json)
   kill "$daemon"
   wait "$daemon" || true # the JVM writes the cache when it exits
   test -s "$output/daemon.aot"

@@ -1,5 +1,7 @@
 package io.aplomb.cluster.node;
 
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.controller.CommandCodec;
@@ -27,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe.
  */
 final class ReplicatedClusterState {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicatedClusterState.class);
+
     private final LogInterpreter interpreter;
     private final Consumer<Input> listener;
     private final ClusterState initial;
@@ -125,6 +129,7 @@ final class ReplicatedClusterState {
                     publish(replicated, appliedIndex, new Input.Restored(replicated));
                     feed.publish(replicated);
                     current = true;
+ LOG.info("this node has caught up, at entry {}", appliedIndex);
                 }
             }
         }
