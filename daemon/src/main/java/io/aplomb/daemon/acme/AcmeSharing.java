@@ -6,6 +6,7 @@ import io.aplomb.balancer.tls.acme.AcmeUpdate;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.pki.SecretCipher;
+import io.aplomb.host.time.Pauses;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -105,7 +106,10 @@ public final class AcmeSharing implements AutoCloseable {
                 if (version != known) {
                     changed.release();
                 }
-                Thread.sleep(version == AcmeReport.EMPTY.version() ? SCAN_PERIOD : MIN_INTERVAL);
+                Thread.sleep(
+                        version == AcmeReport.EMPTY.version()
+                                ? Pauses.aligned(SCAN_PERIOD)
+                                : MIN_INTERVAL);
             }
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
@@ -129,7 +133,9 @@ public final class AcmeSharing implements AutoCloseable {
         String lastFailure = "";
         try {
             while (true) {
-                boolean due = changed.tryAcquire(SCAN_PERIOD.toMillis(), TimeUnit.MILLISECONDS);
+                boolean due =
+                        changed.tryAcquire(
+                                Pauses.aligned(SCAN_PERIOD).toMillis(), TimeUnit.MILLISECONDS);
                 changed.drainPermits();
                 if (followNode() || due || !lastFailure.isEmpty()) {
                     lastFailure = tryExchange(lastFailure);

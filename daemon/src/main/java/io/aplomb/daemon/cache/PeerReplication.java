@@ -2,6 +2,7 @@ package io.aplomb.daemon.cache;
 
 import io.aplomb.api.cache.HotObject;
 import io.aplomb.host.time.Loop;
+import io.aplomb.host.time.Pauses;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -66,7 +67,7 @@ final class PeerReplication implements AutoCloseable {
     }
 
     private void send() throws IOException, InterruptedException {
-        if (log.await(known -> known.of(self) > received.of(self), SEND_RETRY)
+        if (log.await(known -> known.of(self) > received.of(self), Pauses.aligned(SEND_RETRY))
                 && received.of(self) > 0) {
             Positions onlyOwn = log.positions().with(self, received.of(self));
             received = sending.send(log.after(onlyOwn));

@@ -8,7 +8,9 @@ import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.NodeFiles;
 import io.aplomb.host.process.StateDirectory;
 import io.aplomb.host.rpc.Operations;
+import io.aplomb.host.time.Pauses;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +33,7 @@ public final class ClusterDocuments implements AutoCloseable {
     /** The interval at which new and edited files are noticed. Commits are acted on at once. */
     private static final long SCAN_MS = 10_000;
 
-    private static final long SUPERVISE_MS = 1_000;
+    private static final Duration SUPERVISE_INTERVAL = Duration.ofSeconds(1);
 
     private final String name;
     private final StateDirectory state;
@@ -196,7 +198,7 @@ public final class ClusterDocuments implements AutoCloseable {
     }
 
     private void supervise() throws IOException, InterruptedException {
-        Thread.sleep(SUPERVISE_MS);
+        Thread.sleep(Pauses.aligned(SUPERVISE_INTERVAL));
         ClusterDocumentStore running = running();
         if (running != null) {
             supervisor.supervise(running, running.self().equals(running.node().state().leader()));

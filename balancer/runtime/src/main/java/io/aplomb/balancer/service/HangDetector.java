@@ -2,6 +2,7 @@ package io.aplomb.balancer.service;
 
 import io.aplomb.host.rpc.DescriptorConnection;
 import io.aplomb.host.rpc.Operation;
+import io.aplomb.host.time.Pauses;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -73,7 +74,8 @@ final class HangDetector {
                     sentNs = System.nanoTime();
                     var _ = connection.call(WorkerProtocol.PING, Operation.EMPTY);
                     timeouts = 0;
-                } while (!ended.await(PROBE_PERIOD.toMillis(), TimeUnit.MILLISECONDS)
+                } while (!ended.await(
+                                Pauses.aligned(PROBE_PERIOD).toMillis(), TimeUnit.MILLISECONDS)
                         && serves(worker));
             } catch (IOException failure) {
                 // The kernel's timeout may end a clock tick early.

@@ -19,6 +19,7 @@ import io.aplomb.host.process.Privileges;
 import io.aplomb.host.rpc.Message;
 import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.rpc.Operations;
+import io.aplomb.host.time.Pauses;
 import io.aplomb.linux.PathTrustCheck;
 import java.io.IOException;
 import java.time.Duration;
@@ -340,7 +341,8 @@ final class Supervisor {
                         () -> {
                             try {
                                 while (!ended.await(
-                                        WATCH_PERIOD.toMillis(), TimeUnit.MILLISECONDS)) {
+                                        Pauses.aligned(WATCH_PERIOD).toMillis(),
+                                        TimeUnit.MILLISECONDS)) {
                                     supplyChangedFiles();
                                     followRotation();
                                 }

@@ -3,6 +3,7 @@ package io.aplomb.cluster.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -84,6 +85,18 @@ class LeaseKeeperTest {
     void lease_withOneOtherGrant_countsFromRequest() {
         exchange(T0);
         assertThat(untilMs(T0 + 20)).isEqualTo(T0 + LEASE_MS);
+    }
+
+    @Test
+    void heartbeats_afterAReplyToOnePeer_areDueTogetherOnTheSharedClock() {
+        keeper("a").align(30 * MS);
+        exchange(T0);
+        keeper("c").receive("a", send("a", "c", T0 + 70), (T0 + 75) * MS);
+        keeper("a").receive("c", send("c", "a", T0 + 80), (T0 + 85) * MS);
+        List<LeaseKeeper.Outgoing> _ = keeper("a").poll((T0 + 90) * MS);
+
+        assertThat(keeper("a").dueNs((T0 + 90) * MS)).isEqualTo((T0 + 170) * MS);
+        assertThat(keeper("a").poll((T0 + 170) * MS)).hasSize(2);
     }
 
     @Test

@@ -1,7 +1,5 @@
 package io.aplomb.cluster.node;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.controller.CommandCodec;
@@ -17,6 +15,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * This node's copy of the replicated cluster state, which never goes backwards.
@@ -129,7 +129,7 @@ final class ReplicatedClusterState {
                     publish(replicated, appliedIndex, new Input.Restored(replicated));
                     feed.publish(replicated);
                     current = true;
- LOG.info("this node has caught up, at entry {}", appliedIndex);
+                    LOG.info("this node has caught up, at entry {}", appliedIndex);
                 }
             }
         }

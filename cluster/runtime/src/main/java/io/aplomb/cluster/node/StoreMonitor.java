@@ -3,6 +3,7 @@ package io.aplomb.cluster.node;
 import io.aplomb.cluster.store.Member;
 import io.aplomb.cluster.store.Store;
 import io.aplomb.cluster.store.StoreStatus;
+import io.aplomb.host.time.Pauses;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -56,7 +57,7 @@ final class StoreMonitor {
 
     /** Returns the time until the next check. Two checks fit into one timeout. */
     Duration pause() {
-        return succeeded ? timeout.multipliedBy(2).dividedBy(5) : RETRY_PAUSE;
+        return succeeded ? Pauses.aligned(timeout.multipliedBy(2).dividedBy(5)) : RETRY_PAUSE;
     }
 
     /** Reports a failure of the local store, unless it repeats the previous one. */

@@ -3,6 +3,7 @@ package io.aplomb.cluster.store;
 import io.aplomb.cluster.store.ratis.EarlyElection;
 import io.aplomb.cluster.store.ratis.LeaderChecks;
 import io.aplomb.cluster.store.ratis.VoteRequests;
+import io.aplomb.host.time.Pauses;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -156,7 +157,7 @@ final class Elections implements AutoCloseable {
     }
 
     private void checkPeers() {
-        while (isOpenAfter(CHECK_INTERVAL)) {
+        while (isOpenAfter(Pauses.aligned(CHECK_INTERVAL))) {
             connect();
             try {
                 LeaderChecks.run(division);

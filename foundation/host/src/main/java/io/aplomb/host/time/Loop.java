@@ -58,7 +58,8 @@ public final class Loop {
      * Creates a loop for a virtual thread, without starting it.
      *
      * @param name identifies the loop in thread dumps, in the log and in {@code aplomb status}
-     * @param pauseMs is asked after each round for the time until the next, or {@link #UNTIL_WOKEN}
+     * @param pauseMs is asked after each round for the time until the next, or {@link
+     *     #UNTIL_WOKEN}; see {@link Pauses}
      */
     public Loop(String name, Task task, LongSupplier pauseMs) {
         this.name = name;
@@ -159,7 +160,9 @@ public final class Loop {
     private long nextPauseMs() {
         try {
             long usualMs = stopped ? 0 : pauseMs.getAsLong();
-            return problem.isEmpty() ? usualMs : Math.clamp(usualMs, minRetryMs, maxRetryMs);
+            return problem.isEmpty()
+                    ? Pauses.alignedMs(usualMs, SystemClock.nowMs())
+                    : Math.clamp(usualMs, minRetryMs, maxRetryMs);
         } catch (RuntimeException defect) {
             reportDefect(defect);
             return maxRetryMs;
