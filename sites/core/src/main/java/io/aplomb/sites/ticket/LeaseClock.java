@@ -13,10 +13,34 @@ public final class LeaseClock {
     /** The time that a node has for its first renewal. {@link Lease#marginSeconds} covers it. */
     public static final long FIRST_RENEWAL_MS = 10_000;
 
+    /** The same after one start that ended without a renewal. After two, there is none. */
+    private static final long SECOND_CHANCE_MS = 3_000;
+
     private @Nullable Ticket known;
+    private long allowanceMs;
     private long knownSinceMs;
     private long renewedEpoch;
     private long validUntilMs;
+
+    /** Creates the record of a process whose predecessor, if any, had a valid lease. */
+    public LeaseClock() {
+        this(0);
+    }
+
+    /**
+     * Creates a record. A daemon that keeps crashing must not get the full time at each start, or
+     * it would never enforce the lease.
+     *
+     * @param unrenewedStarts the number of directly preceding processes that got no renewal
+     */
+    public LeaseClock(int unrenewedStarts) {
+        this.allowanceMs =
+                switch (unrenewedStarts) {
+                    case 0 -> FIRST_RENEWAL_MS;
+                    case 1 -> SECOND_CHANCE_MS;
+                    default -> 0;
+                };
+    }
 
     /**
      * Records a renewal.
@@ -38,12 +62,13 @@ public final class LeaseClock {
     /** Returns the state of a ticket's lease. */
     public LeaseState state(Ticket ticket, long nowMs) {
         if (!ticket.equals(known)) {
+            allowanceMs = known == null ? allowanceMs : FIRST_RENEWAL_MS;
             known = ticket;
             knownSinceMs = nowMs;
         }
         if (ticket.lease().isEmpty() || remainingMs(ticket.epoch(), nowMs) > 0) {
             return LeaseState.VALID;
         }
-        return nowMs - knownSinceMs < FIRST_RENEWAL_MS ? LeaseState.UNKNOWN : LeaseState.EXPIRED;
+        return nowMs - knownSinceMs < allowanceMs ? LeaseState.UNKNOWN : LeaseState.EXPIRED;
     }
 }

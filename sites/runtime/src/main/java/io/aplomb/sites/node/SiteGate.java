@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
 /**
@@ -73,6 +74,23 @@ public record SiteGate(ClusterNode node, Path state) {
                 Long.toString(session).getBytes(StandardCharsets.US_ASCII),
                 AtomicFile.Mode.PRIVATE,
                 AtomicFile.Option.NO_SYNC);
+    }
+
+    /** Records a start, and returns the number of those before it since {@link #forgetStarts}. */
+    int countStart() throws IOException {
+        Files.createDirectories(starts().getParent());
+        Files.write(starts(), new byte[1], StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        return (int) Files.size(starts()) - 1;
+    }
+
+    /** Records that this node's lease is valid, or that it needs none. */
+    void forgetStarts() throws IOException {
+        Files.deleteIfExists(starts());
+    }
+
+    /** Returns the file that has one byte for each start without a renewal. */
+    private Path starts() {
+        return marker().resolveSibling("aplomb-site.starts");
     }
 
     private Path marker() {

@@ -61,7 +61,7 @@ public final class SiteMember {
     private final Clock clock;
     private final String fingerprint;
     private final long startedAtMs;
-    private final LeaseClock leaseClock = new LeaseClock(); // guarded by itself
+    private final LeaseClock leaseClock; // guarded by itself
     private final TextCopies texts = new TextCopies();
     private final ForeignConnection toPeer;
     private final ForeignConnection toArbitrator;
@@ -70,6 +70,7 @@ public final class SiteMember {
     private final Loop guarding;
     private final Loop coordination;
     private final List<Loop> loops;
+    private boolean startForgotten; // confined to the guard
     private volatile Pairing seen;
     private volatile long stepSinceMs;
     private volatile Optional<Timed<SiteReport>> report = Optional.empty();
@@ -90,6 +91,7 @@ public final class SiteMember {
         this.services = services;
         this.store = new SiteStore(node);
         this.gate = new SiteGate(node, services.state());
+        this.leaseClock = new LeaseClock(countStart(gate));
         this.seen = first;
         this.environment = environment;
         this.clock = environment.clock();
@@ -118,6 +120,15 @@ public final class SiteMember {
                         environment.loop("site-members", this::askMembers, () -> PAUSE_MS),
                         environment.loop("site-lag", this::measure, () -> PAUSE_MS),
                         environment.loop("site-texts", this::copyTexts, () -> PAUSE_MS));
+    }
+
+    /** A full or failed disk must not keep the lease from being enforced. */
+    private static int countStart(SiteGate gate) {
+        try {
+            return gate.countStart();
+        } catch (IOException _) {
+            return 1;
+        }
     }
 
     private long nowMs() {
@@ -429,6 +440,11 @@ public final class SiteMember {
                                     known.ticket().equals(site.ticket())
                                             ? Decisions.expired(known, clock.wallMs())
                                             : known);
+        }
+        if (!startForgotten
+                && (!site.step().mayWrite() || lease(site.ticket()) == LeaseState.VALID)) {
+            gate.forgetStarts();
+            startForgotten = true;
         }
     }
 

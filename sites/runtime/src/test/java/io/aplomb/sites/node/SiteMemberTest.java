@@ -90,6 +90,19 @@ class SiteMemberTest {
     }
 
     @Test
+    void lease_ofAnIsolatedSiteWhoseDaemonsKeepCrashing_stopsTheWrites() throws Exception {
+        SimulatedPair pair = new SimulatedPair(directory, 0, true, PlantedFault.NONE);
+        pair.runFor(LEASE_MS);
+        pair.cuts.addAll(List.of(SimulatedPair.WAN, pair.main.name));
+        for (int i = 0; i < 40 && pair.recovery.step() != Step.ACTIVE; i++) {
+            pair.main.machines.forEach(each -> each.killDaemon(2_000));
+            pair.runFor(7_000);
+        }
+        assertThat(pair.recovery.step()).isEqualTo(Step.ACTIVE);
+        assertThat(SimulatedPair.isWriting(pair.main)).isFalse();
+    }
+
+    @Test
     void lease_thatIsNotEnforced_isFoundToGiveTwoWriters() throws Exception {
         SimulatedPair pair =
                 new SimulatedPair(directory, 0, true, PlantedFault.SERVER_SURVIVES_THE_KILL);
