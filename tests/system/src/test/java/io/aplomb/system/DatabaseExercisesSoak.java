@@ -42,16 +42,16 @@ class DatabaseExercisesSoak {
     }
 
     @Test
-    void module16_hasItsDatabases() throws Exception {
-        try (Lab lab = up(Topologies.load("module16"))) {
+    void tp5_hasItsDatabases() throws Exception {
+        try (Lab lab = up(Topologies.load("tp5"))) {
             bootDatabases(lab);
-            assertFailover(lab, lab.machine("client"), "192.168.1.110");
+            assertFailover(lab, lab.machine("pc"), "10.5.1.210");
         }
     }
 
     @Test
     void tp5_commandsOfTheGuide_makeAPairThatFailsOver() throws Exception {
-        try (Lab lab = bareMachines("tp5")) {
+        try (Lab lab = bareMachines()) {
             for (String command : commands(TP5)) {
                 shell(lab.machine("db1"), "printf app | " + command);
             }
@@ -61,7 +61,7 @@ class DatabaseExercisesSoak {
 
     @Test
     void module16_mariadbMadeByHand_isAdoptedOnceItsFilterIsRemoved() throws Exception {
-        try (Lab lab = bareMachines("module16")) {
+        try (Lab lab = bareMachines()) {
             LabMachine db1 = lab.machine("db1");
             LabMachine db2 = lab.machine("db2");
             formCluster(db1);
@@ -75,7 +75,7 @@ class DatabaseExercisesSoak {
             String[] log = shell(db1, "mariadb -Nse 'SHOW MASTER STATUS'").split("\\s", -1);
             shell(
                     db2,
-                    ("mariadb -e \"CHANGE MASTER TO MASTER_HOST='192.168.1.10', MASTER_USER='repl', MASTER_PASSWORD='password',"
+                    ("mariadb -e \"CHANGE MASTER TO MASTER_HOST='10.5.1.211', MASTER_USER='repl', MASTER_PASSWORD='password',"
                                     + " MASTER_LOG_FILE='%s', MASTER_LOG_POS=%s; START SLAVE\"")
                             .formatted(log[0], log[1]));
             shell(
@@ -100,7 +100,7 @@ class DatabaseExercisesSoak {
 
     @Test
     void module16_postgresqlMadeByHand_isAdopted() throws Exception {
-        try (Lab lab = bareMachines("module16")) {
+        try (Lab lab = bareMachines()) {
             LabMachine db1 = lab.machine("db1");
             LabMachine db2 = lab.machine("db2");
             formCluster(db1);
@@ -117,14 +117,14 @@ class DatabaseExercisesSoak {
                             + " -o listen_addresses='*' -o wal_level=replica -o max_wal_senders=3 -o wal_keep_size=256MB");
             shell(
                     db1,
-                    "echo 'host replication repl 192.168.1.0/24 md5' >>/etc/postgresql/%s/main/pg_hba.conf"
+                    "echo 'host replication repl 10.5.1.0/24 md5' >>/etc/postgresql/%s/main/pg_hba.conf"
                             .formatted(version));
             shell(db1, start);
             shell(db1, psql + "\"CREATE USER repl WITH REPLICATION PASSWORD 'password'\"");
             shell(db2, create + " && rm -r " + data);
             shell(
                     db2,
-                    "cd /; PGPASSWORD=password runuser -u postgres -- pg_basebackup -h 192.168.1.10 -U repl -c fast -R -D "
+                    "cd /; PGPASSWORD=password runuser -u postgres -- pg_basebackup -h 10.5.1.211 -U repl -c fast -R -D "
                             + data);
             shell(db2, start);
 
@@ -139,11 +139,14 @@ class DatabaseExercisesSoak {
         return Lab.up(topology, Lab.Settings.of(directory, Launcher.built()));
     }
 
-    /** Starts an exercise in which only the database machines have a service: an idle daemon. */
-    private Lab bareMachines(String name) throws Exception {
+    /**
+     * Starts TP5 with a service only on its database machines: an idle daemon. Module 16 has the
+     * same three, with other addresses.
+     */
+    private Lab bareMachines() throws Exception {
         Lab lab =
                 up(
-                        Topologies.load(name)
+                        Topologies.load("tp5")
                                 .withServices(
                                         service -> service.command().equals("exec aplomb daemon")));
         try {
@@ -168,8 +171,8 @@ class DatabaseExercisesSoak {
     private static void formCluster(LabMachine db1) throws IOException {
         shell(
                 db1,
-                "aplomb cluster setup databases db1 addr=192.168.1.10 db2 addr=192.168.1.20 --start --enable");
-        shell(db1, "aplomb quorum witness add witness addr=192.168.1.30");
+                "aplomb cluster setup databases db1 addr=10.5.1.211 db2 addr=10.5.1.212 --start --enable");
+        shell(db1, "aplomb quorum witness add witness addr=10.5.1.213");
         shell(db1, "aplomb property set stonith-enabled=false");
     }
 

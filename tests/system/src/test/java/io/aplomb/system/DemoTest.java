@@ -5,15 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.testkit.SystemTest;
 import java.io.BufferedReader;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the introductory demonstration. */
 @Timeout(600)
@@ -40,38 +37,25 @@ class DemoTest {
                         "kill the primary on",
                         "cut the power of tomcat2",
                         "Passed: the platform recovered from 6 event(s), and lost no acknowledged write")
-                .doesNotContain("WRONG", "runs on loopback addresses");
+                .doesNotContain("WRONG");
         // The other events fail no request only if they are handled in time; see DemoSoak.
         assertThat(DemoRun.failedRequests(output, "kill progres-tomcat1-8080")).as(output).isZero();
     }
 
     @Test
-    void demo_withoutNamespacePrivileges_runsOnLoopback() throws Exception {
-        String output = withoutNamespaces().play();
-        assertThat(output)
-                .containsSubsequence(
-                        "The demo runs on loopback addresses",
-                        "reason: this user may not create network namespaces",
-                        "left out: the platform file and its drill",
-                        "left out: automatic restarts",
-                        "left out: the replica of the database",
-                        "An application server dies",
-                        "the balancer sends students to the other three",
-                        "all four Tomcats serve",
-                        "A balancer dies",
-                        "haproxy2 has the address of the site and serves",
-                        "haproxy1, which has the higher priority, has the address back",
-                        "The database dies",
-                        "the demo has started it again",
-                        "A balancer hangs",
-                        "haproxy2 has the address and serves",
-                        "haproxy1 has the address back",
-                        "A machine loses its power",
-                        "the two Tomcats on tomcat1",
-                        "all four Tomcats serve",
-                        "both balancers serve the home page from their caches",
-                        "Done: no registration was lost")
-                .doesNotContain("WRONG", "the cluster has");
+    void demo_withoutNamespacePrivileges_failsWithTheReasonAndAnAlternative() throws Exception {
+        var _ = Files.createSymbolicLink(programs.resolve("unshare"), Path.of("/bin/false"));
+        ProcessBuilder builder = DemoRun.asRoot(directory).builder();
+        builder.environment().put("PATH", programs + ":" + System.getenv("PATH"));
+        Process demo = builder.start();
+        try (BufferedReader output = demo.inputReader()) {
+            assertThat(output.readAllAsString())
+                    .contains(
+                            "may not create network namespaces",
+                            "run as root",
+                            "aplomb lab up tp5");
+        }
+        assertThat(demo.waitFor()).isEqualTo(1);
     }
 
     @Test
@@ -94,11 +78,9 @@ class DemoTest {
         assertThat(demo.waitFor()).isEqualTo(1);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void demo_killedWhileItStarts_leavesNothing(boolean onLoopback) throws Exception {
-        Process demo =
-                (onLoopback ? withoutNamespaces() : DemoRun.asRoot(directory)).builder().start();
+    @Test
+    void demo_killedWhileItStarts_leavesNothing() throws Exception {
+        Process demo = DemoRun.asRoot(directory).builder().start();
         List<ProcessHandle> children;
         try (BufferedReader output = demo.inputReader()) {
             assertThat(output.lines().anyMatch(line -> line.contains("tomcat2 has booted")))
@@ -114,13 +96,5 @@ class DemoTest {
         try (var left = Files.list(directory)) {
             assertThat(left).as("directories of the demonstration").isEmpty();
         }
-    }
-
-    /** Returns a demo for which {@code unshare} always fails. */
-    private DemoRun withoutNamespaces() throws IOException {
-        var _ = Files.createSymbolicLink(programs.resolve("unshare"), Path.of("/bin/false"));
-        DemoRun run = DemoRun.asRoot(directory);
-        run.builder().environment().put("PATH", programs + ":" + System.getenv("PATH"));
-        return run;
     }
 }

@@ -57,7 +57,7 @@ class LabCommandTest {
         // Each lab is removed by the user who started it; the other one does not exist.
         var _ = run(List.of(), "aplomb lab down tp5");
         var _ = run(NO_RIGHTS, "aplomb lab down my");
-        if (Files.exists(labs())) { // a skipped test has created none
+        if (Files.exists(labs())) { // not every test creates one
             assertThat(labs()).isEmptyDirectory();
         }
     }
@@ -122,6 +122,16 @@ class LabCommandTest {
                         "rp1 has booted")
                 .containsPattern("db1 +OFF")
                 .containsPattern("cause +aplomb lab kill rp1\n");
+    }
+
+    @Test
+    void examplePlatforms_areKnownByName_andNeedNetworks() throws Exception {
+        for (String name : List.of("module16", "progres")) {
+            assertThat(run(List.of(), "aplomb lab up " + name + " --loopback").output())
+                    .contains("the lab of a platform file needs networks");
+        }
+        assertThat(run(List.of(), "aplomb lab up module15").output())
+                .contains("did you mean 'module16'?");
     }
 
     @Test

@@ -80,7 +80,7 @@ class SeedPlatformsSoak {
         require("psql");
         String file = "platforms/module16/platform.yaml";
         String curl = "aplomb lab exec client curl -skfL http://192.168.1.100";
-        assertThat(lab.must("aplomb lab up " + file)).doesNotContain("Warning");
+        assertThat(lab.must("aplomb lab up module16")).doesNotContain("Warning");
         assertThat(lab.must(curl + "/visits")).isEqualTo("Visits: 1\n");
         assertThat(lab.must(curl + " http://192.168.1.100".repeat(5)))
                 .contains("app1", "app2")

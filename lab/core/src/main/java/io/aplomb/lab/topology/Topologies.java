@@ -18,7 +18,7 @@ import java.util.function.Function;
 public final class Topologies {
     /** The names of the bundled topologies. */
     public static final List<String> SHIPPED =
-            List.of("tp5", "module16", "progres", "db-postgresql", "db-mariadb", "two-sites");
+            List.of("tp5", "db-postgresql", "db-mariadb", "two-sites");
 
     private static final String FILE = "topology.yaml";
 
@@ -40,6 +40,15 @@ public final class Topologies {
      * @throws InvalidTopology with all errors found
      */
     public static Topology load(String nameOrPath) throws IOException {
+        return load(nameOrPath, SHIPPED);
+    }
+
+    /**
+     * Like {@link #load(String)}, for a caller that knows more names.
+     *
+     * @param suggested the names to suggest if there is no such topology
+     */
+    public static Topology load(String nameOrPath, List<String> suggested) throws IOException {
         if (SHIPPED.contains(nameOrPath)) {
             return shipped(nameOrPath);
         }
@@ -50,7 +59,7 @@ public final class Topologies {
                             SourcePosition.ofFile(nameOrPath),
                             "there is neither such a file nor a shipped topology of that name");
             throw new InvalidTopology(
-                    missing.withSuggestion(Suggestions.advice(nameOrPath, SHIPPED)).render());
+                    missing.withSuggestion(Suggestions.advice(nameOrPath, suggested)).render());
         }
         return read(
                 nameOrPath,

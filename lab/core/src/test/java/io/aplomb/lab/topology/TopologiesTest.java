@@ -34,10 +34,16 @@ final class TopologiesTest {
                 }
             }
         }
-        assertThat(directory.resolve("module16lb1/etc/keepalived/notify.sh")).isExecutable();
-        assertThat(directory.resolve("module16lb1/etc/keepalived/keepalived.conf"))
+
+        assertThat(directory.resolve("tp5rp1/etc/keepalived/keepalived.conf"))
                 .isNotEmptyFile()
                 .isRegularFile();
+    }
+
+    @Test
+    void script_isInstalledAsExecutable() throws Exception {
+        new FileSource.Text("#!/bin/sh\n").copyTo(directory.resolve("notify.sh"));
+        assertThat(directory.resolve("notify.sh")).isExecutable();
     }
 
     @Test
@@ -128,7 +134,7 @@ final class TopologiesTest {
 
     @Test
     void unknownName_suggestsTheNearestOne() {
-        assertThatThrownBy(() -> Topologies.load("module15"))
-                .hasMessageContaining("did you mean 'module16'?");
+        assertThatThrownBy(() -> Topologies.load("two-site"))
+                .hasMessageContaining("did you mean 'two-sites'?");
     }
 }

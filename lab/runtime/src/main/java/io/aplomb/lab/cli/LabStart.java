@@ -44,10 +44,9 @@ final class LabStart {
      */
     int start(String argument, String name, boolean loopback) throws IOException {
         IsolationMode mode = loopback ? IsolationMode.LOOPBACK : IsolationMode.best();
-        // The bundled topology of that name is only for loopback addresses.
         String topologyName =
-                argument.equals(DemoFiles.TOPOLOGY) && mode != IsolationMode.LOOPBACK
-                        ? DemoFiles.platform().toString()
+                DemoFiles.NAMED_PLATFORMS.contains(argument)
+                        ? DemoFiles.platform(argument).toString()
                         : argument;
         Topology topology = PlatformTopology.load(topologyName);
         boolean platform = PlatformTopology.isPlatformFile(topologyName);

@@ -49,7 +49,11 @@ public final class PlatformTopology {
 
     /** Loads the topology that an argument of {@code lab up} stands for. */
     static Topology load(String name) throws IOException {
-        return isPlatformFile(name) ? of(Source.read(name).contents()) : Topologies.load(name);
+        List<String> known = new ArrayList<>(Topologies.SHIPPED);
+        known.addAll(DemoFiles.NAMED_PLATFORMS);
+        return isPlatformFile(name)
+                ? of(Source.read(name).contents())
+                : Topologies.load(name, known);
     }
 
     /** Returns the lab for a platform file. */
@@ -100,7 +104,7 @@ public final class PlatformTopology {
                 new PlacedFile(
                         "/etc/aplomb/token", new FileSource.Text("a secret of this lab alone\n")));
         if (site.entry().tls().orElse(null) instanceof Entry.Certificate(String path)) {
-            files.add(new PlacedFile(path, new FileSource.Resource("module16/site.pem")));
+            files.add(new PlacedFile(path, new FileSource.Resource("common/site.pem")));
         }
         List<ServicePlan> services = new ArrayList<>(List.of(boot(site)));
         if (site.database()

@@ -15,7 +15,7 @@ public final class DemoCommand {
 
     public static final String NAME = "demo";
 
-    /** The hidden command that runs the web server of the built-in labs. */
+    /** The hidden command that runs the web server of the lab {@code tp5}. */
     public static final String SERVER = "demo-server";
 
     /** The hidden command that runs the demo's lab in a child process. */
@@ -70,7 +70,7 @@ public final class DemoCommand {
         return hidden(PLATFORM, "DIRECTORY ONCE", 2);
     }
 
-    /** Runs the demo in this process; on loopback addresses if it may not create namespaces. */
+    /** Runs the demo in this process, which must be allowed to create namespaces. */
     public int runInLab(ParseResult command) {
         List<String> arguments = command.matchedPositionalValue(0, List.of());
         try {

@@ -7,9 +7,12 @@ import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.linux.IdMap;
 import io.aplomb.linux.Processes;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -20,7 +23,7 @@ final class DemoVolume {
             "files: {on: [tomcat1, tomcat2], disk: /bricks, mount: /srv/documents}";
 
     /** The application reads every document before it responds. */
-    private static final Duration AUDIT_LIMIT = Duration.ofMinutes(1);
+    private static final int AUDIT_LIMIT_MS = 60_000;
 
     private DemoVolume() {}
 
@@ -62,15 +65,29 @@ final class DemoVolume {
         String report;
         boolean good;
         try {
-            LocalHttp.Response response =
-                    LocalHttp.get(machine, port, "/health/documents HTTP/1.0", AUDIT_LIMIT);
-            report = String.join("; ", response.body().lines().toList());
-            good = response.isOk();
+            String response = audit(machine, port);
+            String body = response.substring(Math.max(0, response.indexOf("\r\n\r\n")));
+            report = String.join("; ", body.strip().lines().toList());
+            good = response.matches("(?s)HTTP/1\\.[01] 200 .*\r\n\r\n.*");
         } catch (IOException failed) {
             report = failed.toString();
             good = false;
         }
         output.event("%s on %s: %s".formatted(good ? "Yes," : "WRONG", machine.name(), report));
         return good;
+    }
+
+    /** Returns the whole HTTP response of the application's audit page. */
+    private static String audit(LabMachine machine, int port) throws IOException {
+        try (SocketChannel channel = machine.call(SocketChannel::open);
+                Socket socket = channel.socket()) {
+            socket.setSoTimeout(AUDIT_LIMIT_MS);
+            socket.connect(new InetSocketAddress(machine.address(), port), AUDIT_LIMIT_MS);
+            socket.getOutputStream()
+                    .write(
+                            "GET /health/documents HTTP/1.0\r\n\r\n"
+                                    .getBytes(StandardCharsets.US_ASCII));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        }
     }
 }

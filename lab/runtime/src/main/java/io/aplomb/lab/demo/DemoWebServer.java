@@ -10,8 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Executors;
 
 /**
- * The web server of the {@code tp5} and {@code module16} labs. It returns its name and address on
- * {@code /}, and "ok" on {@code /health}.
+ * The web server of the lab {@code tp5}. It returns its name and address on {@code /}, and "ok" on
+ * {@code /health}.
  */
 final class DemoWebServer {
 

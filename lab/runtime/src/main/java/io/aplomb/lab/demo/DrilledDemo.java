@@ -24,10 +24,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The demo in a lab with networks: it applies the example's platform file, and drills it. Not
- * thread-safe.
+ * The steps of the demo: it applies the example's platform file, and drills it. Its methods are
+ * called in their order here. Not thread-safe.
  */
-final class DrilledDemo implements Demo {
+final class DrilledDemo {
     /** The home page, and one that reads the database. */
     private static final String PAGES = "/,/count";
 
@@ -53,20 +53,20 @@ final class DrilledDemo implements Demo {
         this.lackingForVolume = DemoVolume.lacking();
     }
 
-    @Override
-    public Lab start(Lab.Settings settings) throws IOException {
+    /** Describes the platform, and boots its machines. */
+    Lab start(Lab.Settings settings) throws IOException {
         output.heading("A compact PROGRES: " + DemoFiles.platform());
         Files.readAllLines(DemoFiles.platform()).forEach(output::note);
         lackingForVolume.ifPresent(
                 advice ->
                         output.note("left out: shared files on GlusterFS; to get them, " + advice));
-        output.note("left out: backups and a second site; see examples/platforms/progres");
+        output.note("left out: backups and a second site; see `aplomb lab up progres`");
         output.heading("aplomb apply");
         return Lab.up(PlatformTopology.of(source.contents()), settings);
     }
 
-    @Override
-    public void awaitService(Lab lab) throws IOException, InterruptedException {
+    /** Returns when the application serves. */
+    void apply() throws IOException, InterruptedException {
         Desired desired = source.compile(platform.inLab());
         Applier.Options options = new Applier.Options(_ -> false, List.of(), false, true);
         new Applier(cluster(), source, desired, options, output::event).apply();
@@ -76,8 +76,10 @@ final class DrilledDemo implements Demo {
         return LabPlatforms.cluster(directory, platform.nodes().getFirst());
     }
 
-    @Override
-    public boolean run(Lab lab) throws IOException, InterruptedException {
+    /**
+     * Causes the failures, and returns whether the platform recovered from each, and lost nothing.
+     */
+    boolean run(Lab lab) throws IOException, InterruptedException {
         boolean hasVolume = lackingForVolume.isEmpty();
         Path file = hasVolume ? addVolume(lab) : DemoFiles.platform();
         // Monitoring begins only now, so that the first start does not count as an outage.
@@ -170,10 +172,5 @@ final class DrilledDemo implements Demo {
             output.table(lines.readAllAsString());
         }
         return drill.waitFor() == 0;
-    }
-
-    @Override
-    public String success() {
-        return "Done: each kind of part failed once, and no registration was lost";
     }
 }

@@ -24,7 +24,6 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -42,7 +41,7 @@ final class PlatformDemo {
      * Runs the demo in a child process and returns its exit code.
      *
      * @param once whether to exit after the last scenario
-     * @throws IOException if the example application is not built
+     * @throws IOException if the example application is not built, or namespaces are not permitted
      */
     static int start(boolean once) throws IOException, InterruptedException {
         if (!Files.isDirectory(DemoFiles.example().resolve("target/progres"))) {
@@ -60,7 +59,7 @@ final class PlatformDemo {
         // Use a separate session: Ctrl-C reaches only this process, which then stops the child
         // gracefully.
         List<String> command = new ArrayList<>(List.of("setsid", "--wait"));
-        command.addAll(IsolationMode.best().command(ScopedDirectory.command(directory, program)));
+        command.addAll(isolation().command(ScopedDirectory.command(directory, program)));
         ProcessBuilder builder =
                 new ProcessBuilder(command)
                         .redirectOutput(ProcessBuilder.Redirect.INHERIT)
@@ -69,6 +68,17 @@ final class PlatformDemo {
         Process demo = builder.start();
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> stop(demo)));
         return demo.waitFor();
+    }
+
+    private static IsolationMode isolation() throws IOException {
+        try {
+            return IsolationMode.find();
+        } catch (IOException refused) {
+            throw new IOException(
+                    refused.getMessage()
+                            + ". Without namespaces, `aplomb lab up tp5` shows the failover of load balancers",
+                    refused);
+        }
     }
 
     /**
@@ -91,14 +101,11 @@ final class PlatformDemo {
             throws IOException, InterruptedException {
         ParentDeathWatcher.watch();
         DemoOutput output = new DemoOutput(out, System.nanoTime());
-        Optional<String> whyNoNetworks = IsolationMode.whyNoNetworks();
+
         Map<String, String> journalHere =
                 Map.of(EventDirectory.VARIABLE, LabEvents.ofSupervisor(directory).toString());
         try (EventJournal journal = EventJournal.open(journalHere, "demo")) {
-            Demo demo =
-                    whyNoNetworks.isEmpty()
-                            ? new DrilledDemo(directory, output)
-                            : new LoopbackDemo(whyNoNetworks.get(), output, journal);
+            DrilledDemo demo = new DrilledDemo(directory, output);
             try (Lab lab =
                             demo.start(
                                     new Settings(
@@ -107,7 +114,7 @@ final class PlatformDemo {
                                             List.of(),
                                             output::event));
                     PublishedPorts ports = PublishedPorts.open(lab)) {
-                demo.awaitService(lab);
+                demo.apply();
                 output.event("The platform is up. For your browser, while it lasts:");
                 ports.describe().forEach(output::note);
                 try (LabConsole console = LabConsole.open(lab, directory);
@@ -127,7 +134,7 @@ final class PlatformDemo {
         }
     }
 
-    private static boolean runFailures(Demo demo, Lab lab, Path directory, DemoOutput output)
+    private static boolean runFailures(DrilledDemo demo, Lab lab, Path directory, DemoOutput output)
             throws IOException, InterruptedException {
         long startMs = System.currentTimeMillis();
         boolean good = demo.run(lab);
@@ -137,7 +144,9 @@ final class PlatformDemo {
                 .lines()
                 .forEach(output::note);
         output.heading(
-                good ? demo.success() : "FAILED: see the lines marked WRONG or FAILED above");
+                good
+                        ? "Done: each kind of part failed once, and no registration was lost"
+                        : "FAILED: see the lines marked WRONG or FAILED above");
         return good;
     }
 }

@@ -36,11 +36,9 @@ final class StudentLoad implements AutoCloseable {
      *
      * @param failures requests that had to be retried
      * @param longestWaitMs the longest time from a student's first attempt to a successful response
-     * @param waiting students who are waiting noticeably, or whose last attempt failed
      * @param registered acknowledged registrations
      */
-    record LoadStatistics(
-            long requests, long failures, long longestWaitMs, long waiting, long registered) {
+    record LoadStatistics(long requests, long failures, long longestWaitMs, long registered) {
         String text() {
             return String.format(
                     Locale.ROOT,
@@ -56,7 +54,7 @@ final class StudentLoad implements AutoCloseable {
     static StudentLoad start(LabMachine machine, String site, String database) throws IOException {
         List<String> command = new ArrayList<>(machine.enterCommand(List.of()));
         command.add(DemoFiles.example().resolve("load").toString());
-        command.addAll(machine.adaptArguments(List.of(site, database)));
+        command.addAll(List.of(site, database));
         Path errorLog = machine.directory().resolve("students.log");
         return new StudentLoad(
                 new ProcessBuilder(command).redirectError(errorLog.toFile()).start());
@@ -87,7 +85,6 @@ final class StudentLoad implements AutoCloseable {
                 number(values, "requests"),
                 number(values, "failures"),
                 number(values, "longest-wait-ms"),
-                number(values, "waiting"),
                 number(values, "registered"));
     }
 
