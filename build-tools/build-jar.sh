@@ -29,7 +29,8 @@ check_tree() {
   return 1
 }
 
-# build_jar HOME JAVA_HOME JAR: a quick build without tests, with its progress on standard error.
+# build_jar HOME JAVA_HOME JAR [EXAMPLE]: a quick build without tests, with its progress on standard error. EXAMPLE is the
+# module of the demo's application, which the same run of Maven then builds, with the Tomcat and PostgreSQL that it runs on.
 build_jar() {
   target=$1/app/target
   log=$target/build.log
@@ -40,18 +41,26 @@ build_jar() {
     (umask 077 && : >>"$target/build.lock") # whoever can read it can hold the lock
     exec 9>"$target/build.lock"
     flock 9
-    jar_is_old "$1" "$3" || return 0
+  fi
+  example_module=${4:-}
+  [ -z "$example_module" ] || example_is_old "$1" || example_module=
+  if ! jar_is_old "$1" "$3"; then
+    [ -n "$example_module" ] || return 0
+    run_maven "$1" "$2" "$log" 'the application of the demo' -pl "$example_module" || return 1
+    touch "$1/$example_module/target/progres.war"
+    finish_progress
+    return
   fi
   reason='first time only'
   [ ! -f "$3" ] || reason='the sources have changed'
   # Built under a temporary name, so that another launcher never finds an incomplete jar.
   making=building-${3##*/}
-  run_maven "$1" "$2" "$log" "$reason" "-Daplomb.jar=$making" -pl app -am || return 1
+  run_maven "$1" "$2" "$log" "$reason" "-Daplomb.jar=$making" -pl "app${example_module:+,$example_module}" -am || return 1
+  [ -z "$example_module" ] || touch "$1/$example_module/target/progres.war"
   touch "$target/$making" # the packager sets a fixed timestamp
   mv -f "$target/$making" "$3"
   train_caches "$1" "$2" "$3" 9>&-
-  [ ! -t 2 ] || progress "$reason"
-  printf '%s s\n' "$(($(date +%s) - started))" >&2
+  finish_progress
 }
 
 # example_is_old HOME: succeeds if the demo's application is not built or one of its sources is newer.
@@ -61,17 +70,6 @@ example_is_old() {
   [ -f "$example/target/progres.war" ] || return 0
   newer=$(find "$example/pom.xml" "$example/src/main" -newer "$example/target/progres.war" -type f -print | head -n 1)
   [ -n "$newer" ]
-}
-
-# build_example HOME JAVA_HOME: builds the demo's application and unpacks the Tomcat and PostgreSQL that it runs on.
-build_example() {
-  check_tree "$1" || return 1
-  mkdir -p "$1/examples/progres/target"
-  reason='the application of the demo'
-  run_maven "$1" "$2" "$1/examples/progres/target/build.log" "$reason" -pl examples/progres || return 1
-  touch "$1/examples/progres/target/progres.war"
-  [ ! -t 2 ] || progress "$reason"
-  printf '%s s\n' "$(($(date +%s) - started))" >&2
 }
 
 # run_maven HOME JAVA_HOME LOG REASON ARGUMENTS...: packages without tests or checks, and shows progress.
@@ -92,6 +90,12 @@ run_maven() {
   printf 'failed. From %s:\n' "$log" >&2
   { grep '^\[ERROR\]' "$log" || tail -n 20 "$log"; } | head -n 20 >&2
   return 1
+}
+
+# finish_progress: ends the line of the last run_maven with the time since its start.
+finish_progress() {
+  [ ! -t 2 ] || progress "$reason"
+  printf '%s s\n' "$(($(date +%s) - started))" >&2
 }
 
 progress() { # REASON [TIME]

@@ -285,7 +285,37 @@ class LauncherTest {
     @SystemTest
     void launcher_asRootInATreeThatOthersCanChange_doesNotBuild() throws Exception {
         assumeTrue(Processes.getuid() == 0, "needs root");
+        Path mark = directory.resolve("built");
         Path tree = directory.resolve("parent/tree");
+        Path build = copyLauncher(tree, ": >" + mark);
+        Map<String, String> environment = Map.of("APLOMB_TRUST_TREE", "");
+
+        for (Path foreign : List.of(build, directory.resolve("parent"))) {
+            Files.setAttribute(foreign, "unix:uid", 65_534);
+            assertThat(run(environment, tree + "/aplomb", "--version").err())
+                    .contains("another user can change " + foreign);
+            assertThat(mark).doesNotExist();
+            Files.setAttribute(foreign, "unix:uid", 0);
+        }
+        assertThat(run(environment, tree + "/aplomb", "--version").err()).contains("building");
+        assertThat(mark).exists();
+    }
+
+    @Test
+    void demo_inAFreshClone_runsMavenOnce_forTheProgramAndTheApplication() throws Exception {
+        Path tree = directory.resolve("tree");
+        Path calls = directory.resolve("calls");
+        var _ = copyLauncher(tree, "echo \"$*\" >>" + calls);
+        Files.createDirectories(tree.resolve("examples/progres/src"));
+
+        Result result = run(Map.of("APLOMB_TRUST_TREE", "yes"), tree + "/aplomb", "demo");
+
+        assertThat(result.exitCode()).isEqualTo(1);
+        assertThat(Files.readAllLines(calls)).singleElement().asString().contains("-pl app,examples/progres ");
+    }
+
+    /** Copies the launcher to a tree, and returns its {@code mvnw}, which runs a command and fails. */
+    private static Path copyLauncher(Path tree, String command) throws IOException {
         Files.createDirectories(tree.resolve("build-tools"));
         for (String name :
                 List.of(
@@ -298,24 +328,8 @@ class LauncherTest {
                     "unix:mode",
                     0755);
         }
-        Path mark = directory.resolve("built");
-        Path build =
-                Files.setAttribute(
-                        Files.writeString(
-                                tree.resolve("mvnw"), "#!/bin/sh\n: >" + mark + "; exit 1\n"),
-                        "unix:mode",
-                        0755);
-        Map<String, String> environment = Map.of("APLOMB_TRUST_TREE", "");
-
-        for (Path foreign : List.of(build, directory.resolve("parent"))) {
-            Files.setAttribute(foreign, "unix:uid", 65_534);
-            assertThat(run(environment, tree + "/aplomb", "--version").err())
-                    .contains("another user can change " + foreign);
-            assertThat(mark).doesNotExist();
-            Files.setAttribute(foreign, "unix:uid", 0);
-        }
-        assertThat(run(environment, tree + "/aplomb", "--version").err()).contains("building");
-        assertThat(mark).exists();
+        Path build = Files.writeString(tree.resolve("mvnw"), "#!/bin/sh\n" + command + "; exit 1\n");
+        return Files.setAttribute(build, "unix:mode", 0755);
     }
 
     private Result run(Map<String, String> environment, String... command)
