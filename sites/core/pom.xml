@@ -12,6 +12,11 @@
     <artifactId>aplomb-sites-core</artifactId>
     <description>The recovery site: the committed state of a site, and the decisions about its ticket.</description>
 
+    <properties>
+        <!-- The simulation runs long enough to gain from the optimizing compiler. -->
+        <test.jvm.options>-XX:+UseParallelGC -Xms1g</test.jvm.options>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.aplomb</groupId>

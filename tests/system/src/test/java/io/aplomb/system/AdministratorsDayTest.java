@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(180)
 @SystemTest
+@RunsConcurrently
 class AdministratorsDayTest {
 
     private static final int LIMIT_S = 60;

@@ -121,7 +121,8 @@ class ArchitectureTest {
 
     private static final Path ROOT = ProjectDirectory.root();
 
-    private static final JavaClasses CLASSES =
+    /** The classes of the product. Reading them takes seconds, so other tests share them. */
+    static final JavaClasses CLASSES =
             new ClassFileImporter()
                     .importPaths(
                             ARROWS.keySet().stream().map(ArchitectureTest::classesOf).toList());

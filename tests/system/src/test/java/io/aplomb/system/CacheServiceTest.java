@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests caches in the confined data planes of {@code aplomb daemon}. */
 @SystemTest
+@RunsConcurrently
 class CacheServiceTest {
     /** The origin gives every response another body, so equal bodies are copies of one. */
     private static final String BALANCER =

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(240)
 @SystemTest
+@RunsConcurrently
 class ConfigurationTest {
     private static final String PAGE = "docs/guides/configuration.md";
     private static final String PORT = "8080";

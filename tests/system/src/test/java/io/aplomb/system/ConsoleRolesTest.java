@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests that the lesser roles of the console cannot make root read files for them. */
 @SystemTest
 @Timeout(300)
+@RunsConcurrently
 class ConsoleRolesTest {
     private static final String SECRET = "hunter2";
     private static final String PROXY =

@@ -43,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests a supervised data plane with real processes, which are killed under traffic. */
 @Timeout(300)
 @SystemTest
+@RunsConcurrently
 class DataPlaneTest {
     private static final String NOBODY = "65534";
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(200)
 @SystemTest
+@RunsConcurrently
 class DoctorTest {
     private static final String PAGE = "docs/guides/doctor.md";
     private static final int LIMIT_S = 180;

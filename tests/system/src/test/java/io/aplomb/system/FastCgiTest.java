@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Timeout(120)
 @SystemTest
+@RunsConcurrently
 class FastCgiTest {
 
     private static final String PAGE = "docs/guides/load-balancer.md";

@@ -311,10 +311,15 @@ class LauncherTest {
         Result result = run(Map.of("APLOMB_TRUST_TREE", "yes"), tree + "/aplomb", "demo");
 
         assertThat(result.exitCode()).isEqualTo(1);
-        assertThat(Files.readAllLines(calls)).singleElement().asString().contains("-pl app,examples/progres ");
+        assertThat(Files.readAllLines(calls))
+                .singleElement()
+                .asString()
+                .contains("-pl app,examples/progres ");
     }
 
-    /** Copies the launcher to a tree, and returns its {@code mvnw}, which runs a command and fails. */
+    /**
+     * Copies the launcher to a tree, and returns its {@code mvnw}, which runs a command and fails.
+     */
     private static Path copyLauncher(Path tree, String command) throws IOException {
         Files.createDirectories(tree.resolve("build-tools"));
         for (String name :
@@ -328,7 +333,8 @@ class LauncherTest {
                     "unix:mode",
                     0755);
         }
-        Path build = Files.writeString(tree.resolve("mvnw"), "#!/bin/sh\n" + command + "; exit 1\n");
+        Path build =
+                Files.writeString(tree.resolve("mvnw"), "#!/bin/sh\n" + command + "; exit 1\n");
         return Files.setAttribute(build, "unix:mode", 0755);
     }
 

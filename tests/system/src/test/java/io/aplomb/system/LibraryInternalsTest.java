@@ -3,9 +3,6 @@ package io.aplomb.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -18,12 +15,6 @@ import org.junit.jupiter.api.Test;
 class LibraryInternalsTest {
     private static final String NETTY = "io.aplomb.balancer.netty";
     private static final String RATIS = "io.aplomb.cluster.store.ratis";
-
-    private static final JavaClasses CLASSES =
-            new ClassFileImporter()
-                    .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                    .withImportOption(location -> !location.contains("testkit"))
-                    .importPackages("io.aplomb");
 
     @Test
     void nettyInternals_areUsedByOnePackage() {
@@ -78,7 +69,7 @@ class LibraryInternalsTest {
 
     /** Returns the classes that refer to a matching type, or to a matching {@code Type.member}. */
     private static List<JavaClass> users(Pattern name) {
-        return CLASSES.stream()
+        return ArchitectureTest.CLASSES.stream()
                 .filter(type -> references(type).anyMatch(name.asMatchPredicate()))
                 .toList();
     }

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Timeout(300)
 @SystemTest
+@RunsConcurrently
 class NginxProcessTest {
     private static final int LARGE_BYTES = 900_000;
 

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the master of a proxy with a {@code user}: what it provides and what it refuses. */
 @Timeout(300)
 @SystemTest
+@RunsConcurrently
 class PrivilegeSeparationTest {
     private static final int USER = 65_534;
     private static final int OTHERS_ENTER = 01;

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code aplomb daemon} as the one service of a machine, with real signals and addresses. */
 @SystemTest
+@RunsConcurrently
 class ServiceTest {
     /** A Backup takes over after 1.1 s of silence. */
     private static final String ADVERTS = "version 3\n advert_int 0.3";

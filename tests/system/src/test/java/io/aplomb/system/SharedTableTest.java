@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests that Aplomb and HAProxy share a stick table, using the documented configuration. */
 @Timeout(240)
 @SystemTest
+@RunsConcurrently
 class SharedTableTest {
     private static final String PAGE = "docs/guides/load-balancer.md";
     private static final String NAME = "lb1 and lb2: /etc/haproxy/haproxy.cfg";

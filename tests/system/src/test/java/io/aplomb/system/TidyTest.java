@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
  * Enforces the rules of CONTRIBUTING.md that can be checked on the source text. The search strings
  * are split so that this file does not match them.
  */
+@RunsConcurrently
 class TidyTest {
     private static final Pattern UNFINISHED =
             Pattern.compile("\\b(" + "TO" + "DO|FIX" + "ME|XX" + "X)\\b");

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(120)
 @SystemTest
+@RunsConcurrently
 class TimelineTest {
 
     private static final String CUT = "the cable of the first machine is cut";

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * cache}.
  */
 @SystemTest
+@RunsConcurrently
 class VarnishtestTest {
     @TempDir Path directory;
 

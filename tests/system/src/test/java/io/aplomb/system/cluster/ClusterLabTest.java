@@ -6,6 +6,7 @@ import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.LabProcess;
 import io.aplomb.lab.machine.ProgramResult;
 import io.aplomb.lab.machine.Signal;
+import io.aplomb.system.RunsConcurrently;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the lab itself: that fault injection works and that the observers detect violations. */
 @SystemTest
+@RunsConcurrently
 class ClusterLabTest {
     private static final String AGENT = "/usr/lib/ocf/resource.d/aplomb/Marker";
     private static final String ADDRESS = "192.168.1.100";
