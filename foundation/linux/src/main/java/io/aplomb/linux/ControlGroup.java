@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A version 2 control group (cgroups(7)), used only to keep processes together. Children stay in
- * their parent's group, and only the owner of the group can move a process. Thread-safe.
+ * A version 2 control group (cgroups(7)), which keeps processes together. Children stay in their
+ * parent's group, and only the owner of the group can move a process. Thread-safe.
  *
  * @param path the group's directory, which need not exist
  */
@@ -69,6 +69,16 @@ public record ControlGroup(Path path) {
                 }
             }
         }
+    }
+
+    /**
+     * Makes bind(2) fail with EPERM for some TCP and UDP ports, on the sockets that members create.
+     * The kernel can still choose such a port itself if it is in {@code ip_local_port_range}.
+     *
+     * @throws IOException without root, or if the kernel lacks {@code CONFIG_CGROUP_BPF}
+     */
+    public void denyPorts(List<Integer> ports) throws IOException {
+        BindFilter.attach(path, ports);
     }
 
     /** Returns the file to which a process writes 0 in order to join the group. */

@@ -72,6 +72,7 @@ final class ProcessAgent implements ResourceAgent {
     @Override
     public ActionResult validate(AgentContext context) throws InvalidParameterException {
         var _ = program.parameters(context.call());
+        var _ = ProcessParameters.deniedPorts(context.call());
         return ActionResult.DONE;
     }
 
@@ -103,6 +104,7 @@ final class ProcessAgent implements ResourceAgent {
         if (group.isPresent()) {
             group.get().create();
         }
+        denyPorts(call, group);
         ProgramLaunch launch = new ProgramLaunch(context, wanted, group);
         ChildProcess child = launch.start();
         Optional<ProcessStatus> process = ProcessTable.status(child.pid());
@@ -121,6 +123,23 @@ final class ProcessAgent implements ResourceAgent {
                 && ProgramLaunch.isPreparing(child.pid())
                 && !awaitExit(process.get(), LAUNCH_POLL_MS)) {
             LOG.trace("{}: the program has not started yet", call.resource());
+        }
+    }
+
+    /** The program also starts on a machine that cannot enforce this, such as most containers. */
+    private static void denyPorts(AgentCall call, Optional<ControlGroup> group)
+            throws InvalidParameterException {
+        List<Integer> ports = ProcessParameters.deniedPorts(call);
+        try {
+            if (!ports.isEmpty()) {
+                group.orElseThrow(() -> new IOException("there is no control group"))
+                        .denyPorts(ports);
+            }
+        } catch (IOException unsupported) {
+            LOG.warn(
+                    "{}: denied_ports has no effect: {}",
+                    call.resource(),
+                    unsupported.getMessage());
         }
     }
 

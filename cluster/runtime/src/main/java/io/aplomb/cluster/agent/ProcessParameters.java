@@ -4,6 +4,7 @@ import io.aplomb.host.account.SystemAccount;
 import io.aplomb.linux.IdMap;
 import io.aplomb.linux.UserDatabase;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -30,6 +31,7 @@ record ProcessParameters(
         String log,
         String pidFile) {
 
+    private static final int HIGHEST_PORT = 65_535;
     private static final Map<String, Integer> SIGNALS =
             Map.of("HUP", 1, "INT", 2, "QUIT", 3, "KILL", 9, "USR1", 10, "USR2", 12, "TERM", 15);
 
@@ -109,6 +111,25 @@ record ProcessParameters(
                     "stop_signal: " + name + " is not one of " + SIGNALS.keySet());
         }
         return signal;
+    }
+
+    /** Returns the ports that the program must not bind. */
+    static List<Integer> deniedPorts(AgentCall call) throws InvalidParameterException {
+        List<Integer> ports = new ArrayList<>();
+        for (String each : CommandLineSplitter.split(call.parameter("denied_ports", ""))) {
+            ports.add(port("denied_ports", each));
+        }
+        return ports;
+    }
+
+    /** Parses a port in the value of a parameter. */
+    static int port(String parameter, String text) throws InvalidParameterException {
+        int port = text.matches("[0-9]{1,5}") ? Integer.parseInt(text) : 0;
+        if (port < 1 || port > HIGHEST_PORT) {
+            throw new InvalidParameterException(
+                    "%s: %s is not a number from 1 to %d".formatted(parameter, text, HIGHEST_PORT));
+        }
+        return port;
     }
 
     /** Returns the account that the program runs as. */

@@ -28,7 +28,6 @@ record TomcatParameters(
         String health,
         List<String> javaOptions) {
 
-    private static final int HIGHEST_PORT = 65_535;
     private static final String ALL_ADDRESSES = "0.0.0.0";
 
     /** Listen address and port. */
@@ -51,7 +50,10 @@ record TomcatParameters(
                                 () -> new InvalidParameterException("parameter home is missing"));
         Path defaultBase =
                 paths.state().resolve("tomcat").resolve(call.resource().replace(':', '-'));
-        Listener listener = new Listener(call.parameter("address", ALL_ADDRESSES), port(call));
+        Listener listener =
+                new Listener(
+                        call.parameter("address", ALL_ADDRESSES),
+                        ProcessParameters.port("port", call.parameter("port", "8080")));
         List<String> options = new ArrayList<>();
         options.add("-Daplomb.address=" + listener.address());
         options.add("-Daplomb.port=" + listener.port());
@@ -75,16 +77,6 @@ record TomcatParameters(
                     name + ": " + path.get() + " is not an absolute path");
         }
         return path;
-    }
-
-    private static int port(AgentCall call) throws InvalidParameterException {
-        String text = call.parameter("port", "8080");
-        int port = text.matches("[0-9]{1,5}") ? Integer.parseInt(text) : 0;
-        if (port < 1 || port > HIGHEST_PORT) {
-            throw new InvalidParameterException(
-                    "port: " + text + " is not a number from 1 to " + HIGHEST_PORT);
-        }
-        return port;
     }
 
     private static String health(AgentCall call) throws InvalidParameterException {

@@ -52,6 +52,11 @@ immediately.
       <shortdesc lang="en">Stop signal</shortdesc>
       <content type="string" default="TERM"/>
     </parameter>
+    <parameter name="denied_ports" unique="0" required="0">
+      <longdesc lang="en">The ports that the program cannot bind, separated by spaces. Needs a control group and eBPF.</longdesc>
+      <shortdesc lang="en">Denied ports</shortdesc>
+      <content type="string"/>
+    </parameter>
   </parameters>
   <actions>
     <action name="start" timeout="20s"/>

@@ -76,6 +76,11 @@ Runs one instance of Apache Tomcat. Several instances can share one home, each w
       <shortdesc lang="en">Log file</shortdesc>
       <content type="string"/>
     </parameter>
+    <parameter name="denied_ports" unique="0" required="0">
+      <longdesc lang="en">The ports that the program cannot bind, separated by spaces. Needs a control group and eBPF.</longdesc>
+      <shortdesc lang="en">Denied ports</shortdesc>
+      <content type="string"/>
+    </parameter>
   </parameters>
   <actions>
     <action name="start" timeout="60s"/>

@@ -10,6 +10,7 @@ import io.aplomb.linux.ControlGroup;
 import io.aplomb.linux.ProcessTable;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.RequiredPrivileges;
+import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -160,6 +161,34 @@ class AgentAccountTest {
 
         assertThat(group.path()).as("only an empty group can be removed").doesNotExist();
         assertThat(count.toFile().length()).isLessThan(3000);
+    }
+
+    @Test
+    void deniedPorts_cannotBeBound_butOthersCan() throws Exception {
+        assumeTrue(ControlGroup.belowOwn("test").isPresent(), "needs control groups");
+        Path _ = RequiredTool.path("python3");
+        Files.writeString(
+                own.resolve("bind.py"),
+                """
+                from socket import *
+                for family, protocol in (AF_INET, 0), (AF_INET6, 0), (AF_INET, IPPROTO_MPTCP):
+                    for port in 9471, 9472, 9473:
+                        try:
+                            with socket(family, SOCK_STREAM, protocol) as each:
+                                each.setsockopt(SOL_SOCKET, SO_REUSEADDR, 1)
+                                each.bind(("", port))
+                                print(port)
+                        except OSError:
+                            pass
+                """);
+        parameters.put("directory", own.toString());
+        parameters.put("command", "python3 bind.py >bound && touch done; exec sleep 1000");
+        parameters.put("health", "test -e done");
+        parameters.put("denied_ports", "9471 9473");
+
+        int _ = start();
+
+        assertThat(Files.readAllLines(own.resolve("bound"))).containsOnly("9472");
     }
 
     private Path prepareTomcat(String user) throws IOException {

@@ -5,14 +5,32 @@ import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.Program;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The agent and the parameters with which one instance of an application runs. */
-record AgentCall(Platform platform, LocalFiles files, Application application, int port) {
+/**
+ * The agent and the parameters with which one instance of an application runs.
+ *
+ * @param machines those on which the instance can run
+ */
+record AgentCall(
+        Platform platform,
+        LocalFiles files,
+        Application application,
+        List<String> machines,
+        int port) {
+    /** The console's default port, to which browsers send tokens. */
+    private static final int CONSOLE_PORT = 8404;
+
+    private static final int FIRST_UNPRIVILEGED_PORT = 1024;
+
     /** Returns the agent's name, followed by its parameters as {@code NAME=VALUE}. */
     List<String> arguments(String id) {
         return switch (application.program()) {
@@ -76,7 +94,36 @@ record AgentCall(Platform platform, LocalFiles files, Application application, i
                         "user",
                         application.account().name(),
                         "environment",
-                        ShellQuoting.line(entries)));
+                        ShellQuoting.line(entries),
+                        "denied_ports",
+                        deniedPorts()));
+    }
+
+    /**
+     * Returns the ports on the instance's machines that carry the data of others. While one is
+     * free, as in a restart, the application could listen there for requests and passwords.
+     */
+    private String deniedPorts() {
+        Set<Integer> ports = new TreeSet<>(Set.of(CONSOLE_PORT));
+        if (runsOnAny(platform.entry().balancers())) {
+            ports.addAll(platform.entry().ports());
+        }
+        platform.database().ifPresent(_ -> ports.add(Database.LOCAL_PORT));
+        platform.database()
+                .filter(each -> runsOnAny(each.on()))
+                .ifPresent(each -> ports.add(each.port()));
+        platform.applications().stream()
+                .filter(each -> runsOnAny(each.on()))
+                .forEach(each -> ports.addAll(each.ports()));
+        application.ports().forEach(ports::remove);
+        return ports.stream()
+                .filter(each -> each >= FIRST_UNPRIVILEGED_PORT)
+                .map(String::valueOf)
+                .collect(Collectors.joining(" "));
+    }
+
+    private boolean runsOnAny(List<String> others) {
+        return !Collections.disjoint(machines, others);
     }
 
     /** Returns the variables that the platform defines. */

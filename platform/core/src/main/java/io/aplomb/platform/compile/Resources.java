@@ -91,7 +91,8 @@ record Resources(Platform platform, LocalFiles files) {
 
     private Script fixed(Application application, String machine, int port) {
         String id = id(application, machine, port);
-        List<String> create = create(id, application, platform.address(machine), port);
+        List<String> create =
+                create(id, application, List.of(machine), platform.address(machine), port);
         create.add(Instance.MACHINE + "=" + machine);
         List<List<String>> commands = new ArrayList<>(List.of(create, only(id, List.of(machine))));
         commands.addAll(afterFiles(id));
@@ -101,7 +102,12 @@ record Resources(Platform platform, LocalFiles files) {
     private Script floating(Application application) {
         String id = application.name() + "-server";
         List<String> create =
-                create(id, application, platform.entry().address(), application.port());
+                create(
+                        id,
+                        application,
+                        application.on(),
+                        platform.entry().address(),
+                        application.port());
         create.add("migration-threshold=2");
         List<List<String>> commands = new ArrayList<>(List.of(create, only(id, application.on())));
         commands.addAll(dependency(id, ADDRESS, "address"));
@@ -136,9 +142,14 @@ record Resources(Platform platform, LocalFiles files) {
     }
 
     /** Returns a command that ends with its meta attributes. */
-    private List<String> create(String id, Application application, IpAddress address, int port) {
+    private List<String> create(
+            String id,
+            Application application,
+            List<String> machines,
+            IpAddress address,
+            int port) {
         List<String> command = new ArrayList<>(List.of("resource", "create", id));
-        command.addAll(new AgentCall(platform, files, application, port).arguments(id));
+        command.addAll(new AgentCall(platform, files, application, machines, port).arguments(id));
         command.addAll(
                 Script.split(
                         "op monitor interval=5s timeout=20s start interval=0s timeout=%ds %s meta %s"
