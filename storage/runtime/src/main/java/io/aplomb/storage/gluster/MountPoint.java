@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +26,18 @@ import java.util.stream.Stream;
  */
 public record MountPoint(Path directory) {
     private static final String TYPE = "fuse.glusterfs";
+
+    /**
+     * No entry can have this name, so the mount has no virtual directory {@code .meta}, which shows
+     * the volume's internal password to every user.
+     */
+    private static final String NO_META = "xlator-option=meta-autoload.meta-dir-name=/";
+
+    /**
+     * Any user can make the client write its statistics here, by setting the extended attribute
+     * {@code glusterfs.io-stats-dump}. They have the names of all users' files.
+     */
+    private static final Path STATISTICS = Path.of("/run/gluster");
 
     /** Returns whether a volume is mounted here. Its client process may have died. */
     public boolean isMounted(String volume) throws IOException {
@@ -97,13 +110,17 @@ public record MountPoint(Path directory) {
     public void mount(String volume, List<String> hosts) throws IOException, InterruptedException {
         Path _ = Files.createDirectories(directory);
         protect(true);
+        Path _ =
+                Files.setPosixFilePermissions(
+                        Files.createDirectories(STATISTICS),
+                        PosixFilePermissions.fromString("rwx------"));
         String others = String.join(":", hosts.subList(1, hosts.size()));
         try {
             Program.MOUNT_GLUSTERFS.run(
                     hosts.getFirst() + ":/" + volume,
                     directory.toString(),
                     "-o",
-                    "nosuid,nodev,backup-volfile-servers=" + others);
+                    "nosuid,nodev,%s,backup-volfile-servers=%s".formatted(NO_META, others));
         } catch (IOException failed) {
             throw new IOException(
                     "cannot mount %s from %s; see /var/log/glusterfs (%s)"
