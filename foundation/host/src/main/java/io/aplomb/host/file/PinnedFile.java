@@ -82,6 +82,11 @@ public final class PinnedFile implements Closeable {
         return Path.of("/proc/self/fd/" + descriptor);
     }
 
+    /** Like {@link #path}, but also valid in the programs that this process runs as its user. */
+    public Path sharedPath() throws IOException {
+        return Path.of("/proc/self").toRealPath().resolve("fd/" + descriptor);
+    }
+
     @Override
     public void close() throws IOException {
         Descriptors.close(descriptor);

@@ -16,7 +16,6 @@ import io.aplomb.storage.rsync.RsyncClient;
 import io.aplomb.storage.rsync.RsyncReport;
 import io.aplomb.storage.rsync.TreeListing;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -260,29 +259,16 @@ final class Copier {
             throw new IOException("the target " + mismatch.get());
         }
         long keepDays = view.mirror().settings().number(MirrorOption.KEEP_DAYS);
-        kept.rotate(Instant.now(), keepDays);
-        Path temporary = directory.metadata().resolve("temporary");
-        Path partial = directory.metadata().resolve("partial");
-        FileTrees.delete(temporary);
-        List<String> options = new ArrayList<>(more);
-        options.addAll(
-                List.of(
-                        "--delete",
-                        "--backup",
-                        "--backup-dir=" + kept.backupDirectory(run, Instant.now()),
-                        "--temp-dir=" + Files.createDirectory(temporary),
-                        "--partial-dir=" + Files.createDirectories(partial)));
-        RsyncClient.Result result =
-                copying.pull(
-                        view.mirror(),
-                        view.sessions().keySet(),
-                        run,
-                        options,
-                        directory.path(),
-                        since);
-        FileTrees.delete(partial);
-        kept.rotate(Instant.now(), keepDays);
-        return result;
+        return directory.receive(
+                run,
+                keepDays,
+                options ->
+                        copying.pull(
+                                view.mirror(), view.sessions().keySet(),
+                                run,
+                                Stream.concat(more.stream(), options.stream()).toList(),
+                                directory.path(),
+                                since));
     }
 
     /**

@@ -4,6 +4,7 @@ import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.file.PinnedFile;
 import io.aplomb.storage.mirror.Mark;
+import io.aplomb.storage.mirror.Run;
 import io.aplomb.storage.rsync.FileTrees;
 import io.aplomb.storage.rsync.RsyncClient;
 import java.io.IOException;
@@ -111,6 +112,37 @@ public record MirrorDirectory(Path path) {
                         "the file system of %s does not store times in nanoseconds"
                                 .formatted(path));
             }
+        }
+    }
+
+    /** A run of rsync with further options. */
+    interface Pull<T> {
+        T with(List<String> options) throws IOException, InterruptedException;
+    }
+
+    /**
+     * Runs rsync with its temporary files in the subdirectory, and keeps there what it replaces.
+     * That stays so if another user puts a directory in its place meanwhile.
+     */
+    <T> T receive(Run run, long keepDays, Pull<T> pull) throws IOException, InterruptedException {
+        try (PinnedFile pinned = createMetadata()) {
+            Path metadata = pinned.sharedPath();
+            KeptFiles kept = new KeptFiles(metadata);
+            kept.rotate(Instant.now(), keepDays);
+            Path temporary = metadata.resolve("temporary");
+            Path partial = metadata.resolve("partial");
+            FileTrees.delete(temporary);
+            T result =
+                    pull.with(
+                            List.of(
+                                    "--delete",
+                                    "--backup",
+                                    "--backup-dir=" + kept.backupDirectory(run, Instant.now()),
+                                    "--temp-dir=" + Files.createDirectory(temporary),
+                                    "--partial-dir=" + Files.createDirectories(partial)));
+            FileTrees.delete(partial);
+            kept.rotate(Instant.now(), keepDays);
+            return result;
         }
     }
 

@@ -48,6 +48,8 @@ class RsyncTest {
                     End.parse(2, "b:/b").orElseThrow(),
                     0);
 
+    private static final Run RUN = new Run(new Mirror.Receiver("b", 1), 1, 0, false);
+
     @TempDir private Path source;
     @TempDir private Path target;
     @TempDir private Path staging;
@@ -61,7 +63,7 @@ class RsyncTest {
         Files.writeString(Files.createDirectory(source.resolve("sub")).resolve("one"), "1");
     }
 
-    private RsyncReport pull(String... options) throws Exception {
+    private RsyncReport pull(String... options) throws IOException, InterruptedException {
         AgentPaths paths = AgentPaths.of("a", staging);
         try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 TreeView destination = TreeView.open(target, staging, paths)) {
@@ -91,9 +93,7 @@ class RsyncTest {
                                                 listener.getInetAddress(), listener.getLocalPort()),
                                 paths)
                         .pull(
-                                MIRROR,
-                                Set.of("a"),
-                                new Run(new Mirror.Receiver("b", 1), 1, 0, false),
+MIRROR, Set.of("a"), RUN,
                                 List.of(options),
                                 destination.path(),
                                 changes.map(
@@ -240,6 +240,28 @@ class RsyncTest {
         assertThatThrownBy(() -> forged.write(Mark.of(MIRROR, MIRROR.target())))
                 .isInstanceOf(IOException.class);
         assertThat(real.mark()).contains(mark);
+    }
+
+    @Test
+    void metadata_replacedDuringARun_getsNoFiles() throws Exception {
+        pull();
+        Files.writeString(source.resolve("sub/one"), "changed");
+        MirrorDirectory directory = new MirrorDirectory(target);
+        Path renamed = target.resolve("renamed.tmp");
+
+        RsyncReport _ =
+                directory.receive(
+                        RUN,
+                        7,
+                        options -> {
+                            Files.move(directory.metadata(), renamed);
+                            Files.createDirectories(directory.metadata().resolve("temporary"));
+                            return pull(options.toArray(String[]::new));
+                        });
+
+        assertThat(new KeptFiles(renamed).list("sub/one").total()).isEqualTo(1);
+        assertThat(FileTrees.children(directory.metadata())).hasSize(1);
+        assertThat(target.resolve("sub/one")).hasContent("changed");
     }
 
     @Test
