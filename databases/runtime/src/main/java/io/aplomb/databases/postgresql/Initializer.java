@@ -222,6 +222,7 @@ final class Initializer {
      * Creates an application's database and user, unless they exist. An existing user keeps its
      * password, because applications may be using it. By default, every user could connect to a new
      * database, and read its catalog.
+     * Every user can also connect to template1, and so add objects to its copies or prevent them.
      */
     private void create(Session session, OwnedDatabase database) throws IOException {
         if (!hasRole(session, database.user())) {
@@ -232,7 +233,7 @@ final class Initializer {
         if (!session.holds(rows.formatted(database.name(), ""))) {
             // The database stays closed until its privileges are set, also after an interruption.
             session.execute(
-                    "CREATE DATABASE \"%s\" OWNER \"%s\" ALLOW_CONNECTIONS false"
+                    "CREATE DATABASE \"%s\" OWNER \"%s\" TEMPLATE template0 ALLOW_CONNECTIONS false"
                             .formatted(database.name(), database.user()));
         }
         if (session.holds(rows.formatted(database.name(), " AND NOT datallowconn"))) {
