@@ -13,7 +13,6 @@ import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.SecretStore;
 import io.aplomb.host.rpc.Caller;
 import io.aplomb.storage.backup.Catalog;
-import io.aplomb.storage.backup.Destination;
 import io.aplomb.storage.backup.node.CatalogStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -48,11 +47,11 @@ final class SecretCommands {
     private int set(ToolCall call) throws CommandFailure, InterruptedException {
         String name = name(call);
         ClusterNode node = call.cluster().node();
-        Optional<Destination> encrypted = catalog(call).encryptedWith(name);
-        if (encrypted.isPresent()) {
+        try {
+            new CatalogStore(node).requireNoKey(name);
+        } catch (IOException refused) {
             throw CommandFailure.because(
-                    "secret '%s' is the key of the backup destination %s, whose backups no other value opens"
-                            .formatted(name, encrypted.get().name()),
+                    String.valueOf(refused.getMessage()),
                     "  for a new key, create another destination: aplomb backup destination NAME LOCATION");
         }
         try {

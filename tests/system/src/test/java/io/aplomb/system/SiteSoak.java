@@ -11,6 +11,7 @@ import io.aplomb.system.cluster.HookReceiver;
 import io.aplomb.system.site.SiteLab;
 import io.aplomb.system.site.SiteWrites;
 import io.aplomb.system.site.SiteWrites.Write;
+import io.aplomb.testkit.RequiredTool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,11 +39,12 @@ class SiteSoak {
 
     private static final int HOOK_PORT = 8099;
 
+    @TempDir private Path directory;
     private SiteLab lab;
     private SiteWrites writes;
 
     @BeforeEach
-    void boot(@TempDir Path directory) throws Exception {
+    void boot() throws Exception {
         lab =
                 SiteLab.boot(
                         directory,
@@ -220,6 +222,7 @@ class SiteSoak {
                                 .formatted(HOOK_PORT));
             }
             Files.writeString(lab.documents("a3").resolve("first"), "kept");
+            refuseToCopyOverABackupKey();
 
             lab.cutMainSiteFrom("b1");
             lab.run("b1", "site failover --confirm-off mesrs");
@@ -248,6 +251,24 @@ class SiteSoak {
                                                     .count()
                                             >= 2);
         }
+    }
+
+    private void refuseToCopyOverABackupKey() throws Exception {
+        Path _ = RequiredTool.path("restic");
+        for (String node : List.of("a1", "b1")) {
+            lab.run(node, "backup destination vault " + directory.resolve("vault-" + node));
+        }
+        String key = lab.run("b1", "backup export-key vault");
+        lab.run("a1", "site add secret backup-vault-key");
+
+        assertThat(lab.attempt("b1", "site add secret backup-vault-key").text())
+                .contains("is the key of the backup destination vault");
+
+        assertThat(lab.run("b1", "backup export-key vault")).isEqualTo(key);
+        for (String node : List.of("b1", "a1")) {
+            lab.run(node, "site remove secret backup-vault-key");
+        }
+        lab.awaitHealthy("a1");
     }
 
     /** The directory is read-only before the cluster has a quorum. */

@@ -21,6 +21,7 @@ import io.aplomb.sites.node.SiteAgent;
 import io.aplomb.sites.node.SiteDatabase;
 import io.aplomb.sites.node.SiteReport;
 import io.aplomb.sites.node.Sites;
+import io.aplomb.storage.backup.node.CatalogStore;
 import io.aplomb.storage.mirror.MirrorSummary;
 import java.io.IOException;
 import java.time.Duration;
@@ -137,6 +138,7 @@ final class SiteItems {
             }
             setup.check(overwrite);
             Item secret = new Item(Item.Kind.SECRET, setup.secret());
+            new CatalogStore(call.node()).requireNoKey(secret.name());
             call.sites()
                     .member()
                     .secrets()

@@ -5,6 +5,7 @@ import io.aplomb.cluster.node.SecretStore;
 import io.aplomb.host.time.SystemClock;
 import io.aplomb.sites.model.Item;
 import io.aplomb.sites.model.Ticket;
+import io.aplomb.storage.backup.node.CatalogStore;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -73,6 +74,7 @@ final class TextCopies {
             String text = source.text(item);
             if (!hasText(items, item, text)) {
                 if (item.kind() == Item.Kind.SECRET) {
+                    new CatalogStore(items.node()).requireNoKey(item.name());
                     keepSecret(items, item);
                     new SecretStore(items.node(), items.services().state())
                             .set(item.name(), text, "site " + site);

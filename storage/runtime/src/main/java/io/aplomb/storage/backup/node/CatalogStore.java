@@ -12,6 +12,7 @@ import io.aplomb.cluster.node.ValueType;
 import io.aplomb.storage.backup.BackupEvent;
 import io.aplomb.storage.backup.Catalog;
 import io.aplomb.storage.backup.CatalogCodec;
+import io.aplomb.storage.backup.Destination;
 import io.aplomb.storage.backup.JobReport;
 import java.io.IOException;
 import java.util.List;
@@ -31,6 +32,20 @@ public record CatalogStore(ClusterNode node) {
     /** Returns the catalog as this node has last applied it. */
     public Catalog catalog() {
         return value().read().orElse(Catalog.EMPTY);
+    }
+
+    /**
+     * Fails if a secret is the key of a destination. Whatever sets a secret with a name from
+     * elsewhere must call this first.
+     */
+    public void requireNoKey(String secret) throws IOException, InterruptedException {
+        catchUp();
+        Optional<Destination> encrypted = catalog().encryptedWith(secret);
+        if (encrypted.isPresent()) {
+            throw new IOException(
+                    "secret '%s' is the key of the backup destination %s, whose backups no other value opens"
+                            .formatted(secret, encrypted.get().name()));
+        }
     }
 
     /** Returns whether this cluster has ever had backups. */
