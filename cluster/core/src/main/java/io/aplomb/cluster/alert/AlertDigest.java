@@ -129,7 +129,7 @@ final class AlertDigest {
     private static Status status(long incident, List<AlertRecord> alert) {
         Status status = incident == 0 ? Status.NOTICE : Status.UPDATE;
         for (AlertRecord each : alert) {
-            if (each.isCause()) {
+            if (each.isAlarm()) {
                 return Status.ALARM;
             }
             if (each.event() instanceof IncidentTransition transition) {

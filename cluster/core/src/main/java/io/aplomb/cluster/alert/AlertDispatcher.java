@@ -148,8 +148,8 @@ public final class AlertDispatcher {
             return new Delivery(recipient, List.of(), pending.getLast().number());
         }
         for (int i = 0; i < relevant.size(); i++) {
-            if (relevant.get(i).isCause()) {
-                // Deliver the records that precede a root cause first.
+            if (relevant.get(i).isAlarm()) {
+                // Deliver the records that precede an alarm first.
                 List<AlertRecord> first = i == 0 ? relevant.subList(0, 1) : relevant.subList(0, i);
                 return new Delivery(recipient, digest.messages(first), first.getLast().number());
             }

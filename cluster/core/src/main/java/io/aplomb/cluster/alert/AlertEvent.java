@@ -129,7 +129,12 @@ public sealed interface AlertEvent {
      * @param kind a keyword for scripts, such as {@code primary-lost}
      */
     record ResourceNotice(String resource, String node, String kind, String text)
-            implements AlertEvent {}
+            implements AlertEvent {
+        /** Returns whether copies have conflicting writes, which only a person can resolve. */
+        boolean isConflict() {
+            return kind.equals("site-both-wrote") || kind.equals("split-brain");
+        }
+    }
 
     /**
      * A node lost or regained the quorum. Without a quorum nothing can be committed, so this event

@@ -23,7 +23,7 @@ public record AlertMessage(Status status, long incident, List<AlertRecord> recor
     /** Creates a message for a single event. */
     public static AlertMessage of(AlertRecord records) {
         return new AlertMessage(
-                records.isCause() ? Status.ALARM : Status.NOTICE,
+                records.isAlarm() ? Status.ALARM : Status.NOTICE,
                 records.incident(),
                 List.of(records));
     }

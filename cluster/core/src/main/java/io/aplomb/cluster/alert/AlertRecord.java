@@ -13,4 +13,9 @@ public record AlertRecord(long number, long atMs, AlertEvent event, long inciden
     public boolean isCause() {
         return incident == number;
     }
+
+    /** Returns whether this record is sent at once, in a message with the status of an alarm. */
+    boolean isAlarm() {
+        return isCause() || (event instanceof AlertEvent.ResourceNotice it && it.isConflict());
+    }
 }

@@ -93,6 +93,17 @@ class AlertDispatcherTest {
     }
 
     @Test
+    void conflictingWrites_areAnAlarm_whichIsSentAtOnce() {
+        recipients(SCRIPT, MAIL);
+        recordEvents(new AlertEvent.ResourceNotice("main", "n1", "site-both-wrote", ""));
+
+        assertThat(next())
+                .flatExtracting(Delivery::messages)
+                .extracting(AlertMessage::status)
+                .containsExactly(Status.ALARM, Status.ALARM);
+    }
+
+    @Test
     void perEventRecipient_receivesNoTransitionsOrRoutineProbes() {
         recipients(SCRIPT);
         recordEvents(
