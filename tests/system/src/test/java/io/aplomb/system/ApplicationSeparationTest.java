@@ -1,7 +1,9 @@
 package io.aplomb.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.aplomb.linux.ControlGroup;
 import io.aplomb.testkit.RequiredTool;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -24,9 +26,11 @@ class ApplicationSeparationTest {
                 platform -> {
                     checkAccounts(platform);
                     checkFiles(platform);
+                    checkTemplate(platform);
                     platform.checkDatabases(
                             "PGPASSWORD=$DATABASE_PASSWORD psql -h $DATABASE_HOST -p $DATABASE_PORT -U %s -d %s -Atc");
                     checkCache(platform.lab());
+                    checkPorts(platform);
                 });
     }
 
@@ -55,8 +59,52 @@ class ApplicationSeparationTest {
             assertThat(platform.as("blog", "cat " + path)).contains("Permission denied");
         }
         assertThat(platform.as("blog", "find /srv -name salaries")).doesNotContain("salaries");
+        String dump = "os.setxattr(sys.argv[1], 'glusterfs.io-stats-dump', b'dump')";
+        String _ = platform.as("blog", "python3 -c \"import os, sys; %s\" $FILES".formatted(dump));
+        assertThat(platform.as("blog", "cat /run/gluster/dump.files"))
+                .contains("Permission denied");
+        assertThat(platform.as("blog", "ls $FILES/../.meta")).contains("No such file");
+        assertThat(platform.as("blog", "touch /run/new")).contains("Permission denied");
         assertThat(platform.as("blog", "touch $RELEASE/new")).contains("Permission denied");
         assertThat(platform.as("blog", "touch $FILES/../new")).contains("Permission denied");
+    }
+
+    private static void checkTemplate(SeparatedApplications platform) throws Exception {
+        String psql = "PGPASSWORD=$%s psql -h 127.0.0.1 -U %s -d %s -Atc 'SELECT %s'";
+        assertThat(
+                        platform.as(
+                                "blog",
+                                psql.formatted(
+                                        "DATABASE_PASSWORD",
+                                        "blog",
+                                        "template1",
+                                        "lo_create(4711)")))
+                .isEqualTo("4711\n");
+        platform.lab()
+                .must("aplomb lab exec n1 aplomb db create database bank --password-secret bank");
+        assertThat(
+                        platform.as(
+                                "payroll",
+                                psql.formatted(
+                                        "BANK_KEY",
+                                        "bank",
+                                        "bank",
+                                        "count(*) FROM pg_largeobject_metadata")))
+                .isEqualTo("0\n");
+    }
+
+    private static void checkPorts(SeparatedApplications platform) throws Exception {
+        assumeTrue(ControlGroup.belowOwn("test").isPresent(), "needs control groups");
+        platform.lab()
+                .must("aplomb lab exec n1 aplomb pcs resource disable payroll-n1-8082 --wait");
+        // On this address, no other socket has the ports of the balancer.
+        for (int port : new int[] {8082, 6432, 6081, 8404}) {
+            assertThat(
+                            platform.as(
+                                    "blog",
+                                    "timeout 20 python3 -m http.server -b 127.0.0.2 " + port))
+                    .contains("Operation not permitted");
+        }
     }
 
     private static void checkCache(PlatformLab lab) throws Exception {
