@@ -221,8 +221,8 @@ final class Initializer {
     /**
      * Creates an application's database and user, unless they exist. An existing user keeps its
      * password, because applications may be using it. By default, every user could connect to a new
-     * database, and read its catalog.
-     * Every user can also connect to template1, and so add objects to its copies or prevent them.
+     * database, and read its catalog. Every user can also connect to template1, and so add objects
+     * to its copies or prevent them.
      */
     private void create(Session session, OwnedDatabase database) throws IOException {
         if (!hasRole(session, database.user())) {

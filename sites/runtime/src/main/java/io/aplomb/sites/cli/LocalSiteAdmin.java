@@ -1,7 +1,7 @@
 package io.aplomb.sites.cli;
 
-import io.aplomb.api.platform.SiteStatus.SiteStep;
 import io.aplomb.api.admin.Outcome;
+import io.aplomb.api.platform.SiteStatus.SiteStep;
 import io.aplomb.base.Suggestions;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.join.EnrolChannel;

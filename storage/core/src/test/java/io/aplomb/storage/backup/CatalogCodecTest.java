@@ -1,6 +1,5 @@
 package io.aplomb.storage.backup;
 
-
 import com.google.protobuf.ByteString;
 import io.aplomb.testkit.RecordedBytes;
 import java.io.IOException;

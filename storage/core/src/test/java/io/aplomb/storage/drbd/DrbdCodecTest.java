@@ -1,6 +1,5 @@
 package io.aplomb.storage.drbd;
 
-
 import com.google.protobuf.ByteString;
 import io.aplomb.api.platform.VolumeStatus.VolumeProblem;
 import io.aplomb.storage.drbd.DeviceState.Disk;

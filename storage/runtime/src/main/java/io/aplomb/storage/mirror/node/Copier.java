@@ -11,7 +11,6 @@ import io.aplomb.storage.mirror.MirrorChange;
 import io.aplomb.storage.mirror.MirrorOption;
 import io.aplomb.storage.mirror.Run;
 import io.aplomb.storage.rsync.Changes;
-import io.aplomb.storage.rsync.FileTrees;
 import io.aplomb.storage.rsync.RsyncClient;
 import io.aplomb.storage.rsync.RsyncReport;
 import io.aplomb.storage.rsync.TreeListing;
@@ -264,7 +263,8 @@ final class Copier {
                 keepDays,
                 options ->
                         copying.pull(
-                                view.mirror(), view.sessions().keySet(),
+                                view.mirror(),
+                                view.sessions().keySet(),
                                 run,
                                 Stream.concat(more.stream(), options.stream()).toList(),
                                 directory.path(),

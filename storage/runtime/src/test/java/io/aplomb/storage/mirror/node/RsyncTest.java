@@ -93,7 +93,9 @@ class RsyncTest {
                                                 listener.getInetAddress(), listener.getLocalPort()),
                                 paths)
                         .pull(
-MIRROR, Set.of("a"), RUN,
+                                MIRROR,
+                                Set.of("a"),
+                                RUN,
                                 List.of(options),
                                 destination.path(),
                                 changes.map(
