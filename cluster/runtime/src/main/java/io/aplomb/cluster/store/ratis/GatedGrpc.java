@@ -17,6 +17,8 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
@@ -82,6 +84,12 @@ public final class GatedGrpc implements RpcType {
         public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments)
                 throws Throwable {
             Object request = arguments == null ? null : arguments[0];
+            switch (request) {
+                case AppendEntriesRequestProto it -> checkAddressee(it.getServerRequest());
+                case InstallSnapshotRequestProto it -> checkAddressee(it.getServerRequest());
+                case RequestVoteRequestProto it -> checkAddressee(it.getServerRequest());
+                case null, default -> {}
+            }
             if (request instanceof InstallSnapshotRequestProto chunk) {
                 return gate.pass(() -> completedFuture(server.installSnapshot(chunk))).join();
             }
@@ -94,6 +102,19 @@ public final class GatedGrpc implements RpcType {
                 return method.invoke(server, arguments);
             } catch (InvocationTargetException failed) {
                 throw failed.getCause();
+            }
+        }
+
+        /**
+         * Refuses a request for another member with the same address, which Ratis would answer. The
+         * leader would then believe that a replaced node's successor has the log, and never send
+         * it.
+         */
+        private void checkAddressee(RaftRpcRequestProto request) throws IOException {
+            if (!request.getReplyId().equals(server.getId().toByteString())) {
+                throw new IOException(
+                        "%s has received a request for %s"
+                                .formatted(server.getId(), request.getReplyId().toStringUtf8()));
             }
         }
 

@@ -8,7 +8,7 @@
  * <ul>
  *   <li>{@code GatedGrpc}: the gRPC service passes all entries and snapshots to the {@code
  *       RaftServer} that it was created with. Remove the gate once Ratis itself orders snapshot
- *       installation after pending appends.
+ *       installation after pending appends, and the check of the addressee once Ratis has one.
  *   <li>{@code SegmentFile}: the names, header, framing and checksum of log segments.
  *   <li>{@code GroupFiles}: the directory layout, the formats of {@code raft-meta} and {@code
  *       raft-meta.conf}, and the names of snapshots. The new version must also read the files that

@@ -159,6 +159,18 @@ class RatisInternalsTest {
         assertThat(listener.division().getInfo().isListener()).isFalse();
     }
 
+    @Test
+    void entries_forAnotherMemberAtTheSameAddress_areRefused_althoughRatisAcceptsThem()
+            throws Exception {
+        RaftServer former = start(peers.getLast()).server();
+        AppendEntriesRequestProto forSuccessor = promotion(peer("c"));
+        RaftServer gated = GatedGrpc.gated(former, new LogGate(Duration.ZERO));
+
+        assertThatThrownBy(() -> gated.appendEntries(forSuccessor))
+                .hasMessage("b has received a request for c");
+        assertThat(former.appendEntries(forSuccessor).getServerReply().getSuccess()).isTrue();
+    }
+
     private AppendEntriesRequestProto promotion(RaftPeer listener) throws IOException {
         List<RaftPeer> voters = new ArrayList<>(peers);
         voters.add(RaftPeer.newBuilder(listener).setStartupRole(RaftPeerRole.FOLLOWER).build());
