@@ -14,15 +14,20 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.junit.jupiter.api.Test;
 
 /** Tests the gate with a zero timeout, so that any request that would wait is refused. */
 class GatedGrpcTest {
+    private static final RaftPeerId SELF = RaftPeerId.valueOf("follower");
+    private static final RaftRpcRequestProto TO_SELF =
+            RaftRpcRequestProto.newBuilder().setReplyId(SELF.toByteString()).build();
     private static final InstallSnapshotRequestProto SNAPSHOT =
-            InstallSnapshotRequestProto.getDefaultInstance();
+            InstallSnapshotRequestProto.newBuilder().setServerRequest(TO_SELF).build();
     private static final AppendEntriesRequestProto HEARTBEAT =
-            AppendEntriesRequestProto.getDefaultInstance();
+            AppendEntriesRequestProto.newBuilder().setServerRequest(TO_SELF).build();
     private static final AppendEntriesRequestProto ENTRIES =
             HEARTBEAT.toBuilder().addEntries(LogEntryProto.getDefaultInstance()).build();
 
@@ -36,7 +41,8 @@ class GatedGrpcTest {
                 Proxy.newProxyInstance(
                         RaftServer.class.getClassLoader(),
                         new Class<?>[] {RaftServer.class},
-                        (_, _, arguments) -> answer(arguments[0]));
+                        (_, method, arguments) ->
+                                method.getName().equals("getId") ? SELF : answer(arguments[0]));
     }
 
     private Object answer(Object request) throws IOException {
