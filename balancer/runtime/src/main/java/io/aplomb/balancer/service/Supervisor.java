@@ -83,7 +83,7 @@ final class Supervisor {
     /** The ids of the ACME certificates in {@link #trusted}. */
     private volatile Set<String> acmeIds = Set.of();
 
-    /** Whether the configuration has a cache, or only the data plane can tell. */
+    /** False if the configuration is known to have no cache. */
     private volatile boolean mayCache = true;
 
     private boolean restarting;
