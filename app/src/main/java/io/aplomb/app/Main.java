@@ -12,6 +12,7 @@ import io.aplomb.daemon.DaemonRun;
 import io.aplomb.daemon.lvs.ProxyTables;
 import io.aplomb.daemon.status.StatusCommand;
 import io.aplomb.databases.cli.DatabaseTool;
+import io.aplomb.host.process.HeapLimiter;
 import io.aplomb.host.process.ProcessName;
 import io.aplomb.host.process.ProcessSignals;
 import io.aplomb.host.process.ProgramVersion;
@@ -30,11 +31,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
 /** Entry point of the {@code aplomb} program. */
 public final class Main {
+    /** The commands that run for long with the serial collector, and can afford its pauses. */
+    private static final Set<String> SERVICES =
+            Set.of(DaemonRun.NAME, CommandLineProgram.MON, "console", "lab-supervisor");
+
     private Main() {}
 
     /** Runs the command given by the arguments and exits with its exit code. */
@@ -44,6 +50,9 @@ public final class Main {
             ProcessSignals.useDefaultSigint();
         } else {
             ProcessName.apply();
+        }
+        if (arguments.length > 0 && SERVICES.contains(arguments[0])) {
+            HeapLimiter.start();
         }
         System.exit(run(arguments, System.getenv(), System.out, System.err));
     }

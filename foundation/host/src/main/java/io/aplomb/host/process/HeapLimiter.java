@@ -1,0 +1,48 @@
+package io.aplomb.host.process;
+
+import io.aplomb.host.time.Loop;
+
+/**
+ * The task that bounds the garbage in a heap of the serial collector. In JDK 25, that collector
+ * enlarges its old generation rather than collect it, until the heap has its maximum size, which is
+ * a quarter of the machine's memory. This task requests a full collection whenever the heap has
+ * grown by a third since the last one. That pauses a daemon for about 0.1 s. Not thread-safe.
+ */
+public final class HeapLimiter {
+    private static final long INTERVAL_MS = 5_000;
+
+    /** A heap of this size is not worth a collection. */
+    private static final long MIN_LIMIT_BYTES = 32 << 20;
+
+    /** A collection in the middle of a large request is repeated after a minute. */
+    private static final int RECHECK_ROUNDS = 12;
+
+    private long limitBytes = MIN_LIMIT_BYTES;
+    private int roundsUntilRecheck;
+
+    HeapLimiter() {}
+
+    /** Starts the task for the life of the process. Call it once. */
+    public static void start() {
+        HeapLimiter limiter = new HeapLimiter();
+        new Loop("heap-limiter", limiter::run, () -> INTERVAL_MS).start();
+    }
+
+    private void run() {
+        if (isDue(Runtime.getRuntime().totalMemory())) {
+            System.gc();
+            collected(Runtime.getRuntime().totalMemory());
+        }
+    }
+
+    /** Takes one round's size of the heap, and returns whether to collect now. */
+    boolean isDue(long heapBytes) {
+        return (roundsUntilRecheck > 0 && --roundsUntilRecheck == 0) || heapBytes > limitBytes;
+    }
+
+    /** Takes the size of the heap after a collection. */
+    void collected(long heapBytes) {
+        roundsUntilRecheck = heapBytes > limitBytes ? RECHECK_ROUNDS : 0;
+        limitBytes = Math.max(MIN_LIMIT_BYTES, heapBytes + heapBytes / 3);
+    }
+}
