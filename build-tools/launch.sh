@@ -1,8 +1,6 @@
 # Starts the JVM. Sourced by ./aplomb and by the launcher of the packages (packaging/files/aplomb); plain sh.
 
-# JVM options of the program. The start-up cache is valid only if it was created with the same options. The JDK's own
-# methods (java.*, jdk.*) are compiled later than usual: most that are hot during start-up are never needed again, and
-# those on the data path are inlined into their callers.
+# JVM options of the program. The start-up cache is valid only if it was created with the same options.
 #
 # A virtual thread that waits for a lock while it loads a class keeps its carrier thread (JEP 491). With one carrier per
 # processor, two such threads can leave none for the virtual thread that is to get the lock next, and the process hangs.
@@ -10,7 +8,6 @@
 jvm_options='--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
   -XX:+UseCompactObjectHeaders -Xms16m -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8
   -Djdk.virtualThreadScheduler.parallelism=32
-  -XX:CompileCommand=quiet -XX:CompileCommand=CompileThresholdScaling,j*.*,5.0
   -Dio.netty.leakDetection.level=disabled -Dio.netty.jfr.enabled=false'
 
 # The serial collector uses the least memory, but collects old objects only when the heap is full, in one long pause. The
@@ -21,11 +18,16 @@ usual_collector='-XX:+UseSerialGC'
 proxy_collector='-XX:+UseG1GC -XX:G1HeapRegionSize=1m -XX:MaxGCPauseMillis=5 -XX:GCTimeRatio=4 -XX:NewSize=8m
   -XX:+UnlockExperimentalVMOptions -XX:G1ExpandByPercentOfAvailable=0 -XX:MaxHeapFreeRatio=50 -XX:+ExplicitGCInvokesConcurrent'
 
+# The proxy compiles the JDK's own methods (java.*, jdk.*) later than usual: most that are hot during start-up are never
+# needed again, and those on the data path are inlined into their callers.
+proxy_compiler='-XX:CompileCommand=quiet -XX:CompileCommand=CompileThresholdScaling,j*.*,5.0'
+
 # The daemon is small rather than fast (tests/bench/footprint/README.md). It does without the optimizing compiler and without
 # a generated class for each kind of system call, and returns freed memory. It maps its cache at a fixed address, which leaves
-# most of its pages unchanged. The store's buffers come in chunks of 128 kB rather than 4 MB.
+# most of its pages unchanged. The store's buffers come in chunks of 128 kB rather than 4 MB. It compiles early, because
+# work that runs once a second would otherwise be interpreted for a long time, at twice the cost.
 daemon_options='-XX:TieredStopAtLevel=1 -XX:TrimNativeHeapInterval=10000 -XX:MinHeapFreeRatio=20 -XX:MaxHeapFreeRatio=40
-  -XX:NewRatio=5 -XX:CompileThresholdScaling=3 -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0
+  -XX:-ShrinkHeapInSteps -XX:NewRatio=5 -XX:CompileThresholdScaling=0.5 -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0
   -Dorg.apache.ratis.thirdparty.io.netty.allocator.maxOrder=4 -Djdk.internal.foreign.DowncallLinker.USE_SPEC=false'
 
 # cache_directory JAR: prints the directory of the jar's start-up caches. JDK 25 would run the classes of a cache that was made
@@ -54,6 +56,7 @@ launch() {
     *:proxy | *:cache) jvm_options="$jvm_options $proxy_collector" ;;
     *) jvm_options="$jvm_options $usual_collector" ;;
   esac
+  case ${1:-} in proxy | cache) jvm_options="$jvm_options $proxy_compiler" ;; esac
   cache=$caches/proxy.aot # also suits the short commands
   [ "${1:-}" != daemon ] || jvm_options="$jvm_options $daemon_options" cache=$caches/daemon.aot
   # `proxy -m MEGABYTES`: JVM limits can only be set at start-up. Half goes to the heap, half to direct buffers.

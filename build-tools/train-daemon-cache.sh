@@ -1,12 +1,12 @@
 # train-daemon-cache.sh JAVA_HOME JAR DIRECTORY: creates the start-up caches of the daemon and its watchdog in a
-# directory, from a daemon that forms a cluster of one node, and starts a resource and a load balancer. The paths must be
-# absolute. Requires network and PID namespaces.
+# directory, from a daemon that forms a cluster, and starts a resource and a load balancer. The cluster has a second node
+# where the kernel has veth devices. The paths must be absolute. Requires network and PID namespaces.
 set -eu
 state=$(mktemp -d)
 trap 'rm -rf "$state"' EXIT
 trap 'exit 130' INT TERM HUP
-export APLOMB_STATE="$state/state" APLOMB_EVENTS="$state/events" APLOMB_RUN="$state/run"
-mkdir "$state/etc"
+export APLOMB_STATE="$state/state" APLOMB_EVENTS="$state/events" APLOMB_RUN="$state/run" APLOMB_NODE=first APLOMB_TOKEN=training
+mkdir "$state/etc" "$state/etc-2"
 cat >"$state/etc/haproxy.cfg" <<END
 defaults
     mode http
@@ -29,8 +29,20 @@ timeout --foreground -s KILL 180 unshare $([ "$(id -u)" = 0 ] || echo --map-root
   ip link set lo up
   APLOMB_JAVA_OPTS="-XX:AOTCacheOutput=$output/daemon.aot -Daplomb.training=$output" aplomb daemon --config-dir "$etc" &
   daemon=$!
-  until [ -S "$APLOMB_STATE/admin.sock" ]; do kill -0 "$daemon"; sleep 0.2; done # bounded by the timeout
-  (aplomb cluster init training addr=127.0.0.1 >/dev/null)
+  await() { until [ -S "$2/admin.sock" ]; do kill -0 "$1"; sleep 0.2; done; } # bounded by the timeout
+  nodes="first addr=127.0.0.1"
+  if ip link add first type veth peer name second; then
+    APLOMB_STATE=$APLOMB_STATE-2 APLOMB_NODE=second APLOMB_RUN=off APLOMB_EVENTS=off unshare --net sh -c \
+      ". \"\$0\"; launch \"\$@\"" "$tools/launch.sh" aplomb "$tools/../aplomb" "$jdk" "$jar" daemon --config-dir "$etc-2" &
+    await $! "$APLOMB_STATE-2"
+    ip link set second netns $!
+    ip address add 192.0.2.1/24 dev first
+    ip link set first up
+    nsenter --target $! --net sh -ec "ip link set lo up; ip address add 192.0.2.2/24 dev second; ip link set second up"
+    nodes="first addr=192.0.2.1 second addr=192.0.2.2"
+  fi
+  await "$daemon" "$APLOMB_STATE"
+  (aplomb cluster setup training $nodes --start --wait=60)
   (aplomb resource create sleeper aplomb:Process command="/bin/sleep 600" --wait=60)
   echo training | aplomb secret set password
   (aplomb config list)

@@ -40,6 +40,8 @@ final class WorkerCommand {
                     "-XX:+UnlockExperimentalVMOptions",
                     "-XX:G1ExpandByPercentOfAvailable=0",
                     "-XX:MaxHeapFreeRatio=50",
+                    "-XX:CompileCommand=quiet",
+                    "-XX:CompileCommand=CompileThresholdScaling,j*.*,5.0",
                     HeapTrimmer.OPTION);
 
     private static final List<String> REQUIRED =

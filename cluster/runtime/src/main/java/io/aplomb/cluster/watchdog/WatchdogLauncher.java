@@ -51,8 +51,8 @@ record WatchdogLauncher(Path directory, String build, WatchdogProgram program) {
                     "-XX:+UseCompactObjectHeaders",
                     "-XX:TieredStopAtLevel=1",
                     "-XX:CICompilerCount=1",
-                    // Most code that is hot during start-up is not needed again.
-                    "-XX:CompileThresholdScaling=5",
+                    // Periodic work would otherwise be interpreted for minutes, at twice the cost.
+                    "-XX:CompileThresholdScaling=0.5",
                     // A code cache that fills up causes full collections.
                     "-XX:ReservedCodeCacheSize=32m",
                     "-XX:SweeperThreshold=50",
@@ -63,8 +63,7 @@ record WatchdogLauncher(Path directory, String build, WatchdogProgram program) {
                     "-XX:+UnlockDiagnosticVMOptions",
                     "-XX:ArchiveRelocationMode=0",
                     "-XX:+ExitOnOutOfMemoryError",
-                    // saves generating a class for each kind of system call
-                    "-Djdk.internal.foreign.DowncallLinker.USE_SPEC=false",
+
                     // for protobuf
                     "--sun-misc-unsafe-memory-access=allow",
                     "-Xlog:disable",
