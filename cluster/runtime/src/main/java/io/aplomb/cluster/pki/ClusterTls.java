@@ -23,6 +23,14 @@ public final class ClusterTls {
     private static final String[] PROTOCOLS = {"TLSv1.3"};
 
     /**
+     * The daemon runs without the optimizing compiler, and so without the processor's AES
+     * instructions. ChaCha20 is then three times as fast. AES remains for a JVM in FIPS mode.
+     */
+    private static final String[] CIPHER_SUITES = {
+        "TLS_CHACHA20_POLY1305_SHA256", "TLS_AES_256_GCM_SHA384"
+    };
+
+    /**
      * Session timeout. It effectively disables resumption, which would skip the membership check.
      * Full handshakes are rare and take milliseconds.
      */
@@ -67,6 +75,7 @@ public final class ClusterTls {
     /** Restricts parameters to TLS 1.3 and requires a client certificate. */
     public static SSLParameters parameters(SSLParameters of) {
         of.setProtocols(PROTOCOLS);
+        of.setCipherSuites(CIPHER_SUITES);
         of.setNeedClientAuth(true);
         return of;
     }
