@@ -32,6 +32,14 @@ public interface ClusterNode {
     CompletableFuture<ClusterState> currentState();
 
     /**
+     * Like {@link #currentState}, but the state may lack the commands of the last five seconds, and
+     * the quorum may have been lost in that time. It appends nothing to the log of a working store.
+     */
+    default CompletableFuture<ClusterState> recentState() {
+        return currentState();
+    }
+
+    /**
      * Submits a command to the cluster. The future completes once the command is applied on this
      * node.
      *
@@ -53,6 +61,11 @@ public interface ClusterNode {
 
     /** Returns the current status of this node and of its links. */
     NodeView view();
+
+    /** Returns {@link NodeView#leaseLeftMs}, without the cost of a whole view. */
+    default long leaseLeftMs() {
+        return view().leaseLeftMs();
+    }
 
     /**
      * Waits until the leader has nothing left to do and no operation is pending, starting from a

@@ -305,6 +305,18 @@ final class LiveNode implements ClusterNode {
     }
 
     @Override
+    public CompletableFuture<ClusterState> recentState() {
+        return store.hasLeaderContact()
+                ? CompletableFuture.completedFuture(state())
+                : currentState();
+    }
+
+    @Override
+    public long leaseLeftMs() {
+        return TimeUnit.NANOSECONDS.toMillis(watchdog.handle().remainingNs());
+    }
+
+    @Override
     public CompletableFuture<Reply> submit(Command command) {
         if (command instanceof Command.RecordFencing record
                 && record.fencing().device().equals(FencingRecord.HUMAN)) {

@@ -121,7 +121,7 @@ final class StoreSupervisor implements AutoCloseable {
     }
 
     /**
-     * Returns whether a leader has committed an entry for this node, and this node has applied it,
+     * Returns whether this node has reached a leader, and has applied that leader's whole log,
      * within the store's deadline (5 s). This is tried every 2 s, on voters and listeners alike.
      */
     boolean hasLeaderContact() {

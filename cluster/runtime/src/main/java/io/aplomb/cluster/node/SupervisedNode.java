@@ -184,6 +184,16 @@ final class SupervisedNode implements ClusterNode {
     }
 
     @Override
+    public CompletableFuture<ClusterState> recentState() {
+        return node.recentState();
+    }
+
+    @Override
+    public long leaseLeftMs() {
+        return node.leaseLeftMs();
+    }
+
+    @Override
     public CompletableFuture<Boolean> awaitIdle(Duration timeout) {
         return node.awaitIdle(timeout);
     }

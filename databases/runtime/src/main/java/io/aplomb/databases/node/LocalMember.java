@@ -131,7 +131,7 @@ final class LocalMember {
     }
 
     private NodeRole role() {
-        boolean leased = node.view().leaseLeftMs() > 0;
+        boolean leased = node.leaseLeftMs() > 0;
         return NodeRole.of(
                 store.set(), node.self(), leased, worker.observation(), server.lagBytes());
     }
@@ -274,7 +274,7 @@ final class LocalMember {
      * wait for it. Without a lease, the server is killed at once.
      */
     void stop() throws IOException, InterruptedException {
-        boolean orderly = node.view().leaseLeftMs() > 0 && node.view().hasQuorum();
+        boolean orderly = node.leaseLeftMs() > 0 && node.view().hasQuorum();
         if (orderly && isPrimary()) {
             handOver();
         }
@@ -282,7 +282,7 @@ final class LocalMember {
         if (orderly && !isPrimary()) {
             tryCommit(new Change.Left(node.self()));
         }
-        if (node.view().leaseLeftMs() > 0) {
+        if (node.leaseLeftMs() > 0) {
             server.stop();
         }
         server.kill();

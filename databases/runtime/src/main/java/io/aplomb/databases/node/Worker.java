@@ -252,7 +252,7 @@ final class Worker {
         if (step instanceof Step.Commit(Change change)) {
             return store.commit(change);
         }
-        if (step instanceof Step.Wait || node.view().leaseLeftMs() <= 0) {
+        if (step instanceof Step.Wait || node.leaseLeftMs() <= 0) {
             return false;
         }
         Optional<Change> result;

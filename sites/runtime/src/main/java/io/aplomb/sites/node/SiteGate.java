@@ -64,7 +64,7 @@ public record SiteGate(ClusterNode node, Path state) {
 
     /** Like {@link #isConfirmed}, but false if the session has expired without a commit so far. */
     boolean isConfirmedAndLeased() {
-        return isConfirmed() && node.view().leaseLeftMs() > 0;
+        return isConfirmed() && node.leaseLeftMs() > 0;
     }
 
     void confirm(long session) throws IOException {

@@ -107,6 +107,7 @@ public final class SiteMember {
         this.coordination =
                 environment.loop(
                         "site-coordinator", new Coordinator(this, store)::run, this::pauseMs);
+        StartupCheck startup = new StartupCheck(this, gate, services);
         this.loops =
                 List.of(
                         exchange,
@@ -115,8 +116,8 @@ public final class SiteMember {
                         guarding,
                         environment.loop(
                                 "site-startup",
-                                new StartupCheck(this, gate, services)::run,
-                                () -> GUARD_PAUSE_MS),
+                                startup::run,
+                                () -> startup.hasPassed() ? PAUSE_MS : GUARD_PAUSE_MS),
                         environment.loop("site-members", this::askMembers, () -> PAUSE_MS),
                         environment.loop("site-lag", this::measure, () -> PAUSE_MS),
                         environment.loop("site-texts", this::copyTexts, () -> PAUSE_MS));
@@ -238,11 +239,11 @@ public final class SiteMember {
 
     private void exchange() throws IOException, InterruptedException {
         Pairing site = store.pairing();
-        SiteReport own = ownReport(site, false);
         // A site without a quorum could not act on an answer, so it must neither seem to be alive
-        // nor renew a lease. Other reports do neither, and need not cost a commit each.
+        // nor renew a lease. Other reports do neither.
+        SiteReport own = ownReport(site, false);
         if (own.isAuthoritative() || site.ticket().lease().isPresent()) {
-            site = store.current();
+            site = stateToReport(recentReport());
             own = ownReport(site, false);
         }
         long sentAtMs = nowMs();
@@ -264,9 +265,30 @@ public final class SiteMember {
         } else {
             learn(theirs);
         }
-        // A renewal must follow every commit of a claim, on whichever node that was made.
-        Pairing site = store.current();
+        Pairing site = stateToReport(Optional.of(theirs));
         return ownReport(site, Decisions.renews(site, theirs.state().ticket()));
+    }
+
+    /**
+     * Returns this site's state, provided that it has a quorum. The renewal of a lease must follow
+     * every commit of a claim, on whichever node that was made, and a move needs the latest step.
+     * Such a read costs a log entry, which sites at rest without a lease do not need.
+     */
+    private Pairing stateToReport(Optional<SiteReport> theirs) throws IOException {
+        Pairing site = store.pairing();
+        boolean atRest =
+                site.ticket().lease().isEmpty()
+                        && isAtRest(site.step())
+                        && theirs.map(SiteReport::state).stream()
+                                .allMatch(
+                                        peer ->
+                                                peer.ticket().equals(site.ticket())
+                                                        && isAtRest(peer.progress().step()));
+        return atRest && store.recent().equals(site) ? site : store.current();
+    }
+
+    private static boolean isAtRest(Step step) {
+        return step == Step.ACTIVE || step == Step.STANDBY;
     }
 
     /**
@@ -359,13 +381,16 @@ public final class SiteMember {
      * Returns the state of a ticket's lease, which is not valid before the {@link StartupCheck}.
      */
     LeaseState lease(Ticket ticket) {
-        LeaseState state;
-        synchronized (leaseClock) {
-            state = leaseClock.state(ticket, nowMs());
-        }
+        LeaseState state = renewal(ticket);
         return state == LeaseState.VALID && !gate.isConfirmedAndLeased()
                 ? LeaseState.UNKNOWN
                 : state;
+    }
+
+    private LeaseState renewal(Ticket ticket) {
+        synchronized (leaseClock) {
+            return leaseClock.state(ticket, nowMs());
+        }
     }
 
     long remainingLeaseMs(long epoch) {
@@ -385,6 +410,9 @@ public final class SiteMember {
     private void adoptRenewals(Pairing site) {
         long epoch = site.ticket().epoch();
         long halfMs = site.ticket().lease().map(lease -> lease.seconds() * 1000 / 2).orElse(0L);
+        if (remainingLeaseMs(epoch) >= halfMs) {
+            return;
+        }
         for (String other : online()) {
             if (site.step().holdsTicket()
                     && !other.equals(node.self())
@@ -423,7 +451,7 @@ public final class SiteMember {
      */
     private void guard() throws IOException, InterruptedException {
         Pairing site = store.pairing();
-        boolean expired = site.step().mayWrite() && lease(site.ticket()) == LeaseState.EXPIRED;
+        boolean expired = site.step().mayWrite() && renewal(site.ticket()) == LeaseState.EXPIRED;
         if (expired || !site.step().mayWrite()) {
             for (String name : site.configuration().names(Item.Kind.DATABASE)) {
                 services.databases().killIfWritable(name);
@@ -453,7 +481,7 @@ public final class SiteMember {
         long startMs = nowMs();
         copies =
                 new Timed<>(
-                        isCoordinator() && !site.step().holdsTicket()
+                        !site.step().holdsTicket() && isCoordinator()
                                 ? measureNow(site)
                                 : List.of(),
                         startMs,

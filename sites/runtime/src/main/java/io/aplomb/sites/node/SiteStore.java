@@ -15,6 +15,7 @@ import io.aplomb.sites.ticket.Decisions;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -48,8 +49,17 @@ public record SiteStore(ClusterNode node) {
 
     /** Returns a state that includes every earlier commit, which requires a quorum. */
     Pairing current() throws IOException {
+        return await(node.currentState());
+    }
+
+    /** Returns a state of the last few seconds; see {@link ClusterNode#recentState}. */
+    Pairing recent() throws IOException {
+        return await(node.recentState());
+    }
+
+    private static Pairing await(Future<ClusterState> state) throws IOException {
         try {
-            return decode(node.currentState().get(READ_LIMIT_S, TimeUnit.SECONDS))
+            return decode(state.get(READ_LIMIT_S, TimeUnit.SECONDS))
                     .orElseThrow(SiteStore::notLinked);
         } catch (ExecutionException | TimeoutException unavailable) {
             throw new IOException("its cluster has no quorum", unavailable);

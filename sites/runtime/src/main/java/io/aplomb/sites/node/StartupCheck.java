@@ -23,6 +23,7 @@ final class StartupCheck {
     private final Services services;
     private final Clock clock;
     private long unconfirmedSinceMs;
+    private boolean passed;
 
     StartupCheck(SiteMember member, SiteGate gate, Services services) {
         this.member = member;
@@ -36,7 +37,8 @@ final class StartupCheck {
     void run() throws IOException, InterruptedException {
         ClusterState state = gate.node().state();
         String self = gate.node().self();
-        if (!state.isUp(self) || gate.isConfirmed()) {
+        passed = gate.isConfirmed();
+        if (!state.isUp(self) || passed) {
             unconfirmedSinceMs = clock.monotonicMs();
             return;
         }
@@ -53,6 +55,11 @@ final class StartupCheck {
                                             ? Decisions.restarted(known, clock.wallMs())
                                             : known);
         }
+    }
+
+    /** Returns whether the last round has found the session confirmed. */
+    boolean hasPassed() {
+        return passed;
     }
 
     private boolean isKnown(Pairing site) {

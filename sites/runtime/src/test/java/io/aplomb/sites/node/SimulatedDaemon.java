@@ -29,6 +29,9 @@ import java.util.function.LongSupplier;
  * and environment. Its loops have no threads; the {@link SimulatedPair} runs their rounds.
  */
 final class SimulatedDaemon implements ClusterNode, Environment {
+    /** The time for which a node relies on its last contact with the leader. */
+    private static final long CONTACT_MS = 5_000;
+
     final Sites sites;
     final SiteGate gate;
 
@@ -38,6 +41,7 @@ final class SimulatedDaemon implements ClusterNode, Environment {
     private final Operations handlers = new Operations();
     private final List<Task> tasks = new ArrayList<>();
     private Consumer<ClusterState> listener = _ -> {};
+    private long contactUntilMs = Long.MIN_VALUE;
 
     /** The task of a loop. */
     private static final class Task {
@@ -152,7 +156,18 @@ final class SimulatedDaemon implements ClusterNode, Environment {
 
     @Override
     public CompletableFuture<ClusterState> currentState() {
+        site.barriers++;
         return hasQuorum() ? CompletableFuture.completedFuture(site.state()) : unavailable();
+    }
+
+    @Override
+    public CompletableFuture<ClusterState> recentState() {
+        if (hasQuorum()) {
+            contactUntilMs = pair.nowMs() + CONTACT_MS;
+        }
+        return machine.runs(this) && pair.nowMs() < contactUntilMs
+                ? CompletableFuture.completedFuture(site.state())
+                : currentState();
     }
 
     @Override

@@ -45,6 +45,9 @@ final class SimulatedSite {
     /** Whether commits and reads with a quorum fail, however many nodes run. */
     boolean storeFails;
 
+    /** The number of reads that have cost a log entry. */
+    int barriers;
+
     private final SimulatedPair pair;
     private ClusterState state;
     private long availableAtMs;

@@ -61,6 +61,18 @@ class SiteMemberTest {
     }
 
     @Test
+    void sites_atRestWithoutALease_appendNothingToTheirLogs() throws Exception {
+        SimulatedPair pair = new SimulatedPair(directory, 0, false, PlantedFault.NONE);
+        pair.runFor(10_000);
+        int before = pair.main.barriers + pair.recovery.barriers;
+
+        pair.runFor(30_000);
+
+        assertThat(pair.main.barriers + pair.recovery.barriers).isEqualTo(before);
+        assertThat(pair.serves(pair.main)).isTrue();
+    }
+
+    @Test
     void lease_thatEitherTheArbitratorOrTheOtherSiteRenews_staysValid() throws Exception {
         SimulatedPair pair = new SimulatedPair(directory, 0, true, PlantedFault.NONE);
         for (String link : List.of(pair.main.name, SimulatedPair.WAN)) {
