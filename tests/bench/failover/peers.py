@@ -97,10 +97,9 @@ class Pacemaker(Cluster):
         return machine.do("pcs", *words)
 
     def is_complete(self):
-        wanted = " ".join(each.name for each in self.lan.machines)
         status, printed = self.lan.machines[0].ask("crm_mon", "-1")
         leader = self.leader()
-        if status != 0 or f"Online: [ {wanted} ]" not in printed or leader is None:
+        if status != 0 or not all_online(self.lan, printed) or leader is None:
             return False
         return "S_IDLE" in self.lan.machines[0].ask("crmadmin", "--status", leader, "--timeout", "3s")[1]
 
@@ -157,9 +156,8 @@ class Aplomb(Cluster):
         return machine.do(self.program, *words, env=self._environment(machine))
 
     def is_complete(self):
-        wanted = " ".join(each.name for each in self.lan.machines)
         status, printed = self.status(self.lan.machines[0])
-        return status == 0 and f"Online: [ {wanted} ]" in printed and self.leader() is not None
+        return status == 0 and all_online(self.lan, printed) and self.leader() is not None
 
     def status(self, machine):
         return machine.ask(self.program, "pcs", "status", env=self._environment(machine))
@@ -179,6 +177,11 @@ class Aplomb(Cluster):
 
     def end_daemons(self, machine):
         kill([pid for pid, words in machine.processes() if any(word.endswith("/aplomb.jar") for word in words)])
+
+
+def all_online(lan, status):
+    listed = re.search(r"Online: \[ (.*) ]", status)
+    return bool(listed) and set(listed[1].split()) == {each.name for each in lan.machines}
 
 
 def kill(pids):

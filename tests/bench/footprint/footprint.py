@@ -1,5 +1,6 @@
 """Gives one machine of a three-node cluster every role, loads it, and prints its memory. See README.md."""
 
+import argparse
 import collections
 import http.server
 import os
@@ -19,7 +20,7 @@ from peers import SERVICE, Aplomb, Pacemaker
 HERE = Path(__file__).resolve().parent
 SITE = "http://192.168.1.200"
 ORIGIN = ("192.168.1.10", 8080)
-TARGET_MB = 320
+TARGET_MB = 260
 LOAD_S = 30
 REST_S = 20
 MB = 1024 * 1024
@@ -44,7 +45,6 @@ class Origin(http.server.BaseHTTPRequestHandler):
 
 
 def start_origin(lan):
-    Origin.paths.clear()
     server = http.server.ThreadingHTTPServer(ORIGIN, Origin, bind_and_activate=False)
     server.socket.close()
     server.socket = socket_in(lan.client, socket.AF_INET, socket.SOCK_STREAM)
@@ -115,11 +115,12 @@ class FullPeers(Pacemaker):
         return next((role for role in roles if re.search(rf"(^|/){role}", line)), None)
 
 
-def load(lan):
+def load(lan, script="pages.lua"):
     """Loads the site through its virtual address, and checks that the cache has answered."""
     client = ["ip", "netns", "exec", lan.client]
+    Origin.paths.clear()
     wait_for("the site answers", lambda: subprocess.run([*client, "curl", "-sf", "-m", "2", "-o", "/dev/null", SITE]).returncode == 0)
-    printed = subprocess.run([*client, "wrk", "-t1", "-c64", f"-d{LOAD_S}", "--timeout", "20", "-s", HERE / "pages.lua", SITE],
+    printed = subprocess.run([*client, "wrk", "-t1", "-c64", f"-d{LOAD_S}", "--timeout", "20", "-s", HERE / script, SITE],
                              check=True, stdout=subprocess.PIPE, text=True).stdout
     requests = int(re.search(r"(\d+) requests in", printed)[1])
     if "Non-2xx" in printed or "Socket errors" in printed or Origin.paths.total() > requests / 10:
@@ -138,7 +139,19 @@ def sample(cluster, machine):
     return totals
 
 
-def measure(name, kind, out):
+def endure(cluster, machine, minutes):
+    """Keeps every role in use, and prints the anonymous and the total memory of each every five minutes."""
+    start = time.monotonic()
+    for minute in range(5, minutes + 1, 5):
+        while time.monotonic() - start < minute * 60:
+            load(machine.lan, "visitors.lua")
+            cluster.use_console(machine)
+            cluster.words(machine, "node", "attribute", machine.name, f"seen={time.time():.0f}")
+        roles = sorted(sample(cluster, machine).items())
+        print(f"minute {minute}:", ", ".join(f"{role} {used[0] / MB:.0f} of {sum(used) / MB:.0f} MB" for role, used in roles), flush=True)
+
+
+def measure(name, kind, out, minutes):
     lan = Lan(f"fp{os.getpid()}", 3, out / name)
     try:
         origin = start_origin(lan)
@@ -149,20 +162,30 @@ def measure(name, kind, out):
         cluster.use_console(machine)
         time.sleep(REST_S)
         totals = sample(cluster, machine)
+        report(name, requests, totals)
+        endure(cluster, machine, minutes)
         origin.shutdown()
     finally:
         lan.remove()
+    return sum(map(sum, totals.values())) / MB
+
+
+def report(name, requests, totals):
     print(f"\n{name}, {REST_S} s after {requests} requests\n{'MB':<16}{'PSS':>8}{'anonymous':>11}{'files':>8}")
     rows = [*sorted(totals.items()), ("total", [sum(column) for column in zip(*totals.values())])]
     for role, (anonymous, mapped) in rows:
         print(f"{role:<16}{(anonymous + mapped) / MB:8.1f}{anonymous / MB:11.1f}{mapped / MB:8.1f}", flush=True)
-    return sum(rows[-1][1]) / MB
 
 
-def main(out, *names):
+def main():
     signal.signal(signal.SIGTERM, signal.default_int_handler)  # removes the machines, as Ctrl-C does
-    kinds = {"aplomb": FullAplomb, "peers": FullPeers}
-    totals = {name: measure(name, kinds[name], Path(out)) for name in names}
+    kinds = {"peers": FullPeers, "aplomb": FullAplomb}
+    parser = argparse.ArgumentParser()
+    parser.add_argument("out", type=Path)
+    parser.add_argument("kinds", nargs="*", default=list(kinds))
+    parser.add_argument("--minutes", type=int, default=0)
+    options = parser.parse_intermixed_args()
+    totals = {name: measure(name, kinds[name], options.out, options.minutes) for name in options.kinds}
     if len(totals) == 2:
         print(f"\naplomb / peers: {totals['aplomb'] / totals['peers']:.2f}")
     if totals.get("aplomb", 0) > TARGET_MB:
@@ -170,4 +193,4 @@ def main(out, *names):
 
 
 if __name__ == "__main__":
-    main(*sys.argv[1:])
+    main()
