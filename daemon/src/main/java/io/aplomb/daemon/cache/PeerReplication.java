@@ -23,6 +23,8 @@ final class PeerReplication implements AutoCloseable {
     /** Also the delay of another machine's entries, which their origin normally sends first. */
     private static final Duration SEND_RETRY = Duration.ofSeconds(1);
 
+    private static final Duration IDLE = Duration.ofMinutes(1);
+
     /** Bounds the bytes that one round copies for one data plane. */
     private static final long ROUND_BYTES = 32L * HotObject.MAX_BYTES;
 
@@ -67,6 +69,9 @@ final class PeerReplication implements AutoCloseable {
     }
 
     private void send() throws IOException, InterruptedException {
+        if (!log.await(known -> !received.includes(known), IDLE)) {
+            return;
+        }
         if (log.await(known -> known.of(self) > received.of(self), Pauses.aligned(SEND_RETRY))
                 && received.of(self) > 0) {
             Positions onlyOwn = log.positions().with(self, received.of(self));

@@ -54,7 +54,7 @@ record VolumeService(Volumes volumes, DrbdVolumes drbd) implements DaemonService
     @Override
     public void nodeStarted(ClusterNode node, DaemonContext daemon) {
         drbd.attach(node);
-        volumes.refreshCertificates();
+        volumes.attach(node);
     }
 
     @Override

@@ -93,13 +93,14 @@ final class FencingCoordinator {
      * has elapsed.
      */
     void work(ClusterState state, Now now, List<Effect> effects) {
-        Optional<Long> watchdogTimeoutMs = Watchdogs.resetTimeoutMs(state);
+
         fencingByLease.forEach(
                 (node, action) -> {
                     if (state.isUp(node) || recording.contains(node)) {
                         return;
                     }
                     long expiredNs = leaseExpiredNs.computeIfAbsent(node, _ -> now.monotonicNs());
+                    Optional<Long> watchdogTimeoutMs = Watchdogs.resetTimeoutMs(state);
                     boolean reliesOnWatchdog =
                             watchdogTimeoutMs.isPresent() && state.session(node) != null;
                     boolean fed = Watchdogs.isFed(state, node);

@@ -57,7 +57,7 @@ public record LinkSettings(
     /** Returns the defaults. They allow for a round trip of 200 ms with several retransmissions. */
     public static LinkSettings defaults() {
         return new LinkSettings(
-                Duration.ofMillis(500),
+                Duration.ofSeconds(1),
                 Duration.ofSeconds(5),
                 Duration.ofSeconds(4),
                 Duration.ofSeconds(10),

@@ -15,6 +15,7 @@ import java.util.concurrent.TimeoutException;
  */
 final class IdleWaiter {
     private static final long POLL_INTERVAL_MS = 30;
+    private static final int MAX_UNCHANGED_POLLS = 10;
     private static final long READ_TIMEOUT_S = 10;
 
     private final ClusterNode node;
@@ -31,7 +32,10 @@ final class IdleWaiter {
             if (System.nanoTime() - endNs > 0) {
                 return false;
             }
-            TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL_MS);
+            // The scheduler is costly, and only a rule with a date decides the same state anew.
+            for (int i = 0; i == 0 || (i < MAX_UNCHANGED_POLLS && node.state() == state); i++) {
+                TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL_MS);
+            }
             state = node.state();
         }
         return true;

@@ -12,6 +12,7 @@ import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.Selector;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -41,6 +42,7 @@ final class HeartbeatService implements Closeable {
     private final AddressResolution resolution = new AddressResolution();
     private final LeaseKeeper keeper;
     private final Runnable onChange;
+    private final List<HeartbeatCodec.Received> arrived = new ArrayList<>();
     private HeartbeatNetwork network;
     private HeartbeatCodec codec;
     private LeaseConfiguration configuration;
@@ -156,9 +158,12 @@ final class HeartbeatService implements Closeable {
         if (closed) {
             return Long.MAX_VALUE;
         }
-        sockets.bindMissing(BootClock.nowNs());
         boolean drained = sockets.receive(this::receive);
+        // Read once, because it is a costly call. It must not precede the arrival of a heartbeat.
         long nowNs = BootClock.nowNs();
+        arrived.forEach(each -> keeper.receive(each.sender(), each.heartbeat(), nowNs));
+        arrived.clear();
+        sockets.bindMissing(nowNs);
         List<LeaseKeeper.Outgoing> due = keeper.poll(nowNs);
         for (LeaseKeeper.Outgoing each : due) {
             sockets.send(each.peer(), codec.encode(each.peer(), each.heartbeat()));
@@ -186,10 +191,9 @@ final class HeartbeatService implements Closeable {
         }
     }
 
+    /** Keeps an authentic datagram for {@link #exchange}. */
     synchronized void receive(ByteBuffer datagram) {
-        codec.decode(datagram)
-                .ifPresent(
-                        each -> keeper.receive(each.sender(), each.heartbeat(), BootClock.nowNs()));
+        codec.decode(datagram).ifPresent(arrived::add);
     }
 
     /** Announces the final phase to the peers, and stops the thread. */

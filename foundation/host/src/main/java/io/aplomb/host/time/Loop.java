@@ -46,6 +46,7 @@ public final class Loop {
     private long firstPauseMs;
     private volatile @Nullable Thread thread;
     private volatile boolean stopped;
+    private volatile boolean polling;
     private volatile String problem = "";
 
     /** One round of the work, which may block. */
@@ -114,6 +115,17 @@ public final class Loop {
     }
 
     /**
+     * Like {@link #wake}, but ends only a pause {@link #UNTIL_WOKEN}. It suits a loop that polls
+     * while there is something to watch. Call it after the change that the function of the pause
+     * reads.
+     */
+    public void resume() {
+        if (!polling) {
+            wake();
+        }
+    }
+
+    /**
      * Ends the loop and interrupts its task, without waiting. On a virtual thread, this also closes
      * a socket on which the task waits. The task itself may call it.
      */
@@ -159,7 +171,9 @@ public final class Loop {
 
     private long nextPauseMs() {
         try {
+            polling = false; // a change from here on may be too late for this pause
             long usualMs = stopped ? 0 : pauseMs.getAsLong();
+            polling = usualMs != UNTIL_WOKEN;
             return problem.isEmpty()
                     ? Pauses.alignedMs(usualMs, SystemClock.nowMs())
                     : Math.clamp(usualMs, minRetryMs, maxRetryMs);

@@ -65,6 +65,17 @@ final class LoopTest {
     }
 
     @Test
+    void resume_ofALoopThatWaitsForAnEvent_startsARound() throws InterruptedException {
+        start("waiting", () -> {});
+        problems.take();
+
+        loop.resume();
+
+        problems.take();
+        assertThat(rounds).hasValue(2);
+    }
+
+    @Test
     void round_outage_isAProblemButNoInternalError() throws InterruptedException {
         start(
                 "cut-off",

@@ -52,7 +52,19 @@ final class Scheduler {
 
     /** Returns the loop that follows the schedule, which is not started yet. */
     Loop loop() {
-        return new Loop("backup-schedule", this::tick, INTERVAL::toMillis).startingAfter(INTERVAL);
+        Loop loop = new Loop("backup-schedule", this::tick, this::pauseMs).startingAfter(INTERVAL);
+        local.node()
+                .subscribeState(
+                        _ -> {
+                            if (local.store().exists()) {
+                                loop.resume();
+                            }
+                        });
+        return loop;
+    }
+
+    private long pauseMs() {
+        return local.store().exists() ? INTERVAL.toMillis() : Loop.UNTIL_WOKEN;
     }
 
     private void tick() throws IOException, InterruptedException {

@@ -47,6 +47,7 @@ public final class Mirrors implements AutoCloseable {
     private final Map<String, MirrorMember> members = new ConcurrentHashMap<>();
     private volatile @Nullable Attachment attachment;
     private volatile boolean caughtUp;
+    private boolean listsNothing; // confined to the idle loop
 
     private record Attachment(
             ClusterNode node,
@@ -81,9 +82,20 @@ public final class Mirrors implements AutoCloseable {
                 new Loop(
                         "mirrors-site-protection",
                         () -> protectIdle(caughtUp && nodeRuns.getAsBoolean()),
-                        () -> IDLE_POLL_MS);
+                        this::idlePauseMs);
         idleLoop = loop;
         loop.onPlatformThread().start();
+    }
+
+    /** Mounts change without a commit, so a cluster that has a mirror is polled. */
+    private long idlePauseMs() {
+        Attachment known = attachment;
+        return caughtUp
+                        && known != null
+                        && MirrorStore.names(known.node().state()).isEmpty()
+                        && listsNothing
+                ? Loop.UNTIL_WOKEN
+                : IDLE_POLL_MS;
     }
 
     private synchronized void protectIdle(boolean running)
@@ -92,7 +104,9 @@ public final class Mirrors implements AutoCloseable {
         if (known) {
             idle.store(siteDirectories());
         }
-        for (Map.Entry<String, Path> each : idle.load().entrySet()) {
+        Map<String, Path> listed = idle.load();
+        listsNothing = listed.isEmpty();
+        for (Map.Entry<String, Path> each : listed.entrySet()) {
             idle.set(each.getKey(), each.getValue(), known && isWritable(each.getKey()));
         }
     }
@@ -141,6 +155,9 @@ public final class Mirrors implements AutoCloseable {
                         now -> {
                             caughtUp = true;
                             members.values().forEach(MirrorMember::wake);
+                            if (!MirrorStore.names(now).isEmpty()) {
+                                Optional.ofNullable(idleLoop).ifPresent(Loop::resume);
+                            }
                             if (!resumed.getAndSet(true)) {
                                 Thread _ =
                                         Thread.ofVirtual()

@@ -37,9 +37,8 @@ public final class Volumes implements AutoCloseable {
     private final Map<String, Supervisor> supervisors = new ConcurrentHashMap<>();
     private volatile Supplier<Optional<ClusterNode>> nodes = Optional::empty;
 
-    // Guarded by this.
-    private @Nullable Loop loop;
-    private long rounds;
+    private volatile @Nullable Loop loop;
+    private long rounds; // guarded by this
 
     /** Creates the volumes of the node that has a state directory. */
     public Volumes(Path state) {
@@ -47,10 +46,10 @@ public final class Volumes implements AutoCloseable {
     }
 
     /**
-     * Passes the node's current certificates on to Gluster. Call it whenever the node has started,
-     * which it does in each step of a rotation.
+     * Passes the node's current certificates on to Gluster. A node starts again in each step of a
+     * rotation.
      */
-    public void refreshCertificates() {
+    private void refreshCertificates() {
         try {
             tls.refresh();
         } catch (IOException failed) {
@@ -70,8 +69,22 @@ public final class Volumes implements AutoCloseable {
      */
     public synchronized void start(Supplier<Optional<ClusterNode>> running, ServerClient peers) {
         nodes = running;
-        loop = new Loop("volumes", () -> follow(peers), () -> INTERVAL_MS);
+        loop = new Loop("volumes", () -> follow(peers), this::pauseMs);
         loop.start();
+    }
+
+    /** Follows a node that has just started. */
+    public void attach(ClusterNode node) {
+        refreshCertificates();
+        Runnable resume = () -> Optional.ofNullable(loop).ifPresent(Loop::resume);
+        node.subscribeState(_ -> resume.run());
+        resume.run();
+    }
+
+    private long pauseMs() {
+        return nodes.get().filter(node -> new VolumeStore(node).all().isEmpty()).isPresent()
+                ? Loop.UNTIL_WOKEN
+                : INTERVAL_MS;
     }
 
     private synchronized void follow(ServerClient peers) {
