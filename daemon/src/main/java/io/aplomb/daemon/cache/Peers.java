@@ -12,7 +12,7 @@ import java.util.List;
 public interface Peers {
     /** A connection to a daemon, which is opened when needed. It carries one request at a time. */
     interface Connection extends Closeable, RpcClient {
-        /** Sends a request, which may be delivered twice, and returns the response as JSON. */
+        /** Sends a request at most once, and returns the response as JSON. */
         String send(Call call) throws IOException;
 
         @Override

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
  * @param state the state directory
  * @param node supplies this machine's node while it runs
  * @param transport opens a connection for each request, and waits long enough for slow work
- * @param pooled keeps its connections, for frequent short requests; one may be delivered twice
+ * @param pooled keeps its connections, for frequent short requests
  * @param documents the cluster's configuration files
  */
 public record DaemonContext(

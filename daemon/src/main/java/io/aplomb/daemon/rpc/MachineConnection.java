@@ -2,11 +2,13 @@ package io.aplomb.daemon.rpc;
 
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.join.EnrolChannel;
+import io.aplomb.cluster.join.EnrolReply;
 import io.aplomb.cluster.join.EnrolRequest;
 import io.aplomb.daemon.cache.Peers;
 import io.aplomb.host.rpc.Call;
 import io.aplomb.host.rpc.CallFailedException;
 import io.aplomb.host.rpc.CallFailedException.Code;
+import io.aplomb.host.time.SystemClock;
 import java.io.IOException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -14,11 +16,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * A persistent connection to the services of another daemon. It carries one request at a time, and
  * any thread may close it.
+ *
+ * <p>A request is sent at most once, because its handler may have run even if no response arrives.
  */
 final class MachineConnection implements Peers.Connection {
+    /** A daemon takes longer than this to restart, and periodic requests are more frequent. */
+    private static final Duration TEST_AFTER_IDLE = Duration.ofMillis(1_500);
+
     private final Connector connector;
+    private final Duration testAfterIdle;
     private final Duration timeout;
     private volatile @Nullable EnrolChannel channel;
+    private volatile long answeredMs;
 
     /** Means of reaching a machine. */
     interface Connector {
@@ -30,7 +39,12 @@ final class MachineConnection implements Peers.Connection {
     }
 
     MachineConnection(Connector connector, Duration timeout) {
+        this(connector, timeout, TEST_AFTER_IDLE);
+    }
+
+    MachineConnection(Connector connector, Duration timeout, Duration testAfterIdle) {
         this.connector = connector;
+        this.testAfterIdle = testAfterIdle;
         this.timeout = timeout;
     }
 
@@ -48,39 +62,45 @@ final class MachineConnection implements Peers.Connection {
 
     /** Sends a request on the existing connection, or on a new one if the peer has closed it. */
     private String fetch(Call request) throws IOException, CommandFailure {
-        EnrolChannel known = channel;
-        if (known != null) {
-            try {
-                return fetch(known, request);
-            } catch (IOException closed) {
-                drop(known);
+        EnrolChannel open = channel;
+        if (open == null || !isUsable(open)) {
+            open = connector.open();
+            if (open == null) {
+                return connector.relayed(request);
             }
+            channel = open;
         }
-        EnrolChannel opened = connector.open();
-        if (opened == null) {
-            return connector.relayed(request);
-        }
-        channel = opened;
+        return exchange(open, new EnrolRequest.Invoke(request)).response();
+    }
+
+    /** Tests an idle connection with a request that has no effect, and closes it if that fails. */
+    private boolean isUsable(EnrolChannel open) {
         try {
-            return fetch(opened, request);
+            return SystemClock.nowMs() - answeredMs < testAfterIdle.toMillis()
+                    || !(exchange(open, new EnrolRequest.Status()) instanceof EnrolReply.Refused);
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    private EnrolReply exchange(EnrolChannel open, EnrolRequest request) throws IOException {
+        try {
+            EnrolReply reply = open.call(request, timeout);
+            answeredMs = SystemClock.nowMs();
+            if (reply instanceof EnrolReply.Refused) {
+                close(); // the certificate of this connection may have been replaced
+            }
+            return reply;
         } catch (IOException failed) {
-            drop(opened);
+            close();
             throw failed;
         }
-    }
-
-    private void drop(EnrolChannel closed) throws IOException {
-        channel = null;
-        closed.close();
-    }
-
-    private String fetch(EnrolChannel channel, Call request) throws IOException {
-        return channel.call(new EnrolRequest.Invoke(request), timeout).response();
     }
 
     @Override
     public void close() throws IOException {
         EnrolChannel open = channel;
+        channel = null;
         if (open != null) {
             open.close();
         }

@@ -17,7 +17,7 @@ public final class PooledTransport implements Transport {
     private final Map<String, Peers.Connection> connections = new ConcurrentHashMap<>();
 
     /**
-     * Creates the pool. A request may be delivered twice.
+     * Creates the pool.
      *
      * @param local serves the requests to this machine
      */

@@ -1,0 +1,117 @@
+package io.aplomb.daemon.rpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.aplomb.cluster.join.EnrolChannel;
+import io.aplomb.cluster.join.EnrolClient;
+import io.aplomb.cluster.join.EnrolReply;
+import io.aplomb.cluster.join.EnrolRequest;
+import io.aplomb.cluster.join.EnrolServer;
+import io.aplomb.cluster.join.EnrolTokens;
+import io.aplomb.cluster.join.KnownHosts;
+import io.aplomb.cluster.pki.HostIdentity;
+import io.aplomb.host.rpc.Call;
+import io.aplomb.host.rpc.CallFailedException;
+import io.aplomb.host.rpc.CallFailedException.Code;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests over the loopback interface that no failure makes a handler run twice. */
+@Timeout(120)
+class MachineConnectionTest implements MachineConnection.Connector {
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+
+    @TempDir private Path one;
+    @TempDir private Path two;
+
+    private final List<String> handled = new CopyOnWriteArrayList<>();
+    private final List<EnrolChannel> opened = new ArrayList<>();
+    private final CompletableFuture<EnrolReply> late = new CompletableFuture<>();
+    private EnrolServer server;
+
+    @BeforeEach
+    void start() throws IOException {
+        new KnownHosts(one).add("two", HostIdentity.of(two).fingerprint());
+        new KnownHosts(two).add("one", HostIdentity.of(one).fingerprint());
+        EnrolTokens tokens =
+                new EnrolTokens(two, two.resolve("none"), Map.of(), InstantSource.system());
+        InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        server = EnrolServer.start("two", two, anyPort, tokens, (request, _) -> handle(request));
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        server.close();
+    }
+
+    private EnrolReply handle(EnrolRequest request) {
+        if (!(request instanceof EnrolRequest.Invoke(Call call))) {
+            return new EnrolReply.Status("two", "1", "", true, true);
+        }
+        handled.add(call.operation());
+        return switch (call.operation()) {
+            case "fail" -> new EnrolReply.Failure(Code.NOT_FOUND, "no such set");
+            case "disconnect" -> throw new IllegalStateException("ends the connection");
+            case "hang" -> late.join();
+            default -> new EnrolReply.Result(call.operation());
+        };
+    }
+
+    @Override
+    public EnrolChannel open() throws IOException {
+        opened.add(new EnrolClient("one", one).connect("two", server.address()));
+        return opened.getLast();
+    }
+
+    @Override
+    public String relayed(Call request) {
+        throw new AssertionError("the machine is known");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"fail, NOT_FOUND, 1", "disconnect, UNAVAILABLE, 2", "hang, UNAVAILABLE, 2"})
+    void request_thatFails_isNotSentAgain(String operation, Code code, int connections)
+            throws IOException {
+        try (MachineConnection connection = new MachineConnection(this, Duration.ofSeconds(5))) {
+            connection.send(new Call("first", ""));
+            assertThatThrownBy(() -> connection.send(new Call(operation, "")))
+                    .isInstanceOfSatisfying(
+                            CallFailedException.class,
+                            failed -> assertThat(failed.code()).isEqualTo(code));
+            late.complete(new EnrolReply.Result("late"));
+            assertThat(connection.send(new Call("next", ""))).isEqualTo("next");
+        }
+        assertThat(handled).containsExactly("first", operation, "next");
+        assertThat(opened).hasSize(connections);
+    }
+
+    @Test
+    void idleConnection_isReplacedOnlyIfThePeerHasRestarted() throws IOException {
+        try (MachineConnection connection = new MachineConnection(this, LIMIT, Duration.ZERO)) {
+            connection.send(new Call("first", ""));
+            connection.send(new Call("second", ""));
+            stop();
+            start();
+            connection.send(new Call("third", ""));
+        }
+        assertThat(handled).containsExactly("first", "second", "third");
+        assertThat(opened).hasSize(2);
+    }
+}
