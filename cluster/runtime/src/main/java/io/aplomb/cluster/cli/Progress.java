@@ -1,5 +1,6 @@
 package io.aplomb.cluster.cli;
 
+import io.aplomb.host.time.Poll;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -20,37 +21,28 @@ public interface Progress {
     }
 
     /**
-     * The range of the pause between two tests of a condition. Within it, the pause is a tenth of
-     * the time waited so far.
-     */
-    record Pause(long minMs, long maxMs) {}
-
-    /**
-     * Waits for a condition, and returns false if it does not hold within the limit.
+     * Waits for a condition, and returns false if it does not hold before the deadline.
      *
      * @param lines describes the work after each {@link #INTERVAL}; it is reported if it has
      *     changed
      */
-    default boolean await(
-            Duration limit, Pause pause, Query<Boolean> condition, Query<List<String>> lines)
+    default boolean await(Poll poll, Query<Boolean> condition, Query<List<String>> lines)
             throws CommandFailure, IOException, InterruptedException {
-        long startNs = System.nanoTime();
+
         Duration nextReport = INTERVAL;
         List<String> reported = List.of();
         while (!condition.get()) {
-            Duration elapsed = Duration.ofNanos(System.nanoTime() - startNs);
-            if (elapsed.compareTo(limit) > 0) {
-                return false;
-            }
-            if (elapsed.compareTo(nextReport) > 0) {
+            if (poll.elapsed().compareTo(nextReport) > 0) {
                 List<String> current = lines.get();
                 if (!current.equals(reported)) {
                     current.forEach(this::progress);
                 }
                 reported = current;
-                nextReport = INTERVAL.plusNanos(System.nanoTime() - startNs);
+                nextReport = INTERVAL.plus(poll.elapsed());
             }
-            Thread.sleep(Math.clamp(elapsed.toMillis() / 10, pause.minMs(), pause.maxMs()));
+            if (!poll.pause()) {
+                return false;
+            }
         }
         return true;
     }

@@ -17,6 +17,7 @@ import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.node.MemberClient;
 import io.aplomb.databases.node.SetStore;
+import io.aplomb.host.time.Poll;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,7 +39,7 @@ public record LocalDatabaseAdmin(ResourceSetup resources, MemberClient peers, Pa
     /** The longest wait for a new primary. */
     public static final Duration PROMOTION_LIMIT = Duration.ofMinutes(5);
 
-    private static final Pause PAUSE = new Pause(20, 20);
+    private static final long PAUSE_MS = 20;
 
     @Override
     public Outcome ensure(ReplicaSetSpec spec, List<String> overwrite)
@@ -188,7 +189,10 @@ public record LocalDatabaseAdmin(ResourceSetup resources, MemberClient peers, Pa
     /** Waits for a condition, and prints the progress of the nodes meanwhile. */
     public void await(SetStore store, Duration limit, Condition condition)
             throws CommandFailure, IOException, InterruptedException {
-        if (!await(limit, PAUSE, () -> condition.holds(store.set()), () -> steps(store))) {
+        if (!await(
+                new Poll(limit, PAUSE_MS),
+                () -> condition.holds(store.set()),
+                () -> steps(store))) {
             throw CommandFailure.because(
                     "the work has not finished within %d s, and goes on"
                             .formatted(limit.toSeconds()),

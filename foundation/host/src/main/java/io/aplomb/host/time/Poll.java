@@ -34,7 +34,8 @@ public final class Poll {
         this(limit, pauseMs, pauseMs);
     }
 
-    private Poll(Duration limit, long minPauseMs, long maxPauseMs) {
+    /** Starts a wait whose pauses grow within a range. */
+    public Poll(Duration limit, long minPauseMs, long maxPauseMs) {
         this.limit = limit;
         this.minPauseMs = minPauseMs;
         this.maxPauseMs = maxPauseMs;

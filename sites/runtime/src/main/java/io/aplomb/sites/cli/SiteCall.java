@@ -7,6 +7,7 @@ import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.ResourceSetup;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.databases.admin.LocalDatabaseAdmin;
+import io.aplomb.host.time.Poll;
 import io.aplomb.sites.model.Configuration;
 import io.aplomb.sites.model.Pairing;
 import io.aplomb.sites.model.SiteEvent;
@@ -29,7 +30,7 @@ record SiteCall(
         ResourceSetup resources, Arguments arguments, Sites sites, SiteTool.Enrolment enrolment)
         implements CommandCall {
 
-    private static final Pause PAUSE = new Pause(50, 50);
+    private static final long PAUSE_MS = 50;
 
     /** Several exchanges, and the time for which a node tries to reach a machine that is down. */
     static final Duration CONTACT_LIMIT = Duration.ofSeconds(30);
@@ -83,7 +84,7 @@ record SiteCall(
     /** Waits for a condition, and prints the steps of the sites as they change. */
     void await(Duration limit, String description, Query<Boolean> condition)
             throws CommandFailure, IOException, InterruptedException {
-        if (!await(limit, PAUSE, condition, () -> steps(description))) {
+        if (!await(new Poll(limit, PAUSE_MS), condition, () -> steps(description))) {
             throw CommandFailure.because(
                     "waited %d s for %s".formatted(limit.toSeconds(), description),
                     "  the cluster keeps trying; see: aplomb site status");

@@ -6,13 +6,13 @@ import io.aplomb.cluster.cli.CommandCall;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.ResourceSetup;
 import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.host.time.Poll;
 import io.aplomb.storage.mirror.Mirror;
 import io.aplomb.storage.mirror.MirrorEvent;
 import io.aplomb.storage.mirror.node.MirrorClient;
 import io.aplomb.storage.mirror.node.MirrorStatuses;
 import io.aplomb.storage.mirror.node.MirrorStore;
 import java.io.IOException;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 record MirrorCall(ResourceSetup resources, Arguments arguments, MirrorClient peers)
         implements CommandCall {
 
-    private static final Pause PAUSE = new Pause(100, 100);
+    private static final long PAUSE_MS = 100;
 
     /** A problem that lasts this long is not part of a start or of a change of direction. */
     private static final int PROBLEM_REPORTS = 15;
@@ -63,7 +63,7 @@ record MirrorCall(ResourceSetup resources, Arguments arguments, MirrorClient pee
     void await(MirrorStore store, Query<Boolean> condition)
             throws CommandFailure, IOException, InterruptedException {
         AtomicInteger problems = new AtomicInteger();
-        await(ChronoUnit.FOREVER.getDuration(), PAUSE, condition, () -> steps(store, problems));
+        await(new Poll(Poll.UNTIL_INTERRUPTED, PAUSE_MS), condition, () -> steps(store, problems));
     }
 
     /** Returns the progress, and counts the consecutive reports that have only problems. */

@@ -8,6 +8,7 @@ import io.aplomb.cluster.cli.LiveCluster;
 import io.aplomb.cluster.cli.ResourceSetup;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Member;
+import io.aplomb.host.time.Poll;
 import io.aplomb.storage.drbd.DrbdVolume;
 import io.aplomb.storage.drbd.node.DrbdClient;
 import io.aplomb.storage.drbd.node.DrbdStore;
@@ -33,7 +34,7 @@ record VolumeCall(
         implements CommandCall {
 
     /** Long work is asked less often, because each question costs the servers time. */
-    private static final Pause PAUSE = new Pause(250, INTERVAL.toMillis());
+    private static final long MIN_PAUSE_MS = 250;
 
     /** Gluster builds file names from brick paths, and the cluster's commands split at spaces. */
     private static final Pattern DIRECTORY = Pattern.compile("(/(?!\\.\\.?(/|$))[\\w.+-]+)+/?");
@@ -188,7 +189,8 @@ record VolumeCall(
                     remaining.get().ifPresent(left::add);
                     return left.isEmpty();
                 };
-        if (!await(limit, PAUSE, finished, () -> List.copyOf(left))) {
+        Poll poll = new Poll(limit, MIN_PAUSE_MS, INTERVAL.toMillis());
+        if (!await(poll, finished, () -> List.copyOf(left))) {
             throw CommandFailure.because(
                     "not finished after %d s: %s".formatted(limit.toSeconds(), left.getFirst()),
                     "  see: aplomb status");
