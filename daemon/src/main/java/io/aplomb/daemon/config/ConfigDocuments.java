@@ -214,6 +214,22 @@ public final class ConfigDocuments {
     }
 
     /**
+     * Applies a text on the named machines, and adds the document to those that lack it. An empty
+     * text removes it.
+     *
+     * @param watchMs the time for which each machine's health is watched afterwards
+     */
+    public ActionOutcome put(
+            String name, String text, List<String> on, long watchMs, String author, String why)
+            throws IOException {
+        Selection selection = selectOrAdd(Optional.of(name), "", on);
+        ChangeRequest.Options options = new ChangeRequest.Options(0, text.isEmpty(), watchMs);
+        ChangeRequest request =
+                new ChangeRequest(text, 0, selection.targets(), options, author, why);
+        return change(selection.machine(), selection.document(), request, _ -> {});
+    }
+
+    /**
      * Begins a rollout and waits for its result.
      *
      * @param steps receives a line for each step that takes long

@@ -40,13 +40,13 @@ public sealed interface ClusterChange {
         };
     }
 
-    private static List<List<String>> command(String... words) {
-        return List.of(List.of(words));
+    private static List<List<String>> command(String... arguments) {
+        return List.of(List.of(arguments));
     }
 
-    private static List<List<String>> startingCommand(List<String> words) {
+    private static List<List<String>> startingCommand(List<String> arguments) {
         return List.of(
-                Stream.concat(words.stream(), Stream.of("--start", "--enable", "--wait=120"))
+                Stream.concat(arguments.stream(), Stream.of("--start", "--enable", "--wait=120"))
                         .toList());
     }
 
@@ -66,10 +66,10 @@ public sealed interface ClusterChange {
             implements ClusterChange {
         @Override
         public List<List<String>> commands() {
-            List<String> words = new ArrayList<>(List.of("cluster", "setup", name));
-            founders.forEach(each -> words.addAll(List.of(each.name(), each.option())));
-            timing.ifPresent(profile -> words.addAll(List.of("--timing", profile)));
-            return startingCommand(words);
+            List<String> arguments = new ArrayList<>(List.of("cluster", "setup", name));
+            founders.forEach(each -> arguments.addAll(List.of(each.name(), each.option())));
+            timing.ifPresent(profile -> arguments.addAll(List.of("--timing", profile)));
+            return startingCommand(arguments);
         }
     }
 

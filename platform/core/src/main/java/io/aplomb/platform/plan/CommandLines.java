@@ -24,9 +24,9 @@ public final class CommandLines {
     public static List<List<String>> of(Step step) {
         return switch (step) {
             case Step.Change it -> it.change().commands();
-            case Step.Link it -> List.of(words("site link " + it.address()));
+            case Step.Link it -> List.of(arguments("site link " + it.address()));
             case Step.Perform it -> of(it.operation());
-            case Step.Forget it -> List.of(words(removal(it.operation())));
+            case Step.Forget it -> List.of(arguments(removal(it.operation())));
             default -> List.of();
         };
     }
@@ -76,8 +76,8 @@ public final class CommandLines {
             case Operation.Share it ->
                     it.item().kind() == Item.Kind.RESOURCE
                             ? List.of(
-                                    words("site add " + it.item().label()),
-                                    words("resource enable " + it.item().name()))
+                                    arguments("site add " + it.item().label()),
+                                    arguments("resource enable " + it.item().name()))
                             : line("site add %s %s".formatted(it.item().label(), it.end()));
             case Operation.OrderMirror it ->
                     new ClusterChange.OrderAfterFiles(it.mirror()).commands();
@@ -130,16 +130,16 @@ public final class CommandLines {
     }
 
     private static List<List<String>> assignments(String command, Map<String, String> options) {
-        List<String> all = new ArrayList<>(words(command));
+        List<String> all = new ArrayList<>(arguments(command));
         options.forEach((name, value) -> all.add(name + "=" + value));
         return List.of(all);
     }
 
     private static List<List<String>> line(String text) {
-        return List.of(words(text));
+        return List.of(arguments(text));
     }
 
-    private static List<String> words(String text) {
+    private static List<String> arguments(String text) {
         return List.of(text.strip().split(" ", -1));
     }
 }

@@ -7,31 +7,26 @@ import io.aplomb.cluster.cli.AdminCalls;
 import io.aplomb.cluster.cli.command.ClusterUsage;
 import io.aplomb.cluster.pcs.ShellQuoting;
 import io.aplomb.console.backend.Platform.Document;
-import io.aplomb.daemon.config.ConfigurationCommand;
 import io.aplomb.daemon.console.AplombPlatform;
 import io.aplomb.databases.admin.DatabaseAdmin;
 import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.process.StateDirectory;
 import io.aplomb.host.rpc.AdminClient;
 import io.aplomb.host.rpc.AdminRequest;
+import io.aplomb.host.time.SystemClock;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.node.MachineClient;
 import io.aplomb.platform.plan.ClusterChange;
 import io.aplomb.sites.node.SiteAdmin;
 import io.aplomb.storage.backup.node.BackupAdmin;
 import io.aplomb.storage.volume.node.VolumeAdmin;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** The cluster behind a daemon's admin socket. Thread-safe. */
@@ -151,30 +146,17 @@ public final class DaemonCluster implements Cluster {
     @Override
     public void configure(String file, String text, List<String> machines, int watchS)
             throws IOException {
-        ByteArrayOutputStream output = new ByteArrayOutputStream();
-        PrintStream printer = new PrintStream(output, true, StandardCharsets.UTF_8);
-        List<String> command =
-                new ArrayList<>(List.of("apply", "-", file, "--on", String.join(",", machines)));
-        command.addAll(List.of("--watch", Integer.toString(watchS), "--message", "aplomb apply"));
-        if (text.isEmpty()) {
-            command.add("--force"); // removes the file
-        }
-        int code =
-                new ConfigurationCommand(
-                                platform.configurations(),
-                                user,
-                                new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
-                                printer,
-                                printer)
-                        .run(command);
-        if (code != 0) {
-            throw new IOException(output.toString(StandardCharsets.UTF_8).strip());
-        }
+        requireDone(
+                platform.configurations()
+                        .put(file, text, machines, watchS * 1000L, user, "aplomb apply"));
     }
 
     @Override
     public void act(Action.OfServer action) throws IOException {
-        ActionOutcome outcome = platform.act(action, user);
+        requireDone(platform.act(action, user));
+    }
+
+    private static void requireDone(ActionOutcome outcome) throws IOException {
         if (!outcome.done()) {
             throw new IOException(outcome.text());
         }
@@ -182,11 +164,11 @@ public final class DaemonCluster implements Cluster {
 
     @Override
     public long nowMs() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+        return SystemClock.nowMs();
     }
 
     @Override
     public void pause() throws InterruptedException {
-        Thread.sleep(POLL_MS);
+        Thread.sleep(POLL_MS); // not a Poll: the tests of apply replace this clock
     }
 }
