@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * The search path and the environment of the operating system's programs. Neither depends on this
@@ -22,6 +23,10 @@ public final class SystemPrograms {
     public static final Map<String, String> ENVIRONMENT =
             Map.of("PATH", SEARCH_PATH, "LC_ALL", "C.UTF-8");
 
+    /** The limit of work that depends on the amount of data. */
+    public static final Duration LONG_LIMIT = Duration.ofDays(7);
+
+    private static final int MAX_OUTPUT_BYTES = 1 << 16;
     private static final int ERROR_LINES = 3;
 
     /** A message may become part of the cluster's state. */
@@ -43,6 +48,18 @@ public final class SystemPrograms {
     /** Returns a runner with only {@link #ENVIRONMENT}, and with {@code /} as working directory. */
     public static ProcessRunner runner(List<String> command) {
         return new ProcessRunner(command).environment(ENVIRONMENT).directory("/");
+    }
+
+    /** Runs a program within {@link #LONG_LIMIT}; see {@link #output}. */
+    public static String run(String... command) throws IOException, InterruptedException {
+        return run(List.of(), command);
+    }
+
+    /** Like {@link #run(String...)}, through another program such as setpriv(1). */
+    public static String run(List<String> prefix, String... command)
+            throws IOException, InterruptedException {
+        List<String> line = Stream.concat(prefix.stream(), Stream.of(command)).toList();
+        return output(command[0], runner(line).capture(MAX_OUTPUT_BYTES), LONG_LIMIT);
     }
 
     /**

@@ -81,7 +81,7 @@ public record FileRestore(Supplement supplement, Path work) {
         Path live = exposed ? Files.createDirectory(work.resolve("mount")) : target.path();
         List<String> prefix = exposed ? target.mountedAt(live) : List.of();
         String _ =
-                Programs.run(
+                SystemPrograms.run(
                         prefix,
                         "sh",
                         "-c",

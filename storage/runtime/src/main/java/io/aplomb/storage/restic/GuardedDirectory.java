@@ -1,8 +1,10 @@
 package io.aplomb.storage.restic;
 
 import io.aplomb.host.account.SystemAccount;
+import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.linux.IdMap;
 import io.aplomb.linux.Processes;
+import io.aplomb.storage.program.MountScripts;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -37,7 +39,7 @@ public final class GuardedDirectory {
             """;
 
     private static final String BIND =
-            ENTER + "mount -c --rbind . \"$2\"; mount -o remount,bind,nosymfollow \"$2\"\n";
+            ENTER + "mount -c --rbind . \"$2\"\n" + MountScripts.followNoLinks("$2");
 
     private static final String RUN_BESIDE = "(" + BIND + "); [ $? = 0 ] && shift 2 && exec \"$@\"";
 
@@ -121,7 +123,7 @@ public final class GuardedDirectory {
             if (!Files.exists(next, LinkOption.NOFOLLOW_LINKS)) {
                 String script = ENTER + "umask $3; mkdir -- \"$2\"";
                 String _ =
-                        Programs.run(
+                        SystemPrograms.run(
                                 "sh",
                                 "-c",
                                 script,
@@ -155,7 +157,8 @@ public final class GuardedDirectory {
         String script =
                 "find \"$1\" -xdev -maxdepth $2 -type d \\( ! -uid 0 -o -perm /022 \\) -printf x -quit; [ $? -le 1 ]";
         return !isProtected(path)
-                || !Programs.run("sh", "-c", script, "sh", path.toString(), Integer.toString(depth))
+                || !SystemPrograms.run(
+                                "sh", "-c", script, "sh", path.toString(), Integer.toString(depth))
                         .isEmpty();
     }
 

@@ -408,7 +408,8 @@ public final class Restic implements AutoCloseable {
     /** Returns N for version 0.N, and a large number for version 1 and later. */
     int minorVersion() throws IOException, InterruptedException {
         Matcher version =
-                Pattern.compile("restic 0\\.(\\d{1,4})").matcher(Programs.run(program, "version"));
+                Pattern.compile("restic 0\\.(\\d{1,4})")
+                        .matcher(SystemPrograms.run(program, "version"));
         return version.find() ? Integer.parseInt(version.group(1)) : Integer.MAX_VALUE;
     }
 
@@ -418,7 +419,7 @@ public final class Restic implements AutoCloseable {
         switch (location) {
             case Location.Mounted _ -> {
                 String root = environment.get("RESTIC_REPOSITORY") + "/";
-                String _ = Programs.run(guard, "mv", "-T", "--", root + name, root + aside);
+                String _ = SystemPrograms.run(guard, "mv", "-T", "--", root + name, root + aside);
             }
             case Location.Sftp server -> {
                 String root = server.path().replaceAll("[^\\w/.-]", "\\\\$0") + "/";
@@ -427,7 +428,7 @@ public final class Restic implements AutoCloseable {
                                 file("batch"),
                                 "rename %s %s\n".formatted(root + name, root + aside));
                 String _ =
-                        Programs.run(
+                        SystemPrograms.run(
                                 SystemPrograms.find("sftp", "openssh-client").toString(),
                                 "-F",
                                 file("ssh_config").toString(),
@@ -603,7 +604,7 @@ public final class Restic implements AutoCloseable {
                         .addEnvironment(variables)
                         .directory("/")
                         .capture(TAIL_BYTES)
-                        .run(Programs.LONG_LIMIT.toSeconds(), TimeUnit.SECONDS);
+                        .run(SystemPrograms.LONG_LIMIT.toSeconds(), TimeUnit.SECONDS);
         if (result.status() != 0) {
             throw failure("restic", result.status(), result.errors());
         }

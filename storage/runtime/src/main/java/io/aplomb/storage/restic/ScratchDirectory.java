@@ -1,6 +1,7 @@
 package io.aplomb.storage.restic;
 
 import io.aplomb.host.account.SystemAccount;
+import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.linux.Processes;
 import java.io.File;
 import java.io.IOException;
@@ -123,8 +124,8 @@ public record ScratchDirectory(Path path) implements AutoCloseable {
                                     Objects.requireNonNull(directory.getParent()));
             if (!rootsEntry) {
                 String _ =
-                        Programs.runAs(
-                                account,
+                        SystemPrograms.run(
+                                account.commandPrefix(),
                                 "rm",
                                 "-rf",
                                 "--one-file-system",
@@ -132,8 +133,8 @@ public record ScratchDirectory(Path path) implements AutoCloseable {
                                 directory.toString());
             } else if (Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
                 String _ =
-                        Programs.runAs(
-                                account,
+                        SystemPrograms.run(
+                                account.commandPrefix(),
                                 "find",
                                 directory.toString(),
                                 "-xdev",

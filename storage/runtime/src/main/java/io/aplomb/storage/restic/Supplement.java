@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.linux.FileNodes;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -88,7 +89,8 @@ public record Supplement(String top, long specialFiles, List<Entry> entries) {
             throws IOException, InterruptedException {
         Path top = work.resolve("top.tar");
         Path list = work.resolve("entries");
-        String _ = Programs.run(inside, "sh", "-c", SCAN, "sh", top.toString(), list.toString());
+        String _ =
+                SystemPrograms.run(inside, "sh", "-c", SCAN, "sh", top.toString(), list.toString());
         List<Entry> entries = new ArrayList<>();
         long specialFiles = 0;
         long chars = 0;
@@ -249,7 +251,7 @@ public record Supplement(String top, long specialFiles, List<Entry> entries) {
         }
         // A file system without holes refuses, and the content is right anyway.
         String _ =
-                Programs.run(
+                SystemPrograms.run(
                         "sh",
                         "-c",
                         "name=$(printf \"$1.\"); fallocate --dig-holes -- \"${name%.}\" || true",
@@ -276,7 +278,7 @@ public record Supplement(String top, long specialFiles, List<Entry> entries) {
             String script =
                     TAR + "--extract --same-permissions --no-recursion --directory=\"$2\" .";
             String _ =
-                    Programs.run(
+                    SystemPrograms.run(
                             prefix, "sh", "-c", script, "sh", tar.toString(), directory.toString());
         }
     }

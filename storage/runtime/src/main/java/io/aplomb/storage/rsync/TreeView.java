@@ -3,6 +3,7 @@ package io.aplomb.storage.rsync;
 import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.cluster.agent.Mounts;
 import io.aplomb.host.process.ProcessRunner;
+import io.aplomb.storage.program.MountScripts;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;
@@ -35,14 +36,6 @@ public record TreeView(Path path, AgentPaths paths) implements AutoCloseable {
     /** The mount is private, or one that later covers the directory would also cover it. */
     public static final String MOUNT = "mount --bind \"$1\" \"$2\" && mount --make-private \"$2\"";
 
-    /** Linux before 5.10 ignores the flag. */
-    private static final String RESTRICT =
-            """
-            mount -o remount,bind,nosymfollow,nodev "$1" || exit
-            findmnt -no VFS-OPTIONS --mountpoint "$1" | grep -q nosymfollow ||
-              { echo "the option nosymfollow needs Linux 5.10 and util-linux 2.37"; exit 1; }
-            """;
-
     /** Mounts a new view of a directory below a private one. */
     public static TreeView open(Path directory, Path staging, AgentPaths paths)
             throws IOException, InterruptedException {
@@ -72,7 +65,7 @@ public record TreeView(Path path, AgentPaths paths) implements AutoCloseable {
 
     /** Makes a view of the bind mount on {@link #path}. */
     public void restrict() throws IOException, InterruptedException {
-        run(paths, RESTRICT, path);
+        run(paths, MountScripts.followNoLinks("$1"), path);
     }
 
     /** Runs a script that changes mounts, with paths as its arguments. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.storage.backup.Snapshot;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
@@ -70,7 +71,7 @@ class ResticTest {
     }
 
     private String sh(String script, String... arguments) throws Exception {
-        return Programs.run(
+        return SystemPrograms.run(
                 "sh",
                 "-ec",
                 "cd \"$0\"; " + script,
@@ -136,15 +137,16 @@ class ResticTest {
         Restic.Tree tree = restic.tree(files, List.of());
         List<String> mounted = files.mountedAt(Files.createDirectory(directory.resolve("mount")));
         sh("ln -s $PWD/secret home/files/link");
-        assertThatThrownBy(() -> Programs.run(tree.inside(), "cat", "link/key"))
+        assertThatThrownBy(() -> SystemPrograms.run(tree.inside(), "cat", "link/key"))
                 .hasMessageContaining("Too many levels of symbolic links");
-        assertThatThrownBy(() -> Programs.run(mounted, "touch", directory + "/mount/link/new"))
+        assertThatThrownBy(
+                        () -> SystemPrograms.run(mounted, "touch", directory + "/mount/link/new"))
                 .hasMessageContaining("Too many levels of symbolic links");
 
         sh("mv home/files home/old; ln -s $PWD/secret home/files");
         assertThatThrownBy(() -> restic.storeDirectory(tree, false, Map.of()))
                 .hasMessageContaining("was replaced by a symbolic link");
-        assertThatThrownBy(() -> Programs.run(mounted, "true"))
+        assertThatThrownBy(() -> SystemPrograms.run(mounted, "true"))
                 .hasMessageContaining("was replaced by a symbolic link");
         assertThatThrownBy(below::create).hasMessageContaining("was replaced by a symbolic link");
         assertThatThrownBy(() -> guarded("home/files/new"))

@@ -4,6 +4,7 @@ import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.backup.BackupEngine;
 import io.aplomb.host.backup.DatabaseCatalog;
 import io.aplomb.host.file.AtomicFile;
+import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.host.rpc.CallFailedException;
 import io.aplomb.host.time.Loop;
 import io.aplomb.storage.backup.Destination;
@@ -11,7 +12,6 @@ import io.aplomb.storage.backup.Job;
 import io.aplomb.storage.backup.RepositoryLock;
 import io.aplomb.storage.backup.Run;
 import io.aplomb.storage.backup.Source;
-import io.aplomb.storage.restic.Programs;
 import io.aplomb.storage.restic.Repository;
 import io.aplomb.storage.restic.Restic;
 import java.io.IOException;
@@ -169,11 +169,19 @@ public final class Backups implements AutoCloseable {
         String kept =
                 Restoration.isVacant(engine, data) ? "" : ClusterArchive.replaced(data).toString();
         if (!kept.isEmpty()) {
-            String _ = Programs.runAs(account, "mv", "-T", "--", data.toString(), kept);
+            String _ =
+                    SystemPrograms.run(
+                            account.commandPrefix(), "mv", "-T", "--", data.toString(), kept);
         }
         if (restored) {
             String _ =
-                    Programs.runAs(account, "mv", "-T", "--", staging.toString(), data.toString());
+                    SystemPrograms.run(
+                            account.commandPrefix(),
+                            "mv",
+                            "-T",
+                            "--",
+                            staging.toString(),
+                            data.toString());
             account.run(() -> AtomicFile.syncDirectory(Objects.requireNonNull(data.getParent())));
         }
         return kept;

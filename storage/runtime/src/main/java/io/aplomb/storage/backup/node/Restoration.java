@@ -3,6 +3,7 @@ package io.aplomb.storage.backup.node;
 import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.backup.BackupEngine;
 import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.storage.backup.Backup;
 import io.aplomb.storage.backup.Job;
 import io.aplomb.storage.backup.JobReport;
@@ -12,7 +13,6 @@ import io.aplomb.storage.backup.Snapshot;
 import io.aplomb.storage.backup.Source;
 import io.aplomb.storage.restic.FileRestore;
 import io.aplomb.storage.restic.GuardedDirectory;
-import io.aplomb.storage.restic.Programs;
 import io.aplomb.storage.restic.ScratchDirectory;
 import io.aplomb.storage.restic.Supplement;
 import java.io.IOException;
@@ -224,7 +224,7 @@ record Restoration(RunContext context) {
         try (ScratchDirectory scratch = context.scratch()) {
             String result = recover(recovery, scratch, scratch.share(account), data);
             String advice = standalone ? recovery.engine().makeStandalone(data) : "";
-            String _ = Programs.runAs(account, "sync", "-f", data.toString());
+            String _ = SystemPrograms.run(account.commandPrefix(), "sync", "-f", data.toString());
             complete = true;
             return advice.isEmpty() ? result : result + "\n" + advice;
         } finally {
