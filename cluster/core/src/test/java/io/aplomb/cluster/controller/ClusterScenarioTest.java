@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -103,6 +104,28 @@ class ClusterScenarioTest {
                     assertThat(cluster.state().sessionNumber("node3"))
                             .as(cluster::tail)
                             .isEqualTo(2);
+                });
+    }
+
+    /** A leader submits a command again if a slow store has not applied it in time. */
+    @Test
+    void dispatch_committedAgainAfterItsResults_disturbsNothing() {
+        onEachSeed(
+                SEEDS,
+                Shape.of(3),
+                cluster -> {
+                    SimulatedStore store = cluster.store();
+                    IntStream.range(0, store.length())
+                            .mapToObj(store::command)
+                            .filter(Command.DispatchOperations.class::isInstance)
+                            .toList()
+                            .forEach(store::commit);
+                    assertThat(cluster.state().pending()).isNotEmpty();
+
+                    cluster.run(90_000);
+
+                    cluster.assertUndisturbed();
+                    assertThat(cluster.state().pending()).isEmpty();
                 });
     }
 
