@@ -14,6 +14,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,10 +28,20 @@ public final class ForeignConnection implements AutoCloseable {
     /** Longer than the other site needs for a commit or for a read with a quorum. */
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
+    /**
+     * The number of machines that are tried while none answers. A site that boots refuses every
+     * request until it has a quorum, and a TLS handshake with each of its machines would delay
+     * that.
+     */
+    private static final int MACHINES_PER_RETRY = 2;
+
     private final Environment environment;
     private final String self;
     private volatile Environment.@Nullable Channel channel;
     private String connected = "";
+
+    /** The number of consecutive calls that no machine has answered. */
+    private int failures;
 
     ForeignConnection(Environment environment, String self) {
         this.environment = environment;
@@ -61,14 +72,11 @@ public final class ForeignConnection implements AutoCloseable {
             throws IOException {
         List<String> problems = new ArrayList<>();
         Code code = Code.UNAVAILABLE;
-        List<Machine> ordered =
-                machines.stream()
-                        .sorted(Comparator.comparing(each -> !each.name().equals(connected)))
-                        .toList();
-        for (Machine machine : ordered) {
+        for (Machine machine : candidates(machines)) {
             try {
-                return Json.read(
-                        open(machine).send(Call.of(operation, request)), operation.response());
+                String response = open(machine).send(Call.of(operation, request));
+                failures = 0;
+                return Json.read(response, operation.response());
             } catch (IOException failed) {
                 close();
                 connected = "";
@@ -76,7 +84,18 @@ public final class ForeignConnection implements AutoCloseable {
                 code = failed instanceof CallFailedException answered ? answered.code() : code;
             }
         }
+        failures++;
         throw new CallFailedException(code, String.join("; ", problems));
+    }
+
+    private List<Machine> candidates(List<Machine> machines) {
+        List<Machine> ordered = new ArrayList<>(machines);
+        if (failures == 0) {
+            ordered.sort(Comparator.comparing(each -> !each.name().equals(connected)));
+            return ordered;
+        }
+        Collections.rotate(ordered, -(failures - 1) * MACHINES_PER_RETRY);
+        return ordered.stream().limit(MACHINES_PER_RETRY).toList();
     }
 
     /** Makes the next request try the machines in their order, unless this one is connected. */
