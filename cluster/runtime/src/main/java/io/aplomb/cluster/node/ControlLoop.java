@@ -93,10 +93,11 @@ final class ControlLoop implements AutoCloseable {
     }
 
     private long tickMs() {
-        if (controller.isBusy()) {
-            return BUSY_TICK_MS;
-        }
         boolean recent = System.nanoTime() - lastEventNs < SETTLING_NS;
+        if (controller.isBusy()) {
+            // A node can wait for a quorum or for a slow operation for a long time.
+            return recent ? BUSY_TICK_MS : IDLE_TICK_MS;
+        }
         return !recent && atRest.getAsBoolean() ? RESTING_TICK_MS : IDLE_TICK_MS;
     }
 

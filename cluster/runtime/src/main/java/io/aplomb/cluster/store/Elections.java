@@ -150,7 +150,7 @@ final class Elections implements AutoCloseable {
 
     /** Returns the voters in the order of their turns. */
     private List<MemberId> voters() {
-        return RatisConversions.members(division.getRaftConf()).voters().stream()
+        return server.members().voters().stream()
                 .sorted(Comparator.comparing(Member::isWitness).thenComparing(Member::id))
                 .map(Member::id)
                 .toList();

@@ -29,9 +29,11 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,6 +64,11 @@ final class RatisServer implements Closeable {
 
     /** The members whose addresses {@link #peerClient} has. */
     private final Set<RaftPeerId> registered = ConcurrentHashMap.newKeySet();
+
+    private volatile @Nullable Converted converted;
+
+    /** An immutable configuration with its members, which are asked for many times a second. */
+    private record Converted(RaftConfiguration configuration, Members members) {}
 
     private RatisServer(
             RaftServer server,
@@ -144,6 +151,17 @@ final class RatisServer implements Closeable {
 
     RaftServer.Division division() {
         return division;
+    }
+
+    /** Returns the members of the current Raft configuration. */
+    Members members() {
+        RaftConfiguration configuration = division.getRaftConf();
+        Converted known = converted;
+        if (known == null || known.configuration() != configuration) {
+            known = new Converted(configuration, RatisConversions.members(configuration));
+            converted = known;
+        }
+        return known.members();
     }
 
     /**

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -442,7 +443,7 @@ public final class Store implements AutoCloseable {
 
     /** Returns the membership as this node knows it. */
     public Members members() {
-        return RatisConversions.members(server.division().getRaftConf());
+        return server.members();
     }
 
     public StoreStatus status() {
@@ -476,10 +477,11 @@ public final class Store implements AutoCloseable {
     private static List<StoreStatus.Peer> peers(RaftServer.Division division) {
         long commit = division.getRaftLog().getLastCommittedIndex();
         List<StoreStatus.Peer> peers = new ArrayList<>();
+        Collection<CommitInfoProto> commits = division.getCommitInfos();
         for (ServerRpcProto follower :
                 division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList()) {
             long reached =
-                    division.getCommitInfos().stream()
+                    commits.stream()
                             .filter(
                                     info ->
                                             info.getServer()
