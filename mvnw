@@ -41,4 +41,19 @@ if [ ! -x "$maven/bin/mvn" ]; then
   rm -rf "$staging"
   trap - EXIT
 fi
+
+# The class that keeps Error Prone loaded. Maven splits its options at spaces; without the class, the build is only slower.
+source=$here/build-tools/ReusedPluginLoader.java
+loader=$dists/loader-$(cksum <"$source" | cut -d ' ' -f 1)
+if [ ! -f "$loader/ReusedPluginLoader.class" ]; then
+  mkdir -p "$loader"
+  staging=$(mktemp -d "$dists/staging.XXXXXX")
+  "$JAVA_HOME/bin/javac" --release 25 -d "$staging" "$source"
+  mv "$staging/ReusedPluginLoader.class" "$loader"
+  rmdir "$staging"
+fi
+case $loader in
+  *' '*) ;;
+  *) export MAVEN_OPTS="-Xbootclasspath/a:$loader ${MAVEN_OPTS:-}" ;;
+esac
 exec "$maven/bin/mvn" "$@"

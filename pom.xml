@@ -598,10 +598,13 @@
                 <configuration>
                     <showWarnings>true</showWarnings>
                     <parameters>true</parameters>
+                    <!-- Through javax.tools, javac ignores -XDprocloader (build-tools/ReusedPluginLoader.java). -->
+                    <forceLegacyJavacApi>true</forceLegacyJavacApi>
                     <compilerArgs>
                         <arg>-Xlint:all,-processing,-serial,-this-escape,-restricted,-classfile,-requires-automatic</arg>
                         <arg>${warnings.fatal}</arg>
                         <arg>-XDcompilePolicy=simple</arg>
+                        <arg>-XDprocloader=ReusedPluginLoader</arg>
                         <arg>--should-stop=ifError=FLOW</arg>
                         <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                         <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:MissingSummary:OFF -Xep:EqualsGetClass:OFF -Xep:InlineMeSuggester:OFF -Xep:StringSplitter:OFF -Xep:StringConcatToTextBlock:OFF -Xep:ArrayRecordComponent:OFF -Xep:InvalidParam:OFF -Xep:EnumOrdinal:OFF -Xep:AvoidCommonTypeNames:OFF -Xep:ReferenceEquality:OFF -Xep:ImmutableEnumChecker:OFF</arg>
@@ -628,6 +631,7 @@
                                 <arg>-Xlint:all,-processing,-serial,-this-escape,-restricted,-classfile,-requires-automatic</arg>
                                 <arg>${warnings.fatal}</arg>
                                 <arg>-XDcompilePolicy=simple</arg>
+                                <arg>-XDprocloader=ReusedPluginLoader</arg>
                                 <arg>--should-stop=ifError=FLOW</arg>
                                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                                 <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:MissingSummary:OFF -Xep:EqualsGetClass:OFF -Xep:InlineMeSuggester:OFF -Xep:StringSplitter:OFF -Xep:StringConcatToTextBlock:OFF -Xep:ArrayRecordComponent:OFF -Xep:InvalidParam:OFF -Xep:EnumOrdinal:OFF -Xep:AvoidCommonTypeNames:OFF -Xep:ReferenceEquality:OFF -Xep:ImmutableEnumChecker:OFF</arg>
