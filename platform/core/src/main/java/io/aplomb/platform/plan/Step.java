@@ -22,6 +22,21 @@ public sealed interface Step {
         return Optional.empty();
     }
 
+    /**
+     * Returns whether this step may begin while an earlier one is in progress. Neither may need the
+     * other, and at most one of them may write to the journal.
+     */
+    default boolean mayOverlap(Step earlier) {
+        return switch (this) {
+            case Upload it ->
+                    earlier instanceof Upload other
+                            && !(it.machine().equals(other.machine())
+                                    && it.artifact().digest().equals(other.artifact().digest()));
+            case Perform(Operation.CreateSet _), AwaitDatabase _ -> earlier instanceof Upload;
+            default -> false;
+        };
+    }
+
     /** Changes the cluster itself. */
     record Change(String description, ClusterChange change) implements Step {
         @Override

@@ -183,19 +183,21 @@ public final class Applier {
     }
 
     private void change(List<Step> steps) throws IOException, InterruptedException {
-        for (int i = 0; i < steps.size(); i++) {
-            Step step = steps.get(i);
-            out.accept("[%d/%d] %s".formatted(i + 1, steps.size(), step.description()));
-            try {
-                runner.run(step);
-            } catch (IOException failed) {
-                String reason = "cannot %s: %s".formatted(step.description(), failed.getMessage());
-                throw new IOException(reason + "\n" + rollBack(steps.subList(0, i + 1)), failed);
+        int begun = 0;
+        try (RunningSteps running = new RunningSteps(cluster.concurrentSteps(), runner::run)) {
+            for (Step step : steps) {
+                running.awaitTurn(step);
+                out.accept("[%d/%d] %s".formatted(++begun, steps.size(), step.description()));
+                running.begin(step);
             }
+            running.awaitAll();
+        } catch (IOException failed) {
+            throw new IOException(
+                    failed.getMessage() + "\n" + rollBack(steps.subList(0, begun)), failed);
         }
     }
 
-    /** Undoes the steps, the last of which has failed, and returns the outcome in words. */
+    /** Undoes the steps, one of which has failed, and returns the outcome in words. */
     private String rollBack(List<Step> begun) throws InterruptedException {
         if (!options.rollBack()) {
             return "The earlier steps stay in place. Apply the file again to continue.";

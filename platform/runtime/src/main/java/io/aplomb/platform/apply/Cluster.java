@@ -57,6 +57,11 @@ public interface Cluster {
     /** Changes the state of a load balancer's server. */
     void act(Action.OfServer action) throws IOException;
 
+    /** Returns the number of steps of a plan that may use this object at the same time. */
+    default int concurrentSteps() {
+        return 1;
+    }
+
     /** Returns the milliseconds since an arbitrary moment. */
     long nowMs();
 

@@ -33,6 +33,9 @@ import java.util.function.Consumer;
 public final class DaemonCluster implements Cluster {
     private static final long POLL_MS = 200;
 
+    /** Every upload passes through the local daemon, and takes some megabytes of its heap. */
+    private static final int CONCURRENT_STEPS = 4;
+
     private final Path socket;
     private final String self;
     private final String user;
@@ -160,6 +163,11 @@ public final class DaemonCluster implements Cluster {
         if (!outcome.done()) {
             throw new IOException(outcome.text());
         }
+    }
+
+    @Override
+    public int concurrentSteps() {
+        return CONCURRENT_STEPS;
     }
 
     @Override
