@@ -19,7 +19,6 @@ import java.security.GeneralSecurityException;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 
 /** The command {@code cluster setup}, which forms a new cluster. Thread-safe; its calls block. */
@@ -66,7 +65,11 @@ final class ClusterFormation {
                             .formatted(machine.name()),
                     "  add it under that name, or start its daemon with --name");
         }
-        Membership membership = Networks.reachable(membership(setup.cluster(), hosts));
+        if (setup.witness().equals(machine.name())) {
+            throw CommandFailure.because(
+                    "a witness cannot set up its cluster: run this on another node");
+        }
+        Membership membership = Networks.reachable(membership(setup, hosts));
         for (ClusterRequest.Host host : hosts) {
             enrolment.ensureUnconfigured(host, setup.force(), call);
         }
@@ -89,19 +92,25 @@ final class ClusterFormation {
             }
         }
         if (setup.start()) {
-            control.startAll(membership.members(), Optional.empty(), call);
+            control.startTogether(membership.members(), call);
         } else {
             call.print("Cluster has been successfully set up.\n");
         }
         return membership.members();
     }
 
-    private static Membership membership(String cluster, List<ClusterRequest.Host> hosts) {
+    private static Membership membership(
+            ClusterRequest.Setup setup, List<ClusterRequest.Host> hosts) {
         List<Member> members = new ArrayList<>();
+        int voters = setup.witness().isEmpty() ? 0 : 1;
         for (ClusterRequest.Host host : hosts) {
-            members.add(member(host, members.size() + 1, MemberRoles.forNewNode(members.size())));
+            Member.Kind kind =
+                    host.name().equals(setup.witness())
+                            ? Member.Kind.WITNESS
+                            : MemberRoles.forNewNode(voters++);
+            members.add(member(host, members.size() + 1, kind));
         }
-        return new Membership(cluster, UUID.randomUUID().toString(), 1, members);
+        return new Membership(setup.cluster(), UUID.randomUUID().toString(), 1, members);
     }
 
     private static Member member(ClusterRequest.Host host, int number, Member.Kind kind) {

@@ -78,7 +78,8 @@ final class InitCommand implements Tool {
                                 /* enable= */ true,
                                 Optional.of(START_TIMEOUT_SECONDS),
                                 /* force= */ false,
-                                timing(arguments.value("--timing"))),
+                                timing(arguments.value("--timing")),
+                                /* witness= */ ""),
                         call);
         printJoinCommands(address, count - 1, call);
         return 0;

@@ -19,12 +19,16 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Gatherers;
 
 /**
  * The commands that start, stop, enable, disable and destroy local and remote nodes. Thread-safe;
  * its calls block.
  */
 final class NodeControl {
+    /** Enough for a majority of the voters. More would overload a host that the machines share. */
+    private static final int CONCURRENT_STARTS = 3;
+
     private final LocalMachine machine;
     private final StateDirectory state;
     private final NodeLifecycle lifecycle;
@@ -148,17 +152,40 @@ final class NodeControl {
     }
 
     /**
-     * Returns whether every node has announced its version. Until then, a new cluster refuses
+     * Returns whether every member has announced its version. Until then, a new cluster refuses
      * secrets and the states of agents.
      */
     private static boolean haveAnnounced(List<Member> members, ClusterState state) {
         return members.stream()
-                .filter(Member::runsResources)
                 .map(Member::name)
                 .allMatch(state.clusterVersion().announced()::containsKey);
     }
 
-    void startAll(List<Member> members, Optional<Long> waitSeconds, ToolCall call)
+    /** Starts the nodes of a new cluster, several at a time. */
+    void startTogether(List<Member> members, ToolCall call) throws CommandFailure {
+        members.forEach(each -> call.print(each.name() + ": Starting Cluster...\n"));
+        List<String> failures =
+                members.stream()
+                        .gather(Gatherers.mapConcurrent(CONCURRENT_STARTS, this::start))
+                        .flatMap(List::stream)
+                        .toList();
+        if (!failures.isEmpty()) {
+            throw new CommandFailure(1, failures);
+        }
+        members.forEach(each -> call.print(each.name() + ": Cluster Started\n"));
+    }
+
+    /** Starts a node, and returns the lines of its failure, if any. */
+    private List<String> start(Member member) {
+        try {
+            enrolment.send(member, new EnrolRequest.Start());
+            return List.of();
+        } catch (CommandFailure failure) {
+            return failure.lines();
+        }
+    }
+
+    private void startAll(List<Member> members, Optional<Long> waitSeconds, ToolCall call)
             throws CommandFailure, InterruptedException {
         sendToEach(
                 members, new EnrolRequest.Start(), "Starting Cluster...", "Cluster Started", call);

@@ -41,6 +41,7 @@ public sealed interface ClusterRequest {
      * @param waitSeconds how long to wait for the start; 0 for no limit, empty for no wait
      * @param force whether to proceed if a machine already belongs to a cluster
      * @param timing the timing profile, or an empty string for the default
+     * @param witness the host that only votes, or an empty string for none
      */
     record Setup(
             String cluster,
@@ -49,7 +50,8 @@ public sealed interface ClusterRequest {
             boolean enable,
             Optional<Long> waitSeconds,
             boolean force,
-            String timing)
+            String timing,
+            String witness)
             implements ClusterRequest {
         /** Makes an unmodifiable copy. */
         public Setup {

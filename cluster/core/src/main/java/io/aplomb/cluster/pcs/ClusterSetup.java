@@ -33,6 +33,7 @@ final class ClusterSetup {
                 "--no-keys-sync",
                 "--name",
                 "--timing",
+                "--witness",
                 "--local");
         List<String> args = new ArrayList<>(call.args());
         Optional<String> oldName = options.value("--name");
@@ -58,8 +59,19 @@ final class ClusterSetup {
                         options.has("--enable"),
                         ClusterCommands.wait(call),
                         options.force(),
-                        timing(options)),
+                        timing(options),
+                        witness(options, hosts)),
                 call);
+    }
+
+    private static String witness(PcsOptions options, List<ClusterRequest.Host> hosts) {
+        Optional<String> name = options.value("--witness");
+        if (name.isPresent() && hosts.stream().noneMatch(each -> each.name().equals(name.get()))) {
+            throw InvalidCommand.because(
+                    "the witness '%s' is not among the nodes, add it to them"
+                            .formatted(name.get()));
+        }
+        return name.orElse("");
     }
 
     private static String timing(PcsOptions options) {

@@ -79,6 +79,7 @@ record PcsOptions(Map<String, String> values) {
                     "--booth-key",
                     "--output-format",
                     "--timing",
+                    "--witness",
                     "--token");
 
     private static final Set<String> SHORT_WITH_VALUE = Set.of("-f", "-p", "-u");

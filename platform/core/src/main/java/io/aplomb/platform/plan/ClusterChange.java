@@ -60,14 +60,17 @@ public sealed interface ClusterChange {
     /**
      * Forms a cluster, and starts it.
      *
+     * @param witness the founder that only votes
      * @param timing its timing profile, unless that is the default
      */
-    record Form(String name, List<Machine> founders, Optional<String> timing)
+    record Form(
+            String name, List<Machine> founders, Optional<String> witness, Optional<String> timing)
             implements ClusterChange {
         @Override
         public List<List<String>> commands() {
             List<String> arguments = new ArrayList<>(List.of("cluster", "setup", name));
             founders.forEach(each -> arguments.addAll(List.of(each.name(), each.option())));
+            witness.ifPresent(each -> arguments.addAll(List.of("--witness", each)));
             timing.ifPresent(profile -> arguments.addAll(List.of("--timing", profile)));
             return startingCommand(arguments);
         }

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The part of a plan that forms the cluster, and checks its machines. Not thread-safe. */
 record MachineSteps(Draft draft) {
@@ -37,6 +38,7 @@ record MachineSteps(Draft draft) {
             List<String> founders = founders();
             steps.add(setup(founders));
             members.addAll(founders);
+            platform().witness().ifPresent(members::add);
         }
         platform().witness().filter(members::add).ifPresent(name -> steps.add(addWitness(name)));
         for (String name : platform().nodes()) {
@@ -51,7 +53,7 @@ record MachineSteps(Draft draft) {
     }
 
     /**
-     * Returns the machines that form the cluster. The machine that runs the command must be one of
+     * Returns the nodes that form the cluster. The machine that runs the command must be one of
      * them.
      */
     private List<String> founders() {
@@ -63,12 +65,19 @@ record MachineSteps(Draft draft) {
     }
 
     private Step setup(List<String> founders) {
+        Optional<String> witness = platform().witness();
         return new Step.Change(
-                "form the cluster %s of %s"
-                        .formatted(platform().name(), String.join(", ", founders)),
+                "form the cluster %s of %s%s"
+                        .formatted(
+                                platform().name(),
+                                String.join(", ", founders),
+                                witness.map(", with %s as the witness"::formatted).orElse("")),
                 new ClusterChange.Form(
                         platform().name(),
-                        founders.stream().map(this::machine).toList(),
+                        Stream.concat(founders.stream(), witness.stream())
+                                .map(this::machine)
+                                .toList(),
+                        witness,
                         Optional.of(platform().timing())
                                 .filter(each -> !each.equals(draft.observed.timing()))));
     }

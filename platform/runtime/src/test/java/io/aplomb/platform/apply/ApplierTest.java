@@ -95,8 +95,7 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
     void emptyMachines_getThePlatform_andASecondRunChangesNothing() throws Exception {
         assertThat(apply(SMALL))
                 .containsExactly(
-                        "form the cluster portal of n1, n2, n3",
-                        "add w as the witness",
+                        "form the cluster portal of n1, n2, n3, with w as the witness",
                         "generate the secret database-password",
                         "create the account app-web (63388) on n1",
                         "create the account app-web (63388) on n2",
@@ -457,6 +456,14 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
                 .startsWith("start web-n1-9000")
                 .endsWith("stop and remove web-n2-8080");
         assertConverged(changed);
+    }
+
+    @Test
+    void witness_canBeAddedLater() throws Exception {
+        apply(SMALL.replace(", w: 192.0.2.14", "").replace("witness: w\n", ""));
+
+        assertThat(apply(SMALL)).containsExactly("add w as the witness");
+        assertConverged(SMALL);
     }
 
     @Test

@@ -436,6 +436,7 @@ final class FakeCluster implements Cluster {
             case ClusterChange.Form it -> {
                 name = it.name();
                 it.founders().forEach(this::join);
+                it.witness().ifPresent(witnesses::add);
             }
             case ClusterChange.AddNode it -> join(it.machine());
             case ClusterChange.AddWitness it -> {
