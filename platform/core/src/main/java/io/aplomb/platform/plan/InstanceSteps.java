@@ -31,7 +31,7 @@ final class InstanceSteps {
 
     /**
      * Plans the start of new instances and the replacement of changed ones. An interrupted change
-     * is finished first, because the journal names only one instance. Of the others, those that do
+     * is finished first, because its instance may be out of service. Of the others, those that do
      * not serve are replaced first, because that takes no capacity away.
      */
     void startAndReplace() {
@@ -49,7 +49,7 @@ final class InstanceSteps {
     }
 
     private boolean isPending(Instance instance) {
-        return draft.observed.journal().pendingInstance().equals(instance.id());
+        return draft.observed.journal().pendingInstances().contains(instance.id());
     }
 
     private void start(Instance instance) {

@@ -6,18 +6,20 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The record of what {@code aplomb apply} has begun and done. Immutable.
  *
  * @param entries the last operation with each {@linkplain Operation#key key}
- * @param pendingInstance the instance that is being started or replaced, and may be out of service;
- *     empty if there is none
+ * @param pendingInstances the instances that are being started or replaced, and may be out of
+ *     service
  */
-public record Journal(Map<String, Entry> entries, String pendingInstance) {
+public record Journal(Map<String, Entry> entries, Set<String> pendingInstances) {
     /** The journal of a cluster to which no file has been applied. */
-    public static final Journal EMPTY = new Journal(Map.of(), "");
+    public static final Journal EMPTY = new Journal(Map.of(), Set.of());
 
     /**
      * An operation and its progress.
@@ -26,9 +28,10 @@ public record Journal(Map<String, Entry> entries, String pendingInstance) {
      */
     public record Entry(Operation operation, boolean done) {}
 
-    /** Sorts and copies the map. */
+    /** Sorts and copies the collections. */
     public Journal {
         entries = Collections.unmodifiableMap(new TreeMap<>(entries));
+        pendingInstances = Collections.unmodifiableSet(new TreeSet<>(pendingInstances));
     }
 
     /** Returns the entry with a key. */
@@ -40,19 +43,28 @@ public record Journal(Map<String, Entry> entries, String pendingInstance) {
     public Journal with(Operation operation, boolean done) {
         Map<String, Entry> all = new HashMap<>(entries);
         all.put(operation.key(), new Entry(operation, done));
-        return new Journal(all, pendingInstance);
+        return new Journal(all, pendingInstances);
     }
 
     /** Returns a copy without the entry with a key. */
     public Journal without(String key) {
         Map<String, Entry> all = new HashMap<>(entries);
         all.remove(key);
-        return new Journal(all, pendingInstance);
+        return new Journal(all, pendingInstances);
     }
 
-    /** Returns a copy with another pending instance. */
+    /** Returns a copy with one more pending instance. */
     public Journal withPending(String instance) {
-        return new Journal(entries, instance);
+        Set<String> all = new TreeSet<>(pendingInstances);
+        all.add(instance);
+        return new Journal(entries, all);
+    }
+
+    /** Returns a copy in which an instance is not pending. */
+    public Journal withoutPending(String instance) {
+        Set<String> all = new TreeSet<>(pendingInstances);
+        all.remove(instance);
+        return new Journal(entries, all);
     }
 
     /** Returns the name of the secret with the password of the platform's own database. */

@@ -10,6 +10,7 @@ import io.aplomb.storage.backup.DestinationSpec;
 import io.aplomb.storage.backup.JobSpec;
 import io.aplomb.storage.volume.VolumeSpec;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +25,7 @@ public final class JournalCodec {
                         journal.entries().values().stream()
                                 .map(each -> write(each.operation()).setDone(each.done()).build())
                                 .toList())
-                .setPendingInstance(journal.pendingInstance())
+                .addAllPendingInstances(journal.pendingInstances())
                 .build()
                 .toByteString();
     }
@@ -37,7 +38,7 @@ public final class JournalCodec {
     public static Journal decode(ByteString bytes) {
         try {
             JournalProto.Journal stored = JournalProto.Journal.parseFrom(bytes);
-            Journal journal = Journal.EMPTY.withPending(stored.getPendingInstance());
+            Journal journal = new Journal(Map.of(), Set.copyOf(stored.getPendingInstancesList()));
             for (JournalProto.Entry each : stored.getEntriesList()) {
                 Operation operation = read(each);
                 journal = operation == null ? journal : journal.with(operation, each.getDone());

@@ -24,7 +24,7 @@ public sealed interface Step {
 
     /**
      * Returns whether this step may begin while an earlier one is in progress. Neither may need the
-     * other, and at most one of them may write to the journal.
+     * other, and none of them takes anything out of service.
      */
     default boolean mayOverlap(Step earlier) {
         return switch (this) {
@@ -33,6 +33,11 @@ public sealed interface Step {
                             && !(it.machine().equals(other.machine())
                                     && it.artifact().digest().equals(other.artifact().digest()));
             case Perform(Operation.CreateSet _), AwaitDatabase _ -> earlier instanceof Upload;
+            case Configure it -> it.previous().isEmpty() && earlier instanceof AwaitDatabase;
+            case Start it ->
+                    earlier instanceof Start other
+                            && it.instance().application().equals(other.instance().application())
+                            && !it.instance().machine().equals(other.instance().machine());
             default -> false;
         };
     }

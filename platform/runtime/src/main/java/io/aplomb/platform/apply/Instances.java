@@ -35,11 +35,12 @@ record Instances(Cluster cluster, Desired desired, Consumer<String> progress) {
     void start(Instance instance) throws IOException, InterruptedException {
         cluster.local().record(journal -> journal.withPending(instance.id()));
         run(instance);
-        cluster.local().record(journal -> journal.withPending(""));
+        cluster.local().record(journal -> journal.withoutPending(instance.id()));
     }
 
     void replace(Instance instance) throws IOException, InterruptedException {
-        boolean pending = new Observer(cluster).journal().pendingInstance().equals(instance.id());
+        boolean pending =
+                new Observer(cluster).journal().pendingInstances().contains(instance.id());
         boolean installed =
                 new Definitions(cluster)
                         .find(instance.id())
@@ -57,7 +58,7 @@ record Instances(Cluster cluster, Desired desired, Consumer<String> progress) {
         run(instance);
         set(instance, ServerVerb.READY);
         cluster.await(RETURN_LIMIT, () -> unless(instance, Health.Server::isUp, "is not up"));
-        cluster.local().record(journal -> journal.withPending(""));
+        cluster.local().record(journal -> journal.withoutPending(instance.id()));
     }
 
     /**
@@ -173,8 +174,8 @@ record Instances(Cluster cluster, Desired desired, Consumer<String> progress) {
                     .ifPresent(problem -> progress.accept(problem + "; they are cut off"));
         }
         new Definitions(cluster).delete(instance.id());
-        if (new Observer(cluster).journal().pendingInstance().equals(instance.id())) {
-            cluster.local().record(journal -> journal.withPending(""));
+        if (new Observer(cluster).journal().pendingInstances().contains(instance.id())) {
+            cluster.local().record(journal -> journal.withoutPending(instance.id()));
         }
     }
 }

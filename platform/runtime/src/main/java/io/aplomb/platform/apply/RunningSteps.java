@@ -2,8 +2,8 @@ package io.aplomb.platform.apply;
 
 import io.aplomb.platform.plan.Step;
 import java.io.IOException;
-import java.util.IdentityHashMap;
-import java.util.Objects;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
@@ -19,7 +19,9 @@ final class RunningSteps implements AutoCloseable {
     private final Work work;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final CompletionService<Step> ended = new ExecutorCompletionService<>(threads);
-    private final IdentityHashMap<Future<Step>, Step> running = new IdentityHashMap<>();
+    private final List<Running> running = new ArrayList<>();
+
+    private record Running(Step step, Future<Step> result) {}
 
     /** The execution of one step. */
     interface Work {
@@ -38,20 +40,20 @@ final class RunningSteps implements AutoCloseable {
      */
     void awaitTurn(Step next) throws IOException, InterruptedException {
         while (running.size() >= limit
-                || running.keySet().stream().anyMatch(Future::isDone)
-                || !running.values().stream().allMatch(next::mayOverlap)) {
+                || running.stream().map(Running::result).anyMatch(Future::isDone)
+                || !running.stream().map(Running::step).allMatch(next::mayOverlap)) {
             awaitOne();
         }
     }
 
     void begin(Step step) {
-        running.put(
+        Future<Step> result =
                 ended.submit(
                         () -> {
                             work.run(step);
                             return step;
-                        }),
-                step);
+                        });
+        running.add(new Running(step, result));
     }
 
     void awaitAll() throws IOException, InterruptedException {
@@ -62,19 +64,26 @@ final class RunningSteps implements AutoCloseable {
 
     private void awaitOne() throws IOException, InterruptedException {
         Future<Step> result = ended.take();
-        Step step = Objects.requireNonNull(running.remove(result));
         if (result.state() == Future.State.SUCCESS) {
+            running.removeIf(each -> each.result() == result);
             return;
         }
-        while (!running.isEmpty()) {
-            running.remove(ended.take());
+        for (int i = 1; i < running.size(); i++) {
+            Future<Step> _ = ended.take();
         }
-        switch (result.exceptionNow()) {
+        // Of several failures, report the same one as a sequential run would.
+        Running first =
+                running.stream()
+                        .filter(each -> each.result().state() == Future.State.FAILED)
+                        .findFirst()
+                        .orElseThrow();
+        switch (first.result().exceptionNow()) {
             case RuntimeException defect -> throw defect;
             case Error error -> throw error;
             case Throwable failed ->
                     throw new IOException(
-                            "cannot %s: %s".formatted(step.description(), failed.getMessage()),
+                            "cannot %s: %s"
+                                    .formatted(first.step().description(), failed.getMessage()),
                             failed);
         }
     }

@@ -60,6 +60,9 @@ public record MachineClient(Transport transport, String machine) {
     /** Small enough for the daemon's heap, which holds several copies of a request. */
     private static final int CHUNK_BYTES = 1 << 20;
 
+    /** Serializes the changes of the journal by steps that run at the same time. */
+    private static final Object JOURNAL_LOCK = new Object();
+
     /**
      * The committed state of the cluster.
      *
@@ -109,11 +112,13 @@ public record MachineClient(Transport transport, String machine) {
     }
 
     /**
-     * Commits a change of the journal. The caller holds the {@link ApplyLock}, so it is the only
-     * writer.
+     * Commits a change of the journal. The caller holds the {@link ApplyLock}, so its process is
+     * the only writer.
      */
     public void record(UnaryOperator<Journal> change) throws IOException {
-        transport.run(machine, RECORD, encode(change.apply(state().journal())));
+        synchronized (JOURNAL_LOCK) {
+            transport.run(machine, RECORD, encode(change.apply(state().journal())));
+        }
     }
 
     /** Returns the password of the applications' database account. */

@@ -459,6 +459,18 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
     }
 
     @Test
+    void startsThatWereInterruptedTogether_areAllChecked() throws Exception {
+        apply(SMALL);
+        cluster.journal = cluster.journal.withPending("web-n1-8080").withPending("web-n2-8080");
+
+        assertThat(apply(SMALL))
+                .containsExactly(
+                        "finish the interrupted change of web-n1-8080",
+                        "finish the interrupted change of web-n2-8080");
+        assertConverged(SMALL);
+    }
+
+    @Test
     void witness_canBeAddedLater() throws Exception {
         apply(SMALL.replace(", w: 192.0.2.14", "").replace("witness: w\n", ""));
 
