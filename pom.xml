@@ -575,7 +575,6 @@
                             <version>${google-java-format.version}</version>
                             <style>AOSP</style>
                         </googleJavaFormat>
-                        <removeUnusedImports/>
                     </java>
                     <upToDateChecking>
                         <enabled>true</enabled>
