@@ -600,7 +600,7 @@
                     <!-- Through javax.tools, javac ignores -XDprocloader (build-tools/ReusedPluginLoader.java). -->
                     <forceLegacyJavacApi>true</forceLegacyJavacApi>
                     <compilerArgs>
-                        <arg>-Xlint:all,-processing,-serial,-this-escape,-restricted,-classfile,-requires-automatic</arg>
+                        <arg>-Xlint:all,-processing,-serial,-this-escape,-restricted,-classfile,-requires-automatic,-path</arg>
                         <arg>${warnings.fatal}</arg>
                         <arg>-XDcompilePolicy=simple</arg>
                         <arg>-XDprocloader=ReusedPluginLoader</arg>
@@ -627,7 +627,7 @@
                         <id>default-testCompile</id>
                         <configuration>
                             <compilerArgs combine.self="override">
-                                <arg>-Xlint:all,-processing,-serial,-this-escape,-restricted,-classfile,-requires-automatic</arg>
+                                <arg>-Xlint:all,-processing,-serial,-this-escape,-restricted,-classfile,-requires-automatic,-path</arg>
                                 <arg>${warnings.fatal}</arg>
                                 <arg>-XDcompilePolicy=simple</arg>
                                 <arg>-XDprocloader=ReusedPluginLoader</arg>
