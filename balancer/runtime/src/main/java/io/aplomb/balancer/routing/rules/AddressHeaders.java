@@ -29,12 +29,16 @@ final class AddressHeaders {
                         stream.backendConfig().http().forwardFor(),
                         stream.client().source(),
                         stream.client())
-                && addOne(
-                        request,
-                        stream.frontendConfig().http().originalTo(),
-                        stream.backendConfig().http().originalTo(),
-                        stream.client().destination(),
-                        stream.client());
+                && addDestination(request, stream);
+    }
+
+    /** Looks the destination up only if it is needed, because that takes a system call. */
+    private static boolean addDestination(HttpHead request, Stream stream) {
+        AddressHeader ofFrontend = stream.frontendConfig().http().originalTo();
+        AddressHeader ofBackend = stream.backendConfig().http().originalTo();
+        StreamConnection client = stream.client();
+        return (ofFrontend == null && ofBackend == null)
+                || addOne(request, ofFrontend, ofBackend, client.destination(), client);
     }
 
     private static boolean addOne(
