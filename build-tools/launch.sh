@@ -18,9 +18,11 @@ usual_collector='-XX:+UseSerialGC'
 proxy_collector='-XX:+UseG1GC -XX:G1HeapRegionSize=1m -XX:MaxGCPauseMillis=5 -XX:GCTimeRatio=4 -XX:NewSize=8m
   -XX:+UnlockExperimentalVMOptions -XX:G1ExpandByPercentOfAvailable=0 -XX:MaxHeapFreeRatio=50 -XX:+ExplicitGCInvokesConcurrent'
 
-# The proxy compiles the JDK's own methods (java.*, jdk.*) later than usual: most that are hot during start-up are never
-# needed again, and those on the data path are inlined into their callers.
-proxy_compiler='-XX:CompileCommand=quiet -XX:CompileCommand=CompileThresholdScaling,j*.*,5.0'
+# The proxy leaves the interpreter early, because health checks and new connections would otherwise run in it for minutes. It
+# returns the memory that the optimizing compiler has freed. A platform thread polls the sockets of the health checks, which
+# saves a thread switch for each response, and unused monitors are freed once a minute rather than looked for every 250 ms.
+proxy_options='-XX:Tier3InvocationThreshold=60 -XX:Tier0InvokeNotifyFreqLog=6 -XX:TrimNativeHeapInterval=2000
+  -Djdk.pollerMode=1 -XX:+UnlockDiagnosticVMOptions -XX:AsyncDeflationInterval=0'
 
 # The daemon is small rather than fast (tests/bench/footprint/README.md). It does without the optimizing compiler and without
 # a generated class for each kind of system call, and returns freed memory. It maps its cache at a fixed address, which leaves
@@ -56,7 +58,7 @@ launch() {
     *:proxy | *:cache) jvm_options="$jvm_options $proxy_collector" ;;
     *) jvm_options="$jvm_options $usual_collector" ;;
   esac
-  case ${1:-} in proxy | cache) jvm_options="$jvm_options $proxy_compiler" ;; esac
+  case ${1:-} in proxy | cache) jvm_options="$jvm_options $proxy_options" ;; esac
   cache=$caches/proxy.aot # also suits the short commands
   [ "${1:-}" != daemon ] || jvm_options="$jvm_options $daemon_options" cache=$caches/daemon.aot
   # `proxy -m MEGABYTES`: JVM limits can only be set at start-up. Half goes to the heap, half to direct buffers.

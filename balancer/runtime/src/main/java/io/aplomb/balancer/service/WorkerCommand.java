@@ -40,9 +40,17 @@ final class WorkerCommand {
                     "-XX:+UnlockExperimentalVMOptions",
                     "-XX:G1ExpandByPercentOfAvailable=0",
                     "-XX:MaxHeapFreeRatio=50",
-                    "-XX:CompileCommand=quiet",
-                    "-XX:CompileCommand=CompileThresholdScaling,j*.*,5.0",
                     HeapTrimmer.OPTION);
+
+    /** The launcher's {@code proxy_options}, which apply with any collector. */
+    private static final List<String> TUNING =
+            List.of(
+                    "-XX:Tier3InvocationThreshold=60",
+                    "-XX:Tier0InvokeNotifyFreqLog=6",
+                    "-XX:TrimNativeHeapInterval=2000",
+                    "-Djdk.pollerMode=1",
+                    "-XX:+UnlockDiagnosticVMOptions",
+                    "-XX:AsyncDeflationInterval=0");
 
     private static final List<String> REQUIRED =
             List.of(
@@ -56,7 +64,7 @@ final class WorkerCommand {
     private static final Pattern SHARED_OPTION =
             Pattern.compile(
                     "-D(?!jdk.internal.foreign)|-Xlog|-XX:(.UseCompactObjectHeaders|CompileCommand="
-                            + "|.UnlockDiagnosticVMOptions|ArchiveRelocationMode=|TrimNativeHeapInterval=)");
+                            + "|.UnlockDiagnosticVMOptions|ArchiveRelocationMode=)");
 
     private static final Pattern COLLECTOR_CHOICE = Pattern.compile("\\+Use\\w+GC");
     private static final Set<String> END_OF_OPTIONS = Set.of("-jar", "-cp", "-classpath");
@@ -134,6 +142,7 @@ final class WorkerCommand {
         ownOptions().stream()
                 .filter(each -> SHARED_OPTION.matcher(each).lookingAt())
                 .forEach(options::add);
+        options.addAll(TUNING);
         options.addAll(StartupCache.PROXY.options());
         String extra = deployment.setup().environment().getOrDefault("APLOMB_JAVA_OPTS", "");
         if (!COLLECTOR_CHOICE.matcher(extra).find()) {

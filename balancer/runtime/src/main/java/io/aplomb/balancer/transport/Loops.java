@@ -25,6 +25,12 @@ public final class Loops {
      */
     private static final long STACK_BYTES = 32L << 20;
 
+    /**
+     * The size of the allocator's chunks as a power of two of its pages, which makes 1 MB. Every
+     * loop has at least one chunk, and all of it is resident, because the JDK fills it with zeros.
+     */
+    private static final int CHUNK_ORDER = 7;
+
     static {
         // Netty derives channel ids from a MAC address, which is slow to find and logs a warning
         // if there is none. The ids are not used here.
@@ -52,12 +58,24 @@ public final class Loops {
         LoopIoHandlerFactory rounds =
                 new LoopIoHandlerFactory(transport.ioHandlers(maxEvents), pipes, sockets);
         group = new MultiThreadIoEventLoopGroup(count, threads, rounds);
-        allocator = new PooledByteBufAllocator(true);
+        allocator = newAllocator();
         for (int i = 0; i < count; i++) {
             IoEventLoop executor = group.next();
             all.add(new Loop(i, executor, allocator, rounds.of(executor)));
         }
         listeners = new Listeners(transport, all);
+    }
+
+    private static ByteBufAllocator newAllocator() {
+        return new PooledByteBufAllocator(
+                true,
+                PooledByteBufAllocator.defaultNumHeapArena(),
+                PooledByteBufAllocator.defaultNumDirectArena(),
+                PooledByteBufAllocator.defaultPageSize(),
+                CHUNK_ORDER,
+                PooledByteBufAllocator.defaultSmallCacheSize(),
+                PooledByteBufAllocator.defaultNormalCacheSize(),
+                PooledByteBufAllocator.defaultUseCacheForAllThreads());
     }
 
     /**
