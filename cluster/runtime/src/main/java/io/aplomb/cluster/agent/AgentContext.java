@@ -47,12 +47,20 @@ public final class AgentContext {
      * @throws InvalidParameterException if a secret does not exist
      */
     public String reveal(String text) throws InvalidParameterException {
+        return reveal(secrets, text);
+    }
+
+    static String reveal(SecretExpansion secrets, String text) throws InvalidParameterException {
         String expanded = secrets.expand(text);
         Optional<String> failure = secrets.failure();
         if (failure.isPresent()) {
             throw new InvalidParameterException(failure.get());
         }
         return expanded;
+    }
+
+    SecretExpansion secrets() {
+        return secrets;
     }
 
     /** Runs a program and waits for it. It is terminated if the action times out. */

@@ -73,6 +73,7 @@ final class ProcessAgent implements ResourceAgent {
     public ActionResult validate(AgentContext context) throws InvalidParameterException {
         var _ = program.parameters(context.call());
         var _ = ProcessParameters.deniedPorts(context.call());
+        var _ = ProcessParameters.oomScoreAdj(context.call());
         return ActionResult.DONE;
     }
 
@@ -83,7 +84,7 @@ final class ProcessAgent implements ResourceAgent {
         ProcessRecord record = new ProcessRecord(paths, call.resource());
         Optional<ProcessStatus> existing = record.running();
         if (existing.isEmpty()) {
-            if (paths.executable(wanted.command().getFirst()).isEmpty()) {
+            if (paths.executable(wanted.program()).isEmpty()) {
                 return Failure.of(
                         Failure.Kind.NOT_INSTALLED,
                         wanted.command().getFirst() + " does not exist");
@@ -100,11 +101,7 @@ final class ProcessAgent implements ResourceAgent {
     private void launch(AgentContext context, ProcessParameters wanted, ProcessRecord record)
             throws IOException, InterruptedException {
         AgentCall call = context.call();
-        Optional<ControlGroup> group = record.newControlGroup();
-        if (group.isPresent()) {
-            group.get().create();
-        }
-        denyPorts(call, group);
+        Optional<ControlGroup> group = createControlGroup(call, record);
         ProgramLaunch launch = new ProgramLaunch(context, wanted, group);
         ChildProcess child = launch.start();
         Optional<ProcessStatus> process = ProcessTable.status(child.pid());
@@ -124,6 +121,16 @@ final class ProcessAgent implements ResourceAgent {
                 && !awaitExit(process.get(), LAUNCH_POLL_MS)) {
             LOG.trace("{}: the program has not started yet", call.resource());
         }
+    }
+
+    static Optional<ControlGroup> createControlGroup(AgentCall call, ProcessRecord record)
+            throws IOException {
+        Optional<ControlGroup> group = record.newControlGroup();
+        if (group.isPresent()) {
+            group.get().create();
+        }
+        denyPorts(call, group);
+        return group;
     }
 
     /** The program also starts on a machine that cannot enforce this, such as most containers. */
@@ -204,7 +211,7 @@ final class ProcessAgent implements ResourceAgent {
     }
 
     /** Waits for a process to exit, and returns false on timeout. */
-    private static boolean awaitExit(ProcessStatus process, long timeoutMs)
+    static boolean awaitExit(ProcessStatus process, long timeoutMs)
             throws SystemCallException, InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException();
@@ -267,7 +274,7 @@ final class ProcessAgent implements ResourceAgent {
     }
 
     /** Kills the remaining processes of the resource and forgets them, unless one survives. */
-    private static boolean killRemaining(ProcessRecord record, List<StopStep.Target> targets)
+    static boolean killRemaining(ProcessRecord record, List<StopStep.Target> targets)
             throws IOException, InterruptedException {
         for (StopStep.Target target : targets) {
             TargetProcesses.killAtOnce(target);
@@ -282,6 +289,10 @@ final class ProcessAgent implements ResourceAgent {
 
     @Override
     public Optional<EmergencyStopPlan> emergencyStopPlan(AgentCall call) {
+        return emergencyStopPlan(paths, call);
+    }
+
+    static Optional<EmergencyStopPlan> emergencyStopPlan(AgentPaths paths, AgentCall call) {
         List<StopStep.Target> targets = new ProcessRecord(paths, call.resource()).targets(call);
         long graceMs = call.timeoutMs() / KILL_TIME_DIVISOR;
         return Optional.of(

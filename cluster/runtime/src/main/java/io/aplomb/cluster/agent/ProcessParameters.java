@@ -1,14 +1,17 @@
 package io.aplomb.cluster.agent;
 
+import io.aplomb.cluster.secret.SecretExpansion;
 import io.aplomb.host.account.SystemAccount;
 import io.aplomb.linux.IdMap;
 import io.aplomb.linux.UserDatabase;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Parsed parameters of {@code aplomb:Process}. Immutable.
@@ -59,11 +62,18 @@ record ProcessParameters(
                 call.parameter("pidfile", ""));
     }
 
+    /** Returns the program's name, or its path. A relative path begins at the working directory. */
+    String program() {
+        String name = command.getFirst();
+        return name.contains("/") ? Path.of(directory).resolve(name).toString() : name;
+    }
+
     /** Returns the environment with the values of the secrets that it refers to. */
-    Map<String, String> revealedEnvironment(AgentContext context) throws InvalidParameterException {
+    Map<String, String> revealedEnvironment(SecretExpansion secrets)
+            throws InvalidParameterException {
         Map<String, String> revealed = new LinkedHashMap<>();
         for (Map.Entry<String, String> each : environment.entrySet()) {
-            revealed.put(each.getKey(), context.reveal(each.getValue()));
+            revealed.put(each.getKey(), AgentContext.reveal(secrets, each.getValue()));
         }
         return revealed;
     }
@@ -120,6 +130,16 @@ record ProcessParameters(
             ports.add(port("denied_ports", each));
         }
         return ports;
+    }
+
+    /** Returns the value for the program's oom_score_adj (proc(5)), unless it inherits one. */
+    static Optional<String> oomScoreAdj(AgentCall call) throws InvalidParameterException {
+        Optional<String> value = call.parameter("oom_score_adj");
+        if (value.isPresent() && !value.get().matches("-?(0|[1-9][0-9]{0,2}|1000)")) {
+            throw new InvalidParameterException(
+                    "oom_score_adj: %s is not a number from -1000 to 1000".formatted(value.get()));
+        }
+        return value;
     }
 
     /** Parses a port in the value of a parameter. */

@@ -1,5 +1,6 @@
 package io.aplomb.cluster.agent;
 
+import io.aplomb.cluster.secret.SecretExpansion;
 import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.linux.AppendedFiles;
@@ -34,9 +35,11 @@ final class ProgramLaunch {
     private static final long MAX_LOG_BYTES = 10 << 20;
 
     private static final String JOIN = "echo 0 >\"$0\" && exec \"$@\"";
+    private static final String ADJUST = "echo \"$0\" >/proc/self/oom_score_adj; exec \"$@\"";
     private static final String CARRIER = "APLOMB_VARIABLE_";
 
-    private final AgentContext context;
+    private final AgentCall call;
+    private final SecretExpansion secrets;
     private final AgentPaths paths;
     private final ProcessParameters wanted;
     private final Optional<ControlGroup> group;
@@ -44,8 +47,19 @@ final class ProgramLaunch {
 
     ProgramLaunch(AgentContext context, ProcessParameters wanted, Optional<ControlGroup> group)
             throws IOException {
-        this.context = context;
-        this.paths = context.paths();
+        this(context.call(), context.paths(), context.secrets(), wanted, group);
+    }
+
+    ProgramLaunch(
+            AgentCall call,
+            AgentPaths paths,
+            SecretExpansion secrets,
+            ProcessParameters wanted,
+            Optional<ControlGroup> group)
+            throws IOException {
+        this.call = call;
+        this.paths = paths;
+        this.secrets = secrets;
         this.wanted = wanted;
         this.group = group;
         this.account = wanted.account();
@@ -53,11 +67,14 @@ final class ProgramLaunch {
 
     /** Starts the program, with its output appended to its log. */
     ChildProcess start() throws IOException {
+        return start(List.of());
+    }
+
+    /** Starts the program as the last arguments of a wrapper, which runs as the daemon's user. */
+    ChildProcess start(List<String> wrapper) throws IOException {
         Path log =
                 wanted.log().isEmpty()
-                        ? paths.state()
-                                .resolve("agent-logs")
-                                .resolve(context.call().resource() + ".log")
+                        ? paths.state().resolve("agent-logs").resolve(call.resource() + ".log")
                         : Path.of(wanted.log()).toAbsolutePath();
         Path directory = parent(log);
         if (SystemAccount.isRootOnly(directory)) {
@@ -66,12 +83,17 @@ final class ProgramLaunch {
         SystemAccount writer = account.actingIn(directory);
         writer.run(() -> rotate(log));
         if (SystemAccount.hasRootOnlyEntries(directory) && SystemAccount.isRootOnly(log)) {
-            return ChildProcess.start(command(wanted.command(), environment(), log.toString()));
+            return ChildProcess.start(
+                    command(wrapper, wanted.command(), environment(), log.toString()));
         }
         int descriptor = writer.call(() -> AppendedFiles.openPrivate(log));
         try {
             return ChildProcess.start(
-                    command(wanted.command(), environment(), "/proc/self/fd/" + descriptor));
+                    command(
+                            wrapper,
+                            wanted.command(),
+                            environment(),
+                            "/proc/self/fd/" + descriptor));
         } finally {
             Descriptors.close(descriptor);
         }
@@ -118,23 +140,32 @@ final class ProgramLaunch {
         Map<String, String> environment = environment();
         environment.remove(OcfEnvironment.RESOURCE);
         environment.remove(OcfEnvironment.MARK);
-        return command(wanted.health(), environment, null);
+        return command(List.of(), wanted.health(), environment, null);
+    }
+
+    /** Returns the program's command, for a caller that supplies the standard streams. */
+    Command command() throws IOException {
+        return command(List.of(), wanted.command(), environment(), null);
     }
 
     private Map<String, String> environment() throws InvalidParameterException {
-        Map<String, String> environment = OcfEnvironment.common(paths, context.call().resource());
+        Map<String, String> environment = OcfEnvironment.common(paths, call.resource());
         if (!wanted.user().isEmpty()) {
             environment.putAll(account.environment());
         }
         if (account.switched()) {
             environment.put("PATH", paths.searchPath());
         }
-        environment.putAll(wanted.revealedEnvironment(context));
+        environment.putAll(wanted.revealedEnvironment(secrets));
         return environment;
     }
 
     private Command command(
-            List<String> program, Map<String, String> environment, @Nullable String log) {
+            List<String> wrapper,
+            List<String> program,
+            Map<String, String> environment,
+            @Nullable String log)
+            throws InvalidParameterException {
         String name = program.getFirst();
         String executable = paths.executable(name).map(Path::toString).orElse(name);
         List<String> arguments = new ArrayList<>();
@@ -142,6 +173,9 @@ final class ProgramLaunch {
                 each ->
                         arguments.addAll(
                                 List.of("/bin/sh", "-c", JOIN, each.membersFile().toString())));
+        arguments.addAll(wrapper);
+        ProcessParameters.oomScoreAdj(call)
+                .ifPresent(value -> arguments.addAll(List.of("/bin/sh", "-c", ADJUST, value)));
         arguments.addAll(account.commandPrefix());
         if (arguments.isEmpty()) {
             return new Command(executable, program, environment, wanted.directory(), log);

@@ -57,6 +57,11 @@ immediately.
       <shortdesc lang="en">Denied ports</shortdesc>
       <content type="string"/>
     </parameter>
+    <parameter name="oom_score_adj" unique="0" required="0">
+      <longdesc lang="en">From -1000 to 1000. When memory runs out, the kernel first kills the processes with higher values.</longdesc>
+      <shortdesc lang="en">Out-of-memory order</shortdesc>
+      <content type="integer"/>
+    </parameter>
   </parameters>
   <actions>
     <action name="start" timeout="20s"/>

@@ -146,6 +146,14 @@ class ProcessAgentTest {
     }
 
     @Test
+    void relativeProgram_isFoundInItsDirectory() throws Exception {
+        Map<String, String> parameters =
+                Map.of("command", "bin/tail -f /dev/null", "directory", "/usr");
+        assertThat(run("start", parameters).succeeded()).isTrue();
+        assertThat(run("stop", parameters).succeeded()).isTrue();
+    }
+
+    @Test
     void processThatExitsImmediately_failsTheStart() throws Exception {
         // Without a health check, the start succeeds if a busy machine delays the exit by 50 ms.
         Map<String, String> parameters =

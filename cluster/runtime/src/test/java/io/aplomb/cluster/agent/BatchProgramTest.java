@@ -1,0 +1,71 @@
+package io.aplomb.cluster.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.testkit.Polling;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(60)
+class BatchProgramTest {
+    @TempDir private Path directory;
+    private final Semaphore exits = new Semaphore(0);
+
+    /** Each call returns a new handle, as a restarted daemon has. */
+    private BatchProgram program(String command) {
+        return new BatchProgram(
+                AgentPaths.of("n", directory),
+                "task",
+                Map.of(
+                        "command",
+                        command,
+                        "directory",
+                        directory.toString(),
+                        "environment",
+                        "KEY={secret:key}",
+                        "oom_score_adj",
+                        "900"));
+    }
+
+    private void start(String command, int limitS) throws Exception {
+        program(command).start(_ -> "value", Duration.ofSeconds(limitS), exits::release);
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        program("").stop();
+    }
+
+    @Test
+    void run_hasItsSecretsAndItsScore_andLeavesItsStatus() throws Exception {
+        start("echo $KEY $(cat /proc/self/oom_score_adj); exit 3", 60);
+        exits.acquire();
+        assertThat(program("").failure()).contains("exited with status 3");
+        assertThat(directory.resolve("agent-logs/task.log")).hasContent("value 900");
+    }
+
+    @Test
+    void run_endsAtItsLimit() throws Exception {
+        start("tail -f /dev/null", 1);
+        exits.acquire();
+        assertThat(program("").failure()).contains("exceeded its time limit");
+    }
+
+    @Test
+    void runInProgress_excludesAnother_andGetsSigtermAtAStop() throws Exception {
+        start("trap ': >ended; exit' TERM; tail -f /dev/null & : >begun; wait", 60);
+        Polling.await("the start", () -> Files.exists(directory.resolve("begun")), () -> "");
+        start("touch second", 60);
+        program("").stop();
+        assertThat(directory.resolve("ended")).exists();
+        assertThat(directory.resolve("second")).doesNotExist();
+        assertThat(program("").failure()).contains("was interrupted");
+    }
+}
