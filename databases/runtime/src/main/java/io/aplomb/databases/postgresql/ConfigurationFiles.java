@@ -122,6 +122,7 @@ final class ConfigurationFiles {
     private String accessRules(String localUsers) {
         StringBuilder rules = new StringBuilder();
         rules.append("local postgres %s peer map=aplomb\n".formatted(localUsers));
+        rules.append("local all %s peer map=aplomb\n".formatted(Session.MONITOR));
         Set<String> sources = new TreeSet<>();
         for (Member member : environment.set().members()) {
             String address = environment.address(member.node());

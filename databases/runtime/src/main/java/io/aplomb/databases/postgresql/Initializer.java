@@ -216,6 +216,16 @@ final class Initializer {
             createRole(session, Session.OWNERS, "NOLOGIN");
             session.execute("GRANT %s TO \"%s\"".formatted(Session.OWNERS, database.user()));
         }
+        for (String extension : database.extensions()) {
+            try (Session session =
+                    instance.connect(
+                            Session.MONITOR, database.name(), Session.TIMEOUT.multipliedBy(12))) {
+                session.execute("SET synchronous_commit = on; SET search_path = public");
+                session.execute(
+                        "CREATE EXTENSION IF NOT EXISTS \"%s\" CASCADE"
+                                .formatted(extension.replace("\"", "\"\"")));
+            }
+        }
     }
 
     /**

@@ -68,9 +68,13 @@ final class Instance implements AutoCloseable {
 
     /** Opens a new connection. */
     Session connect(String user, Duration timeout) throws IOException {
+        return connect(user, "postgres", timeout);
+    }
+
+    Session connect(String user, String database, Duration timeout) throws IOException {
         DataDirectory.Postmaster postmaster =
                 data.postmaster().orElseThrow(() -> new IOException("the server has no socket"));
-        return Session.local(postmaster.socket(), user, timeout);
+        return Session.local(postmaster.socket(), user, database, timeout);
     }
 
     /** Returns the lasting connection, which is opened if necessary. */

@@ -48,6 +48,11 @@ final class Session implements AutoCloseable {
 
     /** Connects through a Unix socket. Commits of the session wait for no replica. */
     static Session local(Path socket, String user, Duration timeout) throws IOException {
+        return local(socket, user, "postgres", timeout);
+    }
+
+    static Session local(Path socket, String user, String database, Duration timeout)
+            throws IOException {
         Properties properties = properties(user, timeout);
         properties.setProperty("socketFactory", UnixSocketFactory.class.getName());
         properties.setProperty("socketFactoryArg", socket.toString());
@@ -56,7 +61,7 @@ final class Session implements AutoCloseable {
                 "options",
                 "-c synchronous_commit=local -c statement_timeout=0 -c lock_timeout=1s"
                         + " -c search_path=pg_catalog -c default_transaction_read_only=off");
-        return open("127.0.0.1", properties);
+        return open("127.0.0.1", database, properties);
     }
 
     /** Connects to another node. Channel binding authenticates the server by the password. */
@@ -69,7 +74,9 @@ final class Session implements AutoCloseable {
         properties.setProperty("options", "-c search_path=pg_catalog");
         String host = upstream.address();
         return open(
-                (host.contains(":") ? '[' + host + ']' : host) + ':' + upstream.port(), properties);
+                (host.contains(":") ? '[' + host + ']' : host) + ':' + upstream.port(),
+                "postgres",
+                properties);
     }
 
     private static Properties properties(String user, Duration timeout) {
@@ -82,10 +89,11 @@ final class Session implements AutoCloseable {
         return properties;
     }
 
-    private static Session open(String host, Properties properties) throws IOException {
+    private static Session open(String host, String database, Properties properties)
+            throws IOException {
         try {
             return new Session(
-                    DRIVER.connect("jdbc:postgresql://" + host + "/postgres", properties));
+                    DRIVER.connect("jdbc:postgresql://" + host + '/' + database, properties));
         } catch (SQLException failed) {
             throw converted(failed);
         }
