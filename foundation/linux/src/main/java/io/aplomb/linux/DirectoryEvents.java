@@ -21,6 +21,7 @@ public final class DirectoryEvents implements Closeable {
     private static final int IN_CLOEXEC = 0x80000;
     private static final int IN_NONBLOCK = 0x800;
 
+    private static final int IN_MODIFY = 0x0000_0002;
     private static final int IN_CLOSE_WRITE = 0x0000_0008;
     private static final int IN_MOVED_FROM = 0x0000_0040;
     private static final int IN_MOVED_TO = 0x0000_0080;
@@ -91,12 +92,21 @@ public final class DirectoryEvents implements Closeable {
      * @throws SystemCallException with ENOENT, ENOTDIR, EACCES or ENOSPC, among others
      */
     public int watch(String directory) throws SystemCallException {
+        return watch(directory, WANTED);
+    }
+
+    /** Like {@link #watch(String)}, but reports every write to a file, and no other change. */
+    public int watchWrites(String directory) throws SystemCallException {
+        return watch(directory, IN_MODIFY | IN_ONLYDIR);
+    }
+
+    private int watch(String directory, int mask) throws SystemCallException {
         return Libc.call(
                 "inotify_add_watch " + directory,
                 (arena, state) ->
                         (int)
                                 INOTIFY_ADD_WATCH.invokeExact(
-                                        state, fd, arena.allocateFrom(directory), WANTED));
+                                        state, fd, arena.allocateFrom(directory), mask));
     }
 
     /** Returns the events received since the last call, without blocking. */

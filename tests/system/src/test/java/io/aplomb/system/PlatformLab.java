@@ -41,7 +41,7 @@ final class PlatformLab {
         run(
                 """
                 for machine in labs/*/*/; do aplomb lab logs "$(basename "$machine")/aplomb"; done
-                tail -n 40 labs/*/*/*/var/lib/aplomb/cluster/agent-logs/*
+                tail -n 40 labs/*/*/*/var/lib/aplomb/cluster/agent-logs/* labs/*/*/*/srv/aplomb/logs/*.log
                 aplomb lab down
                 """);
     }

@@ -41,9 +41,13 @@ public record LabPlatforms(Map<String, String> environment, PrintStream out, Pri
             PlatformFile file = Source.read(PlatformSpec.file(command)).contents();
             LabDirectories labs = LabDirectories.of(environment);
             String name = file.main().name();
-            Path lab = labs.directory(LabCommand.selectLab(labs, labs.isUp(name) ? name : ""));
-            List<String> arguments = new ArrayList<>(command.originalArgs());
-            arguments.remove(PlatformSpec.LAB);
+            Path lab =
+                    labs.directory(
+                            LabCommand.selectLab(
+                                    labs,
+                                    PlatformSpec.labName(command)
+                                            .orElse(labs.isUp(name) ? name : "")));
+            List<String> arguments = new ArrayList<>(PlatformSpec.withoutLab(command));
             if (command.commandSpec().name().equals("drill")) {
                 arguments.addAll(List.of(PlatformSpec.LAB_DIRECTORY, lab.toString()));
                 return runOn(lab, PlatformTopology.CLIENT, arguments);

@@ -1,8 +1,10 @@
 package io.aplomb.platform.compile;
 
 import io.aplomb.cluster.pcs.ShellQuoting;
+import io.aplomb.databases.model.Engine;
 import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Database;
+import io.aplomb.platform.model.Deployment;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.Program;
 import java.util.Collections;
@@ -12,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,6 +34,22 @@ record AgentCall(
 
     private static final int FIRST_UNPRIVILEGED_PORT = 1024;
 
+    /**
+     * With this value, the kernel kills an application before a process that has less than 90 % of
+     * the memory.
+     */
+    private static final String OOM_SCORE_ADJ = "900";
+
+    /** A line that is one program with its arguments, which can therefore replace the shell. */
+    private static final Pattern SIMPLE_COMMAND =
+            Pattern.compile(
+                    "(?!exec |exit |\\. )[\\w./${}-]+( ([^|&;()#'\"]|'[^']*'|\"[^\"]*\")*+)?");
+
+    /** Creates the call for a command that can run on any machine of the application. */
+    AgentCall(Platform platform, LocalFiles files, Application application) {
+        this(platform, files, application, application.on(), application.port());
+    }
+
     /** Returns the agent's name, followed by its parameters as {@code NAME=VALUE}. */
     List<String> arguments(String id) {
         return switch (application.program()) {
@@ -42,7 +61,7 @@ record AgentCall(
         };
     }
 
-    private static List<String> arguments(String agent, Map<String, String> parameters) {
+    static List<String> arguments(String agent, Map<String, String> parameters) {
         return Stream.concat(
                         Stream.of(agent),
                         parameters.entrySet().stream()
@@ -77,24 +96,91 @@ record AgentCall(
                 .ifPresent(
                         path ->
                                 parameters.put(
-                                        "directory",
-                                        files.artifact(application, path).directory()));
+                                        "directory", files.release(application, path).directory()));
         return parameters;
+    }
+
+    /**
+     * Returns the parameters for another shell command of the application.
+     *
+     * @param source its name in the logs
+     */
+    Map<String, String> shell(String source, String line) {
+        Map<String, String> parameters = process(command());
+        // Without the shell, the program itself receives SIGTERM. The agent uses a shell for a line
+        // with a semicolon.
+        parameters.put(
+                "command",
+                SIMPLE_COMMAND.matcher(line).matches() ? "exec " + line + ";" : ":; " + line);
+        parameters.put("log", LogFiles.of(application, source));
+        return parameters;
+    }
+
+    /** Returns the parameters of the file server, which gets none of the application's secrets. */
+    Map<String, String> fileServer(Deployment.StaticFiles served, String endpoint) {
+        Map<String, String> parameters = shell("static", FileServerText.COMMAND);
+        parameters.remove("directory");
+        parameters.put(
+                "environment",
+                assignments(
+                        expanded(
+                                Map.of(
+                                        FileServerText.VARIABLE,
+                                        FileServerText.of(served, endpoint)),
+                                variables(command().files()))));
+        return parameters;
+    }
+
+    Optional<Build> build() {
+        return application.deployment().build().map(this::build);
+    }
+
+    private Build build(String line) {
+        String path = command().files().orElseThrow();
+        String script =
+                "/bin/cp -RP %s/. . && /bin/sh -c %s && /bin/sync -f ."
+                        .formatted(
+                                ShellQuoting.quoted(files.artifact(application, path).directory()),
+                                ShellQuoting.quoted(line));
+        return new Build(machines, files.release(application, path), task("build", script));
+    }
+
+    Optional<Operation.RunRelease> release() {
+        return application
+                .deployment()
+                .release()
+                .map(line -> new Operation.RunRelease(machines.getFirst(), task("release", line)));
+    }
+
+    private Task task(String name, String line) {
+        return new Task(application.name(), name, shell(name, line));
+    }
+
+    private Program.Command command() {
+        return (Program.Command) application.program();
+    }
+
+    private static String assignments(Map<String, String> environment) {
+        return ShellQuoting.line(
+                environment.entrySet().stream()
+                        .map(each -> each.getKey() + "=" + each.getValue())
+                        .toList());
     }
 
     private Map<String, String> launch(Map<String, String> own, Optional<String> release) {
         Map<String, String> environment = variables(release);
         environment.putAll(expanded(own, environment));
-        List<String> entries =
-                environment.entrySet().stream()
-                        .map(each -> each.getKey() + "=" + each.getValue())
-                        .toList();
+
         return new TreeMap<>(
                 Map.of(
                         "user",
                         application.account().name(),
                         "environment",
-                        ShellQuoting.line(entries),
+                        assignments(environment),
+                        "log",
+                        LogFiles.of(application, "server-" + port),
+                        "oom_score_adj",
+                        OOM_SCORE_ADJ,
                         "denied_ports",
                         deniedPorts()));
     }
@@ -114,8 +200,8 @@ record AgentCall(
                 .ifPresent(each -> ports.add(each.port()));
         platform.applications().stream()
                 .filter(each -> runsOnAny(each.on()))
-                .forEach(each -> ports.addAll(each.ports()));
-        application.ports().forEach(ports::remove);
+                .forEach(each -> ports.addAll(each.allPorts()));
+        application.allPorts().forEach(ports::remove);
         return ports.stream()
                 .filter(each -> each >= FIRST_UNPRIVILEGED_PORT)
                 .map(String::valueOf)
@@ -130,7 +216,7 @@ record AgentCall(
     private Map<String, String> variables(Optional<String> release) {
         Map<String, String> variables = new TreeMap<>(Map.of("PORT", Integer.toString(port)));
         release.ifPresent(
-                path -> variables.put("RELEASE", files.artifact(application, path).directory()));
+                path -> variables.put("RELEASE", files.release(application, path).directory()));
         platform.files().ifPresent(shared -> variables.put("FILES", shared.directory(application)));
         application.database().ifPresent(name -> addDatabase(variables, name));
         return variables;
@@ -144,6 +230,15 @@ record AgentCall(
         variables.put("DATABASE_NAME", name);
         variables.put("DATABASE_USER", name);
         variables.put("DATABASE_PASSWORD", password);
+        variables.put(
+                "DATABASE_URL",
+                "%s://%s:%s@127.0.0.1:%d/%s"
+                        .formatted(
+                                database.engine() == Engine.POSTGRESQL ? "postgresql" : "mysql",
+                                name,
+                                password,
+                                Database.LOCAL_PORT,
+                                name));
         variables.put(
                 "DATABASE_JDBC_URL",
                 "jdbc:%s://127.0.0.1:%d/%s?user=%s&password=%s"

@@ -1,5 +1,10 @@
 package io.aplomb.platform.compile;
 
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
 /**
  * A local file or directory that is copied to the machines. Its place there depends only on its
  * contents, so a new version never replaces the files of a running instance.
@@ -13,6 +18,16 @@ public record Artifact(
         String source, String reader, String digest, String name, boolean isDirectory) {
     /** The directory in which each machine keeps one subdirectory per digest. */
     public static final String RELEASES = "/srv/aplomb/releases";
+
+    private static final Pattern PATH = Pattern.compile(Pattern.quote(RELEASES) + "/([0-9a-f]+)");
+
+    /** Returns the digests of the copies whose paths a text contains, as a new set. */
+    public static Set<String> digestsIn(String text) {
+        return PATH.matcher(text)
+                .results()
+                .map(found -> found.group(1))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
 
     /** Returns its path on the machines. */
     public String path() {

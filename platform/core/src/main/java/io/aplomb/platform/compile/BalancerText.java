@@ -21,6 +21,25 @@ record BalancerText(Platform platform) {
     static final String VCL_LISTENER =
             "# aplomb: -a 127.0.0.1:%d,PROXY\n".formatted(Entry.VCL_PORT);
 
+    /** The section that keeps the access log. */
+    static final String ACCESS_RING =
+            section(
+                    "ring access",
+                    List.of(
+                            "format raw",
+                            "size " + LogFiles.ACCESS_BYTES,
+                            "backing-file " + LogFiles.ACCESS));
+
+    /**
+     * A line begins with the microseconds at which its request ended, by which readers merge the
+     * logs.
+     */
+    private static final List<String> ACCESS_LOG =
+            List.of(
+                    "log ring@access format raw local0",
+                    "option dontlognull",
+                    "log-format \"%[date(0,us)] %b/%s %ci %{+Q}r %ST %B %Ta ms\"");
+
     private static final String DEFAULTS =
             """
 
@@ -78,6 +97,7 @@ record BalancerText(Platform platform) {
     String entry() {
         Entry entry = platform.entry();
         StringBuilder text = new StringBuilder(DEFAULTS);
+        text.append(ACCESS_RING);
         text.append(entry.cache() ? CACHE : "");
         if (entry.tls().orElse(null) instanceof Entry.Acme acme) {
             text.append(section("acme letsencrypt", acme(acme)));
@@ -91,11 +111,21 @@ record BalancerText(Platform platform) {
                                                     String.join(",", acme.domains())))));
         }
         List<String> frontend = listeners();
+        frontend.addAll(ACCESS_LOG);
         frontend.addAll(entry.vcl().isPresent() ? List.of("default_backend cache") : routes());
         text.append(section("frontend entry", frontend));
         text.append(entry.vcl().isPresent() ? aroundVcl() : "");
-        platform.applications()
-                .forEach(each -> text.append(section("backend " + each.name(), backend(each))));
+        for (Application each : platform.applications()) {
+            text.append(section("backend " + each.name(), backend(each)));
+            each.deployment()
+                    .staticFiles()
+                    .ifPresent(
+                            served ->
+                                    text.append(
+                                            section(
+                                                    "backend " + each.name() + ".static",
+                                                    fileServers(each, served.port()))));
+        }
         return text.toString();
     }
 
@@ -167,6 +197,22 @@ record BalancerText(Platform platform) {
             lines.add("http-request return status 404 unless " + String.join(" || ", conditions));
         }
         for (Application each : ordered) {
+            each.deployment()
+                    .staticFiles()
+                    .ifPresent(
+                            served ->
+                                    lines.add(
+                                            "use_backend %s.static if %s"
+                                                    .formatted(
+                                                            each.name(),
+                                                            "%s { path_beg %s/ }"
+                                                                    .formatted(
+                                                                            condition(each),
+                                                                            String.join(
+                                                                                    "/ ",
+                                                                                    served.directories()
+                                                                                            .keySet()))
+                                                                    .strip())));
             lines.add(
                     condition(each).isEmpty()
                             ? "default_backend " + each.name()
@@ -215,6 +261,22 @@ record BalancerText(Platform platform) {
         lines.add(CHECKS);
         for (String machine : application.on()) {
             application.ports().forEach(port -> lines.add(server(application, machine, port)));
+        }
+        return lines;
+    }
+
+    private List<String> fileServers(Application application, int port) {
+        List<String> lines =
+                new ArrayList<>(
+                        List.of(
+                                "balance roundrobin",
+                                "option hold 10s",
+                                "option httpchk GET " + FileServerText.HEALTH,
+                                CHECKS));
+        for (String machine : application.on()) {
+            lines.add(
+                    "server %s-%d %s"
+                            .formatted(machine, port, endpoint(platform.address(machine), port)));
         }
         return lines;
     }

@@ -44,13 +44,33 @@ public record DataOperations(Platform platform) {
                 platform.isRecoverySite());
     }
 
-    /** Returns the operations that create the applications' own databases. */
+    /**
+     * Returns the operations that create the applications' own databases, and the extensions of
+     * all.
+     */
     public List<Operation> otherDatabases() {
-        return platform.otherDatabases().stream().map(this::otherDatabase).toList();
+        return platform.applications().stream()
+                .flatMap(each -> each.database().stream())
+                .distinct()
+                .filter(
+                        name ->
+                                platform.otherDatabases().contains(name)
+                                        || !extensions(name).isEmpty())
+                .map(this::otherDatabase)
+                .toList();
+    }
+
+    private List<String> extensions(String database) {
+        return platform.applications().stream()
+                .filter(each -> each.database().equals(Optional.of(database)))
+                .flatMap(each -> each.deployment().extensions().stream())
+                .distinct()
+                .toList();
     }
 
     private Operation otherDatabase(String name) {
-        return new Operation.CreateDatabase(name, platform.database().orElseThrow().secret(name));
+        return new Operation.CreateDatabase(
+                name, platform.database().orElseThrow().secret(name), extensions(name));
     }
 
     /** Returns the operation that sets the database's options, and the defaults of the others. */
@@ -162,9 +182,9 @@ public record DataOperations(Platform platform) {
     /**
      * Returns the operations that run the instances at the active site only, and set its options.
      */
-    public List<Operation> siteService(List<Instance> instances) {
+    public List<Operation> siteService(List<String> resources) {
         List<Operation> operations = new ArrayList<>();
-        instances.forEach(each -> operations.add(share(Item.Kind.RESOURCE, each.id(), "")));
+        resources.forEach(each -> operations.add(share(Item.Kind.RESOURCE, each, "")));
         Map<String, String> options = new LinkedHashMap<>();
         options.put(SiteOption.ENTRY_ADDRESS.label(), platform.entry().address().toString());
         options.putAll(platform.link().orElseThrow().options());

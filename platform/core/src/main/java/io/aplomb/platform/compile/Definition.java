@@ -108,17 +108,47 @@ public record Definition(String id, List<Element> elements) {
         return new Element(element.name(), element.attributes(), children, 0);
     }
 
+    /** Returns the parameters of its resource. */
+    public Map<String, String> parameters() {
+        return pairs(main(), "instance_attributes");
+    }
+
     static Map<String, String> metaAttributes(Element resource) {
-        Map<String, String> meta = new HashMap<>();
-        for (Element pair : resource.childOrEmpty("meta_attributes").children("nvpair")) {
-            meta.put(pair.attribute("name", ""), pair.attribute("value", ""));
+        return pairs(resource, "meta_attributes");
+    }
+
+    private static Map<String, String> pairs(Element resource, String set) {
+        Map<String, String> pairs = new HashMap<>();
+        for (Element pair : resource.childOrEmpty(set).children("nvpair")) {
+            pairs.put(pair.attribute("name", ""), pair.attribute("value", ""));
         }
-        return meta;
+        return pairs;
     }
 
     /** Returns the resource, the alert or the constraint itself. */
     Element main() {
         return elements.stream().filter(each -> each.id().equals(id)).findFirst().orElseThrow();
+    }
+
+    /** Returns a copy with other values for some of the parameters that it has. */
+    public Definition withParameters(Map<String, String> values) {
+        UnaryOperator<Element> pair =
+                each ->
+                        each.with(
+                                "value",
+                                values.getOrDefault(
+                                        each.attribute("name", ""), each.attribute("value", "")));
+        UnaryOperator<Element> set =
+                each -> each.withChildren(each.children().stream().map(pair).toList());
+        return new Definition(
+                id,
+                elements.stream()
+                        .map(
+                                each ->
+                                        each.id().equals(id) && !values.isEmpty()
+                                                ? withChild(each, "instance_attributes", set)
+                                                : each)
+                        .toList());
     }
 
     /** Returns a copy whose resource does not start. */

@@ -29,6 +29,9 @@ public record Desired(
         Platform platform,
         Definition address,
         List<Instance> instances,
+        List<Background> background,
+        List<Build> builds,
+        List<Operation.RunRelease> releases,
         List<Definition> alerts,
         Map<String, Map<String, String>> files,
         Map<String, Set<Artifact>> artifacts,
@@ -56,11 +59,20 @@ public record Desired(
         List<Script> instances = resources.instances();
         List<Script> scripts = new ArrayList<>(List.of(resources.address()));
         scripts.addAll(instances);
+        List<Script> background = resources.background();
+        scripts.addAll(background);
+        List<AgentCall> calls =
+                platform.applications().stream()
+                        .map(each -> new AgentCall(platform, local, each))
+                        .toList();
         scripts.addAll(resources.alerts());
         return new Desired(
                 platform,
                 resources.address().compile(),
                 instances.stream().map(Script::compile).map(Instance::of).toList(),
+                background.stream().map(Script::compile).map(Background::new).toList(),
+                calls.stream().flatMap(each -> each.build().stream()).toList(),
+                calls.stream().flatMap(each -> each.release().stream()).toList(),
                 resources.alerts().stream().map(Script::compile).toList(),
                 files(platform, local),
                 artifacts(platform, local),
@@ -156,6 +168,23 @@ public record Desired(
         return databaseRoute(platform);
     }
 
+    /**
+     * Returns the section of a machine's haproxy.cfg that keeps the access log, or an empty text.
+     */
+    public String accessRing(String machine) {
+        return file(machine, HAPROXY).contains(BalancerText.ACCESS_RING)
+                ? BalancerText.ACCESS_RING
+                : "";
+    }
+
+    /** Returns the ids of the applications' resources. */
+    public List<String> resources() {
+        return Stream.concat(
+                        instances.stream().map(Instance::id),
+                        background.stream().map(Background::id))
+                .toList();
+    }
+
     /** Returns the directory that the balancers must be able to write to, if there is one. */
     public Optional<String> acmeDirectory() {
         return platform.entry()
@@ -192,6 +221,7 @@ public record Desired(
                                 .filter(each -> each.machine().equals(machine))
                                 .flatMap(each -> each.anyOf().stream()),
                         accounts(machine).stream().map(Requirement::sign),
+                        builds.stream().map(Build::sign),
                         artifacts.getOrDefault(machine, Set.of()).stream().map(Artifact::path))
                 .flatMap(each -> each)
                 .distinct()

@@ -17,6 +17,7 @@ public record Instance(
         Definition definition, String application, String machine, URI health, int startTimeoutS) {
     static final String APPLICATION = "platform-application";
     static final String DATABASE = "platform-database";
+    static final String HOST = "platform-host";
     static final String MACHINE = "platform-machine";
     static final String HEALTH = "platform-health";
     static final String START_TIMEOUT = "platform-start-timeout";
@@ -33,7 +34,13 @@ public record Instance(
                 .toList();
     }
 
-    static Instance of(Definition definition) {
+    /** Returns those of one application. */
+    public static List<Instance> of(Element cib, String application) {
+        return all(cib).stream().filter(each -> each.application.equals(application)).toList();
+    }
+
+    /** Returns the instance that a definition describes. */
+    public static Instance of(Definition definition) {
         Map<String, String> meta = Definition.metaAttributes(definition.main());
         return new Instance(
                 definition,
@@ -51,6 +58,16 @@ public record Instance(
     /** Returns the name of its database, or empty if its definition names none. */
     public Optional<String> database() {
         return Optional.ofNullable(Definition.metaAttributes(definition.main()).get(DATABASE));
+    }
+
+    /** Returns whether it serves the static files, and not the application itself. */
+    public boolean isFileServer() {
+        return health.getPath().equals(FileServerText.HEALTH);
+    }
+
+    /** Returns the Host header of its health check. */
+    public String host() {
+        return Definition.metaAttributes(definition.main()).getOrDefault(HOST, "localhost");
     }
 
     /** Returns the port on which it listens. */

@@ -1,9 +1,12 @@
 package io.aplomb.platform.compile;
 
 import io.aplomb.platform.model.Application;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 
 /**
  * The local files that a platform file names, by their paths in it.
@@ -24,5 +27,24 @@ public record LocalFiles(Set<Artifact> artifacts, Map<String, String> texts) {
 
     String text(String path) {
         return Objects.requireNonNull(texts.get(path), path);
+    }
+
+    /**
+     * Returns the copy in which an application runs, which is the result of its build if it has
+     * one.
+     */
+    Artifact release(Application application, String path) {
+        Artifact source = artifact(application, path);
+        return application
+                .deployment()
+                .build()
+                .map(line -> String.join("\n", source.digest(), application.name(), line))
+                .map(text -> UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)))
+                .map(hash -> HexFormat.of().toHexDigits(hash.getLeastSignificantBits()))
+                .map(
+                        digest ->
+                                new Artifact(
+                                        path, source.reader(), digest, application.name(), true))
+                .orElse(source);
     }
 }

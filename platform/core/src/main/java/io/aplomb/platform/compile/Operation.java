@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * A change that the journal records, because it cannot be read back or has several parts. Each can
@@ -86,7 +87,8 @@ public sealed interface Operation {
     }
 
     /** Creates an application's own database in the set. */
-    record CreateDatabase(String name, String secret) implements Operation {
+    record CreateDatabase(String name, String secret, List<String> extensions)
+            implements Operation {
         @Override
         public String key() {
             return "database:" + name;
@@ -94,7 +96,10 @@ public sealed interface Operation {
 
         @Override
         public String description() {
-            return "create the database %s and its owner".formatted(name);
+            return extensions.isEmpty()
+                    ? "create the database %s and its owner".formatted(name)
+                    : "provide the database %s with %s"
+                            .formatted(name, String.join(", ", extensions));
         }
     }
 
@@ -308,6 +313,26 @@ public sealed interface Operation {
         @Override
         public String description() {
             return "set the options of the site";
+        }
+    }
+
+    /** Runs an application's release command. */
+    record RunRelease(String machine, Task task) implements Operation {
+        @Override
+        public String key() {
+            return "release:" + task.application();
+        }
+
+        @Override
+        public String description() {
+            return "run the release command of %s on %s".formatted(task.application(), machine);
+        }
+
+        @Override
+        public boolean repeats(Operation earlier) {
+            return earlier instanceof RunRelease it
+                    && Stream.of("command", "directory", "environment")
+                            .allMatch(name -> it.task.parameter(name).equals(task.parameter(name)));
         }
     }
 }

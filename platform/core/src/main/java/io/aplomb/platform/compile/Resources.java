@@ -3,12 +3,14 @@ package io.aplomb.platform.compile;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.platform.model.Alerts;
 import io.aplomb.platform.model.Application;
+import io.aplomb.platform.model.Deployment;
 import io.aplomb.platform.model.Entry;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.Program;
 import io.aplomb.platform.model.SharedFiles;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,6 +28,9 @@ record Resources(Platform platform, LocalFiles files) {
 
     /** The time that an instance gets to end its work, after which it is killed. */
     private static final String STOP = "stop interval=0s timeout=60s";
+
+    /** Half of this time is for a run in progress to end by itself. */
+    private static final int JOB_STOP_S = 60;
 
     /** With this pause, a move still ends before clients repeat their first attempt to connect. */
     private static final int DRAIN_MS = 500;
@@ -84,6 +89,10 @@ record Resources(Platform platform, LocalFiles files) {
             }
             for (String machine : application.on()) {
                 application.ports().forEach(port -> scripts.add(fixed(application, machine, port)));
+                application
+                        .deployment()
+                        .staticFiles()
+                        .ifPresent(served -> scripts.add(fileServer(application, machine, served)));
             }
         }
         return scripts;
@@ -94,7 +103,104 @@ record Resources(Platform platform, LocalFiles files) {
         List<String> create =
                 create(id, application, List.of(machine), platform.address(machine), port);
         create.add(Instance.MACHINE + "=" + machine);
-        List<List<String>> commands = new ArrayList<>(List.of(create, only(id, List.of(machine))));
+        return placed(id, create, List.of(machine));
+    }
+
+    private Script fileServer(
+            Application application, String machine, Deployment.StaticFiles served) {
+        String id = "%s.static-%s-%d".formatted(application.name(), machine, served.port());
+        String endpoint = BalancerText.endpoint(platform.address(machine), served.port());
+        Map<String, String> parameters =
+                call(application, List.of(machine)).fileServer(served, endpoint);
+        List<String> create =
+                server(
+                        id,
+                        application,
+                        AgentCall.arguments("aplomb:Process", parameters),
+                        endpoint + FileServerText.HEALTH);
+        create.add(Instance.MACHINE + "=" + machine);
+        return placed(id, create, List.of(machine));
+    }
+
+    /**
+     * Returns the workers and the jobs. No application has a dot in its name, so the ids are
+     * unique.
+     */
+    List<Script> background() {
+        List<Script> scripts = new ArrayList<>();
+        for (Application application : platform.applications()) {
+            for (Deployment.Worker worker : application.deployment().workers()) {
+                if (worker.single()) {
+                    scripts.add(worker(application, worker, application.on()));
+                } else {
+                    application
+                            .on()
+                            .forEach(
+                                    machine ->
+                                            scripts.add(
+                                                    worker(application, worker, List.of(machine))));
+                }
+            }
+            application.deployment().jobs().forEach(job -> scripts.add(job(application, job)));
+        }
+        return scripts;
+    }
+
+    private Script worker(
+            Application application, Deployment.Worker worker, List<String> machines) {
+        String source = "worker-" + worker.name();
+        List<String> agent =
+                AgentCall.arguments(
+                        "aplomb:Process",
+                        call(application, machines).shell(source, worker.command()));
+        // The agent kills a program after three quarters of the timeout.
+        int stopS = Math.ceilDiv(worker.stopTimeoutS() * 4, 3);
+        return background(
+                application,
+                worker.single() ? source : source + "." + machines.getFirst(),
+                agent,
+                machines,
+                stopS);
+    }
+
+    private Script job(Application application, Deployment.Job job) {
+        String source = "job-" + job.name();
+        Map<String, String> parameters =
+                call(application, application.on()).shell(source, job.command());
+        parameters.put("schedule", job.schedule());
+        parameters.put("time_zone", job.timeZone());
+        parameters.put("time_limit", Integer.toString(job.timeoutS()));
+        return background(
+                application,
+                source,
+                AgentCall.arguments("aplomb:Job", parameters),
+                application.on(),
+                JOB_STOP_S);
+    }
+
+    private Script background(
+            Application application,
+            String name,
+            List<String> agent,
+            List<String> machines,
+            int stopS) {
+        String id = application.name() + "." + name;
+        List<String> create = new ArrayList<>(List.of("resource", "create", id));
+        create.addAll(agent);
+        create.addAll(
+                Script.split(
+                        "op monitor interval=30s timeout=20s stop interval=0s timeout=%ds meta resource-stickiness=100 migration-threshold=3 %s %s=%s"
+                                .formatted(
+                                        stopS, RETRY, Instance.APPLICATION, application.name())));
+        return placed(id, create, machines);
+    }
+
+    private AgentCall call(Application application, List<String> machines) {
+        return new AgentCall(platform, files, application, machines, application.port());
+    }
+
+    private Script placed(String id, List<String> create, List<String> machines) {
+        List<List<String>> commands = new ArrayList<>(List.of(create, only(id, machines)));
         commands.addAll(afterFiles(id));
         return new Script(id, commands);
     }
@@ -148,20 +254,26 @@ record Resources(Platform platform, LocalFiles files) {
             List<String> machines,
             IpAddress address,
             int port) {
+        return server(
+                id,
+                application,
+                new AgentCall(platform, files, application, machines, port).arguments(id),
+                BalancerText.endpoint(address, port) + application.routing().health());
+    }
+
+    private static List<String> server(
+            String id, Application application, List<String> agent, String health) {
         List<String> command = new ArrayList<>(List.of("resource", "create", id));
-        command.addAll(new AgentCall(platform, files, application, machines, port).arguments(id));
+        command.addAll(agent);
         command.addAll(
                 Script.split(
                         "op monitor interval=5s timeout=20s start interval=0s timeout=%ds %s meta %s"
                                 .formatted(application.startTimeoutS(), STOP, RETRY)));
         command.add(Instance.APPLICATION + "=" + application.name());
         application.database().ifPresent(name -> command.add(Instance.DATABASE + "=" + name));
+        application.routing().host().ifPresent(name -> command.add(Instance.HOST + "=" + name));
         command.add(Instance.START_TIMEOUT + "=" + application.startTimeoutS());
-        command.add(
-                Instance.HEALTH
-                        + "=http://"
-                        + BalancerText.endpoint(address, port)
-                        + application.routing().health());
+        command.add(Instance.HEALTH + "=http://" + health);
         return command;
     }
 

@@ -18,7 +18,7 @@ record ApplicationReader(YamlReader yaml, String name, Value value) {
     /** The names of other sections of the generated haproxy.cfg. */
     private static final Set<String> RESERVED = Set.of("entry", "database", "cache", "origin");
 
-    private static final int MAX_PORT = 65_535;
+    static final int MAX_PORT = 65_535;
 
     /**
      * Reads the application.
@@ -57,7 +57,8 @@ record ApplicationReader(YamlReader yaml, String name, Value value) {
                 port,
                 instances,
                 routing(path),
-                value.count("start-timeout", 120));
+                value.count("start-timeout", 120),
+                new DeploymentReader(yaml, value).read(port));
     }
 
     private void checkKeys() {
@@ -70,6 +71,9 @@ record ApplicationReader(YamlReader yaml, String name, Value value) {
             return;
         }
         allowOnlyWith("parameters", "agent");
+        List.of("build", "release", "workers", "jobs", "static")
+                .forEach(key -> allowOnlyWith(key, "command"));
+        allowOnlyWith("extensions", "tomcat", "command", "agent");
         allowOnlyWith("files", "command", "agent");
         allowOnlyWith("environment", "tomcat", "command");
         allowOnlyWith("database", "tomcat", "command", "agent");

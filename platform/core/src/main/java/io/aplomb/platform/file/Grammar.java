@@ -111,6 +111,43 @@ final class Grammar {
                             "The Java installation. Default: the one that runs Aplomb."),
                     optional("java-options", LINE, "Options of the Java virtual machine."));
 
+    private static final Section WORKER =
+            new Section(
+                    required("command", LINE, "A program that stays in the foreground."),
+                    optional(
+                            "single",
+                            new Flag(),
+                            "Runs one in the cluster, instead of one on each machine. Default: false."),
+                    optional(
+                            "stop-timeout",
+                            new Count(10, 90),
+                            "The seconds between SIGTERM and SIGKILL. Default: 45."));
+
+    private static final Section JOB =
+            new Section(
+                    required(
+                            "schedule",
+                            LINE,
+                            "The five time fields of a crontab, such as \"30 3 * * *\"."),
+                    required("command", LINE, "A shell command."),
+                    optional(
+                            "time-zone",
+                            LINE,
+                            "The zone of the schedule, such as Europe/Paris. Default: UTC."),
+                    optional(
+                            "timeout",
+                            new Count(1, 604_800),
+                            "The seconds after which a run is ended. Default: 3600."));
+
+    private static final Named STATIC =
+            new Named(
+                    new Text(
+                            "(/[A-Za-z0-9_.~-]+)+",
+                            "a path without a final slash, such as /static"),
+                    new Text(
+                            "(\\$\\{FILES\\}|/?[A-Za-z0-9_.+@-]+)(/[A-Za-z0-9_.+@-]+)*",
+                            "a directory, such as public or ${FILES}/media"));
+
     private static final Section APPLICATION =
             new Section(
                     required("on", MACHINES, "The machines that run it."),
@@ -119,6 +156,34 @@ final class Grammar {
                             "command",
                             LINE,
                             "Runs a program that stays in the foreground and listens on $PORT."),
+                    optional(
+                            "build",
+                            LINE,
+                            "A shell command that prepares a new copy of the files, on each machine."),
+                    optional(
+                            "release",
+                            LINE,
+                            "A shell command that runs on one machine before a rollout, such as a migration."),
+                    optional(
+                            "workers",
+                            new Named(NAME, new Shape.Abbreviated(WORKER)),
+                            "Processes that serve no HTTP, by name."),
+                    optional(
+                            "jobs",
+                            new Named(NAME, JOB),
+                            "Commands that run on a schedule, by name."),
+                    optional(
+                            "static",
+                            STATIC,
+                            "Directories that are served without the application, by path."),
+                    optional(
+                            "static-port",
+                            PORT,
+                            "The port of their server. Default: 1000 above the application's."),
+                    optional(
+                            "extensions",
+                            new Many(WORD),
+                            "PostgreSQL extensions for its database."),
                     optional("service", WORD, "Runs a systemd unit or an init script."),
                     optional(
                             "agent",

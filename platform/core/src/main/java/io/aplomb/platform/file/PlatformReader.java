@@ -99,6 +99,9 @@ public final class PlatformReader {
                         link);
         checkPorts(platform, machines);
         checkSeparation(platform);
+        root.children("applications")
+                .values()
+                .forEach(each -> new DeploymentReader(yaml, each).check(platform));
         return platform;
     }
 
@@ -289,7 +292,7 @@ public final class PlatformReader {
             Value value =
                     Objects.requireNonNull(root.children("applications").get(application.name()));
             application
-                    .ports()
+                    .allPorts()
                     .forEach(
                             port ->
                                     machines.reserve(

@@ -50,6 +50,10 @@ public final class Schema {
                 schema.add("additionalProperties", of(value));
             }
             case Shape.Section section -> addSection(schema, section);
+            case Shape.Abbreviated it -> {
+                addSection(schema, it.section());
+                schema.add("type", array(List.of("object", "string")));
+            }
         }
         return schema;
     }

@@ -41,6 +41,13 @@ sealed interface Shape {
         }
     }
 
+    /** A section, or only the value of its first key. */
+    record Abbreviated(Section section) implements Shape {
+        Key first() {
+            return section.keys().getFirst();
+        }
+    }
+
     /** A key of a section. */
     record Key(String name, boolean required, Shape shape, String description) {}
 }

@@ -34,6 +34,11 @@ record ShapeCheck(YamlReader yaml) {
             case Shape.Many(Shape.Text item) -> many(what, node, item);
             case Shape.Named named -> named(what, key, node, named);
             case Shape.Section section -> section(what, key, node, section);
+            case Shape.Abbreviated it when node instanceof ScalarNode ->
+                    value(what, key, node, it.first().shape())
+                            .map(value -> Map.of(it.first().name(), value))
+                            .map(only -> new Value(key, "", List.of(), only, only.keySet()));
+            case Shape.Abbreviated it -> section(what, key, node, it.section());
         };
     }
 

@@ -3,6 +3,7 @@ package io.aplomb.platform.model;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * An HTTP application.
@@ -23,7 +24,8 @@ public record Application(
         int port,
         int instances,
         Routing routing,
-        int startTimeoutS) {
+        int startTimeoutS,
+        Deployment deployment) {
     /** Copies the lists. */
     public Application {
         on = List.copyOf(on);
@@ -45,6 +47,14 @@ public record Application(
         return IntStream.range(port, port + instances).boxed().toList();
     }
 
+    /** Returns those ports, and that of its file server. */
+    public List<Integer> allPorts() {
+        return Stream.concat(
+                        ports().stream(),
+                        deployment.staticFiles().map(Deployment.StaticFiles::port).stream())
+                .toList();
+    }
+
     /** Returns a copy that runs on other machines, none of which is spare. */
     public Application movedTo(List<String> machines) {
         return new Application(
@@ -57,6 +67,7 @@ public record Application(
                 port,
                 instances,
                 routing,
-                startTimeoutS);
+                startTimeoutS,
+                deployment);
     }
 }

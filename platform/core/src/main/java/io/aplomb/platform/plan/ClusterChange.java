@@ -171,6 +171,14 @@ public sealed interface ClusterChange {
         }
     }
 
+    /** Stops a resource, and starts it again. */
+    record Restart(String id) implements ClusterChange {
+        @Override
+        public List<List<String>> commands() {
+            return command("resource", "restart", id);
+        }
+    }
+
     /** Moves a resource to another node. */
     record Move(String id) implements ClusterChange {
         @Override

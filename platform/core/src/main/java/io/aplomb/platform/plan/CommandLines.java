@@ -61,7 +61,8 @@ public final class CommandLines {
                                             settings(it),
                                             String.join(",", it.mount().nodes()),
                                             it.spec().rootDisk() ? " --allow-root-disk" : ""));
-            case Operation.OwnDirectory _, Operation.CreateFile _ -> List.of();
+            case Operation.OwnDirectory _, Operation.CreateFile _, Operation.RunRelease _ ->
+                    List.of();
             case Operation.CreateDestination it -> line(settings(it));
             case Operation.CreateJob it ->
                     line(

@@ -63,6 +63,12 @@ final class Draft {
                 .forEach(this::forget);
     }
 
+    /** Adds the step that undoes one such operation, ahead of the others. */
+    void forget(String key) {
+        wantedKeys.add(key);
+        observed.entry(key).ifPresent(this::forget);
+    }
+
     private void forget(Journal.Entry entry) {
         Operation operation = entry.operation();
         if (operation instanceof Operation.CreateJob

@@ -1,6 +1,7 @@
 package io.aplomb.platform.plan;
 
 import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.compile.LogFiles;
 import io.aplomb.platform.compile.Operation;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,7 +34,23 @@ final class FileSteps {
         this.desired = draft.desired;
     }
 
-    /** Adds only the route, because the instances need it before the balancers may use them. */
+    void accessLogs() {
+        for (String machine : desired.platform().entry().balancers()) {
+            if (!desired.accessRing(machine).isEmpty()) {
+                draft.perform(
+                        new Operation.OwnDirectory(
+                                "access-log:" + machine,
+                                machine,
+                                LogFiles.ACCESS_DIRECTORY,
+                                DATA_PLANE));
+            }
+        }
+    }
+
+    /**
+     * Adds only the route, because the instances need it before the balancers may use them. A new
+     * file also gets the access log, whose later addition would replace the balancer's process.
+     */
     void routeToDatabase() {
         String route = desired.databaseRoute();
         configure(
@@ -43,7 +60,10 @@ final class FileSteps {
                     String text = current(machine, Desired.HAPROXY);
                     return text.contains(route)
                             ? text
-                            : text + (text.contains(Desired.MARKER) ? "" : Desired.MARKER) + route;
+                            : text
+                                    + (text.contains(Desired.MARKER) ? "" : Desired.MARKER)
+                                    + (text.isEmpty() ? desired.accessRing(machine) : "")
+                                    + route;
                 },
                 false);
     }

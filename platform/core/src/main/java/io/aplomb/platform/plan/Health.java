@@ -208,6 +208,9 @@ public final class Health {
         }
         if (isActive(snapshot)) {
             desired.instances().forEach(each -> problem(snapshot, each).ifPresent(problems::add));
+            desired.background().stream()
+                    .filter(each -> location(snapshot, each.id()).isEmpty())
+                    .forEach(each -> problems.add(each.id() + " is not running"));
         }
         platform.database().flatMap(_ -> databaseProblem(snapshot)).ifPresent(problems::add);
         volume(snapshot)

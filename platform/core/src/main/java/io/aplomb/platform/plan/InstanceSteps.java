@@ -3,6 +3,7 @@ package io.aplomb.platform.plan;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Instance;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,9 @@ final class InstanceSteps {
     private final Draft draft;
     private final Map<String, Instance> known = new LinkedHashMap<>();
     private final List<Instance> former;
+
+    /** The applications whose first changed instance has been planned. */
+    private final Set<String> compared = new HashSet<>();
 
     /** At the standby site nothing runs, so there is nothing to drain or to check. */
     private final boolean running;
@@ -87,8 +91,27 @@ final class InstanceSteps {
         }
         if (running) {
             draft.changes.add(new Step.Replace(old, instance));
+            compareErrors(instance);
         } else {
             draft.define(instance.id(), instance.definition());
+        }
+    }
+
+    private void compareErrors(Instance instance) {
+        if (instance.isFileServer() || !compared.add(instance.application())) {
+            return;
+        }
+        List<Instance> others =
+                known.values().stream()
+                        .filter(
+                                each ->
+                                        each.application().equals(instance.application())
+                                                && !each.isFileServer()
+                                                && !each.id().equals(instance.id())
+                                                && !draft.desired.instances().contains(each))
+                        .toList();
+        if (!others.isEmpty()) {
+            draft.changes.add(new Step.CompareErrors(instance, others));
         }
     }
 

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.aplomb.api.admin.ReplicaSetSpec;
 import io.aplomb.platform.compile.Operation;
+import io.aplomb.platform.compile.Task;
 import io.aplomb.platform.plan.proto.JournalProto;
 import io.aplomb.sites.model.Item;
 import io.aplomb.storage.backup.DestinationSpec;
@@ -58,7 +59,8 @@ public final class JournalCodec {
                     out.setCreateDatabase(
                             JournalProto.CreateDatabase.newBuilder()
                                     .setName(it.name())
-                                    .setSecret(it.secret()));
+                                    .setSecret(it.secret())
+                                    .addAllExtensions(it.extensions()));
             case Operation.ConfigureSet it -> out.setConfigureSet(write(it.options()));
             case Operation.CreateVolume it -> out.setCreateVolume(write(it.spec(), it.mount()));
             case Operation.OwnDirectory it ->
@@ -83,6 +85,12 @@ public final class JournalCodec {
                                     .setKind(write(it.item().kind()))
                                     .setName(it.item().name())
                                     .setEnd(it.end()));
+            case Operation.RunRelease it ->
+                    out.setRunRelease(
+                            JournalProto.RunRelease.newBuilder()
+                                    .setMachine(it.machine())
+                                    .setApplication(it.task().application())
+                                    .putAllParameters(it.task().parameters()));
             case Operation.OrderMirror it -> out.setOrderMirror(it.mirror());
             case Operation.ConfigureSite it -> out.setConfigureSite(write(it.options()));
         };
@@ -149,7 +157,9 @@ public final class JournalCodec {
             case ADD_REPLICA -> new Operation.AddReplica(it.getAddReplica());
             case CREATE_DATABASE ->
                     new Operation.CreateDatabase(
-                            it.getCreateDatabase().getName(), it.getCreateDatabase().getSecret());
+                            it.getCreateDatabase().getName(),
+                            it.getCreateDatabase().getSecret(),
+                            it.getCreateDatabase().getExtensionsList());
             case CONFIGURE_SET -> new Operation.ConfigureSet(it.getConfigureSet().getOptionsMap());
             case CREATE_VOLUME -> read(it.getCreateVolume());
             case OWN_DIRECTORY -> read(it.getOwnDirectory());
@@ -163,6 +173,7 @@ public final class JournalCodec {
             case ORDER_MIRROR -> new Operation.OrderMirror(it.getOrderMirror());
             case CONFIGURE_SITE ->
                     new Operation.ConfigureSite(it.getConfigureSite().getOptionsMap());
+            case RUN_RELEASE -> read(it.getRunRelease());
             case OPERATION_NOT_SET -> null;
         };
     }
@@ -176,6 +187,11 @@ public final class JournalCodec {
                         it.getPrimary(),
                         it.getOptionsMap()),
                 it.getCopy());
+    }
+
+    private static Operation read(JournalProto.RunRelease it) {
+        return new Operation.RunRelease(
+                it.getMachine(), new Task(it.getApplication(), "release", it.getParametersMap()));
     }
 
     private static Operation read(JournalProto.CreateVolume it) {

@@ -19,8 +19,10 @@ import java.util.TreeSet;
  *
  * <pre>
  *  machines, secrets, accounts, copies of files
- *    -> database, volume -> routes to the database -> new instances -> changed instances
- *    -> balancers -> address -> former balancers -> former instances and their routes
+ *    -> database, volume -> routes to the database -> builds, release commands
+ *    -> new instances -> changed instances
+ *    -> balancers -> address -> former balancers -> workers, jobs
+ *    -> former instances and their routes
  *    -> former data services
  * </pre>
  *
@@ -67,12 +69,15 @@ final class Planner {
         DataSteps data = new DataSteps(draft);
         InstanceSteps instances = new InstanceSteps(draft);
         FileSteps files = new FileSteps(draft);
+        DeploymentSteps deployment = new DeploymentSteps(draft);
         secrets();
         accounts();
+        files.accessLogs();
         uploads();
         data.create();
         boolean shared = isShared() && performAll(operations.siteData(desired.secrets()));
         files.routeToDatabase();
+        deployment.prepare();
         if (platform.entry().balanced()) {
             instances.startAndReplace();
             files.balancers();
@@ -83,8 +88,9 @@ final class Planner {
             address();
             instances.startAndReplace();
         }
+        deployment.background();
         alerts();
-        shared |= isShared() && performAll(operations.siteService(desired.instances()));
+        shared |= isShared() && performAll(operations.siteService(desired.resources()));
         boolean _ = performAll(operations.backups());
         draft.forgetOthers();
         instances.retire();

@@ -2,6 +2,8 @@ package io.aplomb.platform.plan;
 
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.platform.compile.Artifact;
+import io.aplomb.platform.compile.Background;
+import io.aplomb.platform.compile.Build;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.compile.Operation;
@@ -225,6 +227,34 @@ public sealed interface Step {
         @Override
         public Optional<Step> inverse() {
             return Optional.of(new Start(instance));
+        }
+    }
+
+    /** Builds an application's files on a machine. */
+    record RunBuild(String machine, Build build) implements Step {
+        @Override
+        public String description() {
+            return "build %s on %s (%s)"
+                    .formatted(build.task().application(), machine, build.result().digest());
+        }
+    }
+
+    /** Checks that the workers and jobs that have just been defined keep running. */
+    record Watch(List<Background> resources) implements Step {
+        @Override
+        public String description() {
+            return "check " + String.join(", ", resources.stream().map(Background::id).toList());
+        }
+    }
+
+    /**
+     * Compares the server errors of an application's first new instance with those of the instances
+     * that still have the old version.
+     */
+    record CompareErrors(Instance instance, List<Instance> others) implements Step {
+        @Override
+        public String description() {
+            return "compare the errors of %s with the previous version's".formatted(instance.id());
         }
     }
 }

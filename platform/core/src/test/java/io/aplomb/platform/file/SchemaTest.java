@@ -36,6 +36,7 @@ class SchemaTest {
                             .flatMap(
                                     key -> Stream.concat(Stream.of(key.name()), keys(key.shape())));
             case Shape.Named named -> keys(named.value());
+            case Shape.Abbreviated it -> keys(it.section());
             default -> Stream.empty();
         };
     }

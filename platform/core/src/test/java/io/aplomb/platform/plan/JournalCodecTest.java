@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.aplomb.api.admin.ReplicaSetSpec;
 import io.aplomb.platform.compile.Operation;
+import io.aplomb.platform.compile.Task;
 import io.aplomb.sites.model.Item;
 import io.aplomb.storage.backup.DestinationSpec;
 import io.aplomb.storage.backup.JobSpec;
@@ -30,7 +31,7 @@ class JournalCodecTest {
                                     Map.of("password-secret", "secret")),
                             true),
                     new Operation.AddReplica("c"),
-                    new Operation.CreateDatabase("shop", "shop-secret"),
+                    new Operation.CreateDatabase("shop", "shop-secret", List.of("vector")),
                     new Operation.ConfigureSet(Map.of("max-lag", "3")),
                     new Operation.CreateVolume(
                             new VolumeSpec(
@@ -50,7 +51,9 @@ class JournalCodecTest {
                     SCHEDULE,
                     new Operation.Share(new Item(Item.Kind.DIRECTORY, "documents"), "a:/srv"),
                     new Operation.OrderMirror("documents"),
-                    new Operation.ConfigureSite(Map.of("entry-address", "192.0.2.1")));
+                    new Operation.ConfigureSite(Map.of("entry-address", "192.0.2.1")),
+                    new Operation.RunRelease(
+                            "a", new Task("web", "release", Map.of("command", "./migrate"))));
 
     private static Journal journal() {
         Journal journal = Journal.EMPTY.withPending("web-a-8080");

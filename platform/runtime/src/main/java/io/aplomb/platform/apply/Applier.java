@@ -2,6 +2,7 @@ package io.aplomb.platform.apply;
 
 import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.cluster.cib.CibWriter;
+import io.aplomb.cluster.model.Element;
 import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.plan.ClusterChange;
@@ -11,14 +12,11 @@ import io.aplomb.platform.plan.Plan;
 import io.aplomb.platform.plan.Step;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** One run of {@code aplomb apply} at one site. Not thread-safe. */
 public final class Applier {
@@ -32,8 +30,6 @@ public final class Applier {
 
     private static final Duration START_LIMIT = Duration.ofSeconds(30);
     private static final Duration HEALTH_LIMIT = Duration.ofSeconds(30);
-    private static final Pattern RELEASE =
-            Pattern.compile(Pattern.quote(Artifact.RELEASES) + "/([0-9a-f]+)");
 
     private final Cluster cluster;
     private final Desired desired;
@@ -72,11 +68,7 @@ public final class Applier {
         this.out = out;
         this.runner =
                 new StepRunner(
-                        cluster,
-                        source,
-                        desired,
-                        options.overwrite(),
-                        line -> out.accept(INDENT + line));
+                        cluster, source, options.overwrite(), line -> out.accept(INDENT + line));
     }
 
     /**
@@ -101,6 +93,10 @@ public final class Applier {
             }
         }
         change(plan.changes());
+        Element cib = new Observer(cluster).cib();
+        cluster.local()
+                .applications()
+                .record(history -> history.withAll(cib, System.currentTimeMillis()));
         if (!plan.changes().isEmpty()) {
             prune(observed);
         }
@@ -215,14 +211,12 @@ public final class Applier {
         return "The changes have been rolled back. Machines, secrets, databases and volumes that were added stay.";
     }
 
-    /** Keeps the releases that are in use, and those that were in use before this run. */
+    /** Keeps the releases that are in use or in the history. */
     private void prune(Observed before) throws IOException {
-        String text = CibWriter.write(before.cib()) + CibWriter.write(new Observer(cluster).cib());
-        Set<String> kept =
-                RELEASE.matcher(text)
-                        .results()
-                        .map(found -> found.group(1))
-                        .collect(Collectors.toCollection(HashSet::new));
+        String text =
+                CibWriter.write(new Observer(cluster).cib())
+                        + cluster.local().applications().history();
+        Set<String> kept = Artifact.digestsIn(text);
         desired.artifacts().values().forEach(all -> all.forEach(each -> kept.add(each.digest())));
         for (String machine : before.machines().keySet()) {
             try {

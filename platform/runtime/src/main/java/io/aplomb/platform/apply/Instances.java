@@ -4,7 +4,6 @@ import io.aplomb.api.platform.Action;
 import io.aplomb.api.platform.Action.ServerVerb;
 import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.PlatformSnapshot;
-import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.node.MachineClient;
 import io.aplomb.platform.plan.ClusterChange;
@@ -20,7 +19,7 @@ import java.util.function.Predicate;
  * The start, replacement and removal of one instance. From before an instance leaves the balancers
  * until it is back, the journal names it, so that a later run finishes an interrupted change.
  */
-record Instances(Cluster cluster, Desired desired, Consumer<String> progress) {
+record Instances(Cluster cluster, Consumer<String> progress) {
     /** The balancers' server timeout. Only a tunnel or a stream lasts longer. */
     private static final Duration DRAIN_LIMIT = Duration.ofSeconds(60);
 
@@ -48,6 +47,19 @@ record Instances(Cluster cluster, Desired desired, Consumer<String> progress) {
         if (installed && !pending) {
             return;
         }
+        drain(instance);
+        resume(instance);
+    }
+
+    void restart(Instance instance) throws IOException, InterruptedException {
+        drain(instance);
+        if (Health.location(cluster.snapshot(), instance.id()).isPresent()) {
+            cluster.change(new ClusterChange.Restart(instance.id()));
+        }
+        resume(instance);
+    }
+
+    private void drain(Instance instance) throws IOException, InterruptedException {
         cluster.await(PEER_LIMIT, () -> lackOfPeer(instance));
         cluster.local().record(journal -> journal.withPending(instance.id()));
         set(instance, ServerVerb.MAINTENANCE);
@@ -55,6 +67,9 @@ record Instances(Cluster cluster, Desired desired, Consumer<String> progress) {
                         DRAIN_LIMIT,
                         () -> unless(instance, Health.Server::isDrained, "still has requests"))
                 .ifPresent(problem -> progress.accept(problem + "; they are cut off"));
+    }
+
+    private void resume(Instance instance) throws IOException, InterruptedException {
         run(instance);
         set(instance, ServerVerb.READY);
         cluster.await(RETURN_LIMIT, () -> unless(instance, Health.Server::isUp, "is not up"));
@@ -72,6 +87,7 @@ record Instances(Cluster cluster, Desired desired, Consumer<String> progress) {
                         .filter(
                                 each ->
                                         each.application().equals(instance.application())
+                                                && each.isFileServer() == instance.isFileServer()
                                                 && !each.id().equals(instance.id()))
                         .filter(each -> !Health.servers(snapshot, each).isEmpty())
                         .toList();
@@ -131,8 +147,8 @@ record Instances(Cluster cluster, Desired desired, Consumer<String> progress) {
             throw new IOException(
                     unhealthy.getMessage()
                             + trouble(instance).map(text -> "\n" + text).orElse("")
-                            + "\nthe output of Tomcat or of a command is in agent-logs/%s.log, in its machine's state directory"
-                                    .formatted(instance.id()),
+                            + "\nto see the output of Tomcat or of a command: aplomb app logs "
+                            + instance.application(),
                     unhealthy);
         }
     }
@@ -148,13 +164,8 @@ record Instances(Cluster cluster, Desired desired, Consumer<String> progress) {
         if (machine.isEmpty()) {
             return Optional.of(instance.id() + " is not running");
         }
-        String host =
-                desired.platform().applications().stream()
-                        .filter(each -> each.name().equals(instance.application()))
-                        .flatMap(each -> each.routing().host().stream())
-                        .findFirst()
-                        .orElse("localhost");
-        return cluster.machine(machine.get()).check(instance.health(), host);
+
+        return cluster.machine(machine.get()).check(instance.health(), instance.host());
     }
 
     /**

@@ -47,7 +47,8 @@ public record Observer(Cluster cluster) {
                 snapshot, parse(state.cib()), state.secrets(), state.journal(), machines);
     }
 
-    Element cib() throws IOException {
+    /** Returns the cluster's configuration. */
+    public Element cib() throws IOException {
         return parse(cluster.local().state().cib());
     }
 

@@ -12,6 +12,7 @@ import io.aplomb.sites.model.Item;
 import io.aplomb.sites.model.ItemSpec;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * The execution and the removal of {@link Operation}s. The journal names each from before it
@@ -19,7 +20,7 @@ import java.util.List;
  *
  * @param overwrite the data directories, as {@code NODE:DIRECTORY}, that a replica may replace
  */
-record OperationRunner(Cluster cluster, List<String> overwrite) {
+record OperationRunner(Cluster cluster, List<String> overwrite, Consumer<String> progress) {
     /**
      * Carries out an operation. After a conflict the journal is as before, so that a rollback
      * leaves the other object alone.
@@ -59,7 +60,8 @@ record OperationRunner(Cluster cluster, List<String> overwrite) {
                     cluster.databases()
                             .createDatabase(
                                     Database.SET,
-                                    new OwnedDatabase(it.name(), it.name(), it.secret()));
+                                    new OwnedDatabase(
+                                            it.name(), it.name(), it.secret(), it.extensions()));
             case Operation.ConfigureSet it ->
                     cluster.databases().configure(Database.SET, it.options());
             case Operation.OwnDirectory it ->
@@ -73,6 +75,8 @@ record OperationRunner(Cluster cluster, List<String> overwrite) {
                     cluster.change(order);
                 }
             }
+            case Operation.RunRelease it ->
+                    new TaskRunner(cluster, progress).release(it.machine(), it.task());
             case Operation.ConfigureSite it -> cluster.sites().configure(it.options());
         }
         return Outcome.of(true);

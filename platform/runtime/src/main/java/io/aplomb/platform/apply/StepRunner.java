@@ -2,7 +2,6 @@ package io.aplomb.platform.apply;
 
 import io.aplomb.cluster.cli.AdminCalls;
 import io.aplomb.cluster.cli.CommandFailure;
-import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.plan.ClusterChange;
 import io.aplomb.platform.plan.Health;
 import io.aplomb.platform.plan.Step;
@@ -21,11 +20,8 @@ import java.util.function.Consumer;
  * @param overwrite the data directories, as {@code NODE:DIRECTORY}, that a replica may replace
  */
 record StepRunner(
-        Cluster cluster,
-        Source source,
-        Desired desired,
-        List<String> overwrite,
-        Consumer<String> progress) {
+        Cluster cluster, Source source, List<String> overwrite, Consumer<String> progress) {
+
     /** Long enough for a new server to fail two checks. */
     private static final int WATCH_S = 3;
 
@@ -43,8 +39,8 @@ record StepRunner(
     }
 
     private void execute(Step step) throws CommandFailure, IOException, InterruptedException {
-        OperationRunner operations = new OperationRunner(cluster, overwrite);
-        Instances instances = new Instances(cluster, desired, progress);
+        OperationRunner operations = new OperationRunner(cluster, overwrite, progress);
+        Instances instances = new Instances(cluster, progress);
         switch (step) {
             case Step.Change it -> cluster.change(it.change());
             case Step.Link it ->
@@ -63,6 +59,10 @@ record StepRunner(
                                     source.tree(it.artifact().source()),
                                     it.artifact().reader(),
                                     it.artifact().digest());
+            case Step.RunBuild it ->
+                    new TaskRunner(cluster, progress).build(it.machine(), it.build());
+            case Step.CompareErrors it -> new ErrorCheck(cluster, it).run();
+            case Step.Watch it -> new BackgroundCheck(cluster, it.resources()).run();
             case Step.Configure it -> configure(it);
             case Step.Define it -> new Definitions(cluster).install(it.definition(), 0);
             case Step.Delete it -> new Definitions(cluster).delete(it.definition().id());

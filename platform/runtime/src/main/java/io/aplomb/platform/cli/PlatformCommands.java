@@ -56,6 +56,7 @@ public record PlatformCommands(
                         new InitCommand(EventJournal.nodeName(environment), in, out).run(command);
                 case "plan" -> plan(command);
                 case "apply" -> apply(command);
+                case "app" -> new AppCommands(cluster(), environment, out, err).run(command);
                 default -> drill(command);
             };
         } catch (IOException failed) {
@@ -146,13 +147,15 @@ public record PlatformCommands(
                         PlatformSpec.values(command, PlatformSpec.OVERWRITE),
                         !command.hasMatchedOption(PlatformSpec.NO_ROLLBACK),
                         isInLab());
-        try (ApplyLock _ =
-                ApplyLock.take(StateDirectory.of(environment).path())
-                        .orElseThrow(
-                                () -> new IOException("aplomb apply is running on this machine"))) {
+        try (ApplyLock _ = lock(environment)) {
             new Applier(cluster, source, desired, options, out::println).apply();
         }
         return OK;
+    }
+
+    static ApplyLock lock(Map<String, String> environment) throws IOException {
+        return ApplyLock.take(StateDirectory.of(environment).path())
+                .orElseThrow(() -> new IOException("aplomb apply is running on this machine"));
     }
 
     private static boolean isConfirmed(ParseResult command, String name, String warning) {

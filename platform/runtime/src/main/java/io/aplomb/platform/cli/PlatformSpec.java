@@ -2,8 +2,10 @@ package io.aplomb.platform.cli;
 
 import io.aplomb.host.text.CliOptions;
 import io.aplomb.platform.drill.Fault;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -13,7 +15,7 @@ import picocli.CommandLine.ParseResult;
 /** The command-line syntax of the platform commands. */
 public final class PlatformSpec {
     /** The names of the commands. */
-    public static final List<String> NAMES = List.of("init", "plan", "apply", "drill");
+    public static final List<String> NAMES = List.of("init", "plan", "apply", "drill", "app");
 
     /** The option that directs a command to a lab. */
     public static final String LAB = "--lab";
@@ -75,6 +77,7 @@ public final class PlatformSpec {
                                             NO_ROLLBACK,
                                             "If a step fails, leave everything as it is."))
                             .addOption(lab());
+            case "app" -> AppSpec.of();
             default -> drill();
         };
     }
@@ -114,7 +117,33 @@ public final class PlatformSpec {
 
     /** Returns the file that a command line names. */
     public static String file(ParseResult command) {
-        return command.matchedPositionalValue(0, "platform.yaml");
+        String afterLab = command.matchedOptionValue(LAB, "");
+        return command.matchedPositionalValue(0, isFile(afterLab) ? afterLab : "platform.yaml");
+    }
+
+    /** Returns the lab that a command line names. In {@code --lab FILE}, it names none. */
+    public static Optional<String> labName(ParseResult command) {
+        return Optional.of(command.matchedOptionValue(LAB, ""))
+                .filter(word -> !word.isEmpty() && !isFile(word));
+    }
+
+    private static boolean isFile(String word) {
+        return word.contains(".") || word.contains("/");
+    }
+
+    /** Returns the arguments of a command line without its lab. */
+    public static List<String> withoutLab(ParseResult command) {
+        List<String> arguments = new ArrayList<>();
+        command.originalArgs()
+                .forEach(
+                        each ->
+                                arguments.addAll(
+                                        each.startsWith(LAB + "=")
+                                                ? List.of(each.split("=", 2))
+                                                : List.of(each)));
+        int index = arguments.indexOf(LAB);
+        arguments.subList(index, index + (labName(command).isPresent() ? 2 : 1)).clear();
+        return arguments;
     }
 
     static List<String> values(ParseResult command, String option) {
@@ -135,7 +164,13 @@ public final class PlatformSpec {
     }
 
     private static OptionSpec lab() {
-        return CliOptions.flag(LAB, "Use the lab that 'aplomb lab up FILE' has started.");
+        return OptionSpec.builder(LAB)
+                .type(String.class)
+                .arity("0..1")
+                .paramLabel("NAME")
+                .description(
+                        "Use the lab that 'aplomb lab up FILE' has started, or the one with this name.")
+                .build();
     }
 
     private static OptionSpec list(String name, String label, String about) {

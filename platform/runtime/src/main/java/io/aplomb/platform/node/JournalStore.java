@@ -27,7 +27,12 @@ record JournalStore(Path directory, Supplier<Optional<ClusterNode>> nodes) {
             ValueType.of("platform", JournalCodec::encode, JournalCodec::decode);
     private static final String NAME = "journal";
 
-    private ClusterNode node() throws IOException {
+    /** Returns whether a platform has been applied to a cluster. */
+    static boolean exists(ClusterState state) {
+        return TYPE.read(state, NAME).isPresent();
+    }
+
+    ClusterNode node() throws IOException {
         return nodes.get()
                 .orElseThrow(
                         () ->

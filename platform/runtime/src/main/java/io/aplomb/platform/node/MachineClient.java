@@ -106,6 +106,11 @@ public record MachineClient(Transport transport, String machine) {
 
     record DrillClearing(DrillFile file, boolean delete) {}
 
+    /** Returns the client for the tasks and logs of the machine's applications. */
+    public ApplicationClient applications() {
+        return new ApplicationClient(transport, machine);
+    }
+
     /** Returns the state, with every change that was accepted before the call. */
     public State state() throws IOException {
         return transport.call(machine, STATE, EMPTY);

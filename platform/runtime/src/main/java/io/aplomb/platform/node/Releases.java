@@ -1,22 +1,33 @@
 package io.aplomb.platform.node;
 
+import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.file.AtomicFile;
+import io.aplomb.host.process.ProcessRunner;
+import io.aplomb.host.process.SystemPrograms;
+import io.aplomb.platform.compile.Artifact;
+import io.aplomb.platform.compile.Build;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The directory in which a machine keeps the copies of applications, by digest. Thread-safe. */
 final class Releases {
     private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{16}");
+
+    private static final int DELETE_LIMIT_S = 120;
 
     private final Path root;
 
@@ -67,6 +78,25 @@ final class Releases {
         }
     }
 
+    /** Creates the empty directory of a build, which belongs to the application's account. */
+    synchronized void beginBuild(Artifact result) throws IOException {
+        Path release = path(result.digest(), "");
+        SystemAccount account = SystemAccount.named(result.reader());
+        delete(release);
+        Files.createDirectory(release);
+        Files.setPosixFilePermissions(release, PosixFilePermissions.fromString("rwxr-x---"));
+        if (account.switched()) {
+            Files.setAttribute(release, "unix:gid", account.gid());
+        }
+        account.createDirectory(release.resolve(result.name()), "rwxr-xr-x");
+    }
+
+    /** Marks a build as complete. */
+    synchronized void endBuild(String digest) throws IOException {
+        AtomicFile.write(
+                path(digest, "").resolve(Build.MARKER), new byte[0], AtomicFile.Mode.PRIVATE);
+    }
+
     /**
      * Removes the other releases, the remains of interrupted copies, and copies that all can read.
      */
@@ -96,12 +126,40 @@ final class Releases {
     }
 
     private static void delete(Path tree) throws IOException {
-        if (Files.exists(tree)) {
-            try (Stream<Path> all = Files.walk(tree)) {
-                for (Path each : all.toList().reversed()) {
-                    Files.delete(each);
+        if (Files.isDirectory(tree, LinkOption.NOFOLLOW_LINKS)) {
+            SystemAccount owner = SystemAccount.withId((int) Files.getAttribute(tree, "unix:uid"));
+            if (owner.switched()) {
+                empty(tree, owner);
+            } else {
+                for (Path each : owner.list(tree)) {
+                    delete(each);
                 }
             }
+        }
+        Files.deleteIfExists(tree);
+    }
+
+    /**
+     * Empties a build's directory as its owner. Some tools leave directories that are read-only.
+     */
+    private static void empty(Path directory, SystemAccount owner) throws IOException {
+        List<String> command = new ArrayList<>(owner.commandPrefix());
+        command.addAll(
+                List.of(
+                        "/bin/sh",
+                        "-c",
+                        "chmod -R u+rwX \"$0\"; find \"$0\" -mindepth 1 -delete",
+                        directory.toString()));
+        try {
+            var _ =
+                    new ProcessRunner(command)
+                            .directory("/")
+                            .environment(Map.of("PATH", SystemPrograms.SEARCH_PATH))
+                            .run(DELETE_LIMIT_S, TimeUnit.SECONDS);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new IOException(
+                    "the removal of %s was interrupted".formatted(directory), interrupted);
         }
     }
 }

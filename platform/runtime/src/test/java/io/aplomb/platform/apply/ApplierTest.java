@@ -99,6 +99,8 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
                         "generate the secret database-password",
                         "create the account app-web (63388) on n1",
                         "create the account app-web (63388) on n2",
+                        "give n1:/srv/aplomb/access-log to the account aplomb",
+                        "give n2:/srv/aplomb/access-log to the account aplomb",
                         "copy web to n1",
                         "copy web to n2",
                         "set up the database on n1, n2",
@@ -113,7 +115,7 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
     }
 
     @Test
-    void newVersion_replacesOneInstanceAtATime_andKeepsThePreviousRelease() throws Exception {
+    void newVersion_replacesOneInstanceAtATime_andKeepsThePreviousReleases() throws Exception {
         apply(SMALL);
         release("two");
         apply(SMALL);
@@ -124,8 +126,9 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
                         "copy web to n1",
                         "copy web to n2",
                         "drain, update and check web-n1-8080",
+                        "compare the errors of web-n1-8080 with the previous version's",
                         "drain, update and check web-n2-8080");
-        assertThat(cluster.releases).hasSize(4);
+        assertThat(cluster.releases).hasSize(6);
         assertConverged(SMALL);
     }
 
@@ -427,6 +430,7 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
         assertThat(apply(moved))
                 .containsExactly(
                         "create the account app-web (63388) on n3",
+                        "give n3:/srv/aplomb/access-log to the account aplomb",
                         "copy web to n3",
                         "install haproxy.cfg on n3",
                         "start web-n3-8080",

@@ -30,9 +30,11 @@ import io.aplomb.cluster.pcs.Pcs;
 import io.aplomb.cluster.pcs.PcsRequest;
 import io.aplomb.cluster.pcs.PcsResult;
 import io.aplomb.databases.admin.DatabaseAdmin;
+import io.aplomb.platform.compile.Background;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Instance;
+import io.aplomb.platform.node.FakeApplications;
 import io.aplomb.platform.node.FakeMachine;
 import io.aplomb.platform.node.MachineClient;
 import io.aplomb.platform.plan.ClusterChange;
@@ -61,8 +63,9 @@ import java.util.stream.Collectors;
 /**
  * A cluster in memory, on a virtual clock. Its configuration is changed by the real pcs code. An
  * instance is healthy if its machine has its files and a route to the database, and its definition
- * does not contain the word "broken". With the word "absent", its agent is not installed. Every
- * change is checked for what would make a request fail.
+ * does not contain the word "broken". With the word "absent", its agent is not installed. The
+ * command "./faulty" fails a fifth of its requests. Every change is checked for what would make a
+ * request fail.
  */
 final class FakeCluster implements Cluster {
     private static final Pattern SERVER =
@@ -73,6 +76,7 @@ final class FakeCluster implements Cluster {
     final List<String> log = new ArrayList<>();
 
     final FakeData data = new FakeData(this);
+    final FakeApplications applications = new FakeApplications();
     Journal journal = Journal.EMPTY;
     final Map<String, Map<String, String>> files = new HashMap<>();
     final Set<String> lacking = new HashSet<>();
@@ -203,19 +207,27 @@ final class FakeCluster implements Cluster {
         Long drainedMs = drainedAtMs.get(balancer + " " + server);
         boolean up =
                 instances.stream().anyMatch(each -> each.hasAddress(address) && isHealthy(each));
+        boolean faulty =
+                instances.stream()
+                        .anyMatch(
+                                each ->
+                                        each.hasAddress(address)
+                                                && each.definition()
+                                                        .parameters()
+                                                        .containsValue("./faulty"));
         String status = drainedMs != null ? "MAINT" : up ? "UP" : "DOWN";
         Traffic traffic =
                 new Traffic(
                         drainedMs == null ? up ? 1 : 0 : nowMs < drainedMs ? 1 : 0,
                         0,
+                        nowMs / 100,
                         0,
                         0,
                         0,
                         0,
                         0,
                         0,
-                        0,
-                        0);
+                        faulty ? nowMs / 500 : 0);
         return new ServerStatus(server, address, status, "", 1, false, 0, 0, 0, 0, traffic);
     }
 
@@ -226,6 +238,15 @@ final class FakeCluster implements Cluster {
         }
         List<ResourceStatus> resources = new ArrayList<>();
         instances.forEach(each -> resources.add(status(each)));
+        Background.all(cib)
+                .forEach(
+                        each ->
+                                resources.add(
+                                        started(
+                                                each.id(),
+                                                xml(each.definition()).contains("broken")
+                                                        ? ""
+                                                        : self)));
         resources.add(started("entry-address", holder()));
         List<NodeStatus> nodes =
                 addresses.keySet().stream()
@@ -356,6 +377,16 @@ final class FakeCluster implements Cluster {
         }
 
         @Override
+        public String name() {
+            return machine;
+        }
+
+        @Override
+        public FakeApplications applications() {
+            return applications;
+        }
+
+        @Override
         public boolean isApplying() {
             return applying.equals(machine);
         }
@@ -451,7 +482,7 @@ final class FakeCluster implements Cluster {
                     ClusterChange.Enable _,
                     ClusterChange.OrderAfterFiles _ ->
                     change.commands().forEach(this::pcs);
-            case ClusterChange.CleanUp _, ClusterChange.Move _ -> {}
+            case ClusterChange.CleanUp _, ClusterChange.Restart _, ClusterChange.Move _ -> {}
         }
     }
 

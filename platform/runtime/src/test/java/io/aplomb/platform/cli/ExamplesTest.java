@@ -51,6 +51,7 @@ class ExamplesTest {
             strings = {
                 "portal/platform",
                 "tp5/platform",
+                "wagtail/platform",
                 "module16/platform",
                 "module16/pacemaker",
                 "progres/platform"
@@ -112,6 +113,8 @@ class ExamplesTest {
     void examples_areAsShortAsPromised() throws IOException {
         assertThat(Files.readAllLines(EXAMPLES.resolve("portal/platform.yaml")))
                 .hasSizeLessThanOrEqualTo(12);
+        assertThat(Files.readAllLines(EXAMPLES.resolve("wagtail/platform.yaml")))
+                .hasSizeLessThanOrEqualTo(30);
         assertThat(Files.readAllLines(EXAMPLES.resolve("progres/platform.yaml")))
                 .hasSizeLessThanOrEqualTo(50);
     }
@@ -121,6 +124,8 @@ class ExamplesTest {
         List<String> english = blocks("docs/getting-started/platform.md");
 
         assertThat(english).contains(Files.readString(EXAMPLES.resolve("portal/platform.yaml")));
+        assertThat(blocks("docs/guides/applications.md"))
+                .contains(Files.readString(EXAMPLES.resolve("wagtail/platform.yaml")));
         assertThat(blocks("docs/fr/plateforme.md")).containsExactlyElementsOf(english);
     }
 
@@ -220,6 +225,7 @@ class ExamplesTest {
         Element cib = CibReader.read(empty, "cib.xml", diagnostics).orElseThrow();
         List<Definition> all = new ArrayList<>(List.of(desired.address()));
         desired.instances().forEach(each -> all.add(each.definition()));
+        desired.background().forEach(each -> all.add(each.definition()));
         all.addAll(desired.alerts());
         for (Definition each : all) {
             cib = each.installedIn(cib);

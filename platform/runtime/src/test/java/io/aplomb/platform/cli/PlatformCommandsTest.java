@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /** Tests the commands on a computer that is not a machine of the platform. */
@@ -111,5 +113,20 @@ class PlatformCommandsTest {
                     .isEqualTo(
                             "Error: this machine is named 'laptop'; run the command on one of node1, node2, or add --lab\n");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--lab, '', platform.yaml, ''",
+        "--lab a.yaml, '', a.yaml, a.yaml",
+        "a.yaml --lab trial, trial, a.yaml, a.yaml",
+        "--lab=trial --show, trial, platform.yaml, --show",
+        "--lab --show, '', platform.yaml, --show"
+    })
+    void labOption_takesANameButNoFile(String line, String lab, String file, String rest) {
+        var command = new CommandLine(PlatformSpec.of("plan")).parseArgs(line.split(" ", -1));
+        assertThat(PlatformSpec.labName(command).orElse("")).isEqualTo(lab);
+        assertThat(PlatformSpec.file(command)).isEqualTo(file);
+        assertThat(String.join(" ", PlatformSpec.withoutLab(command))).isEqualTo(rest);
     }
 }

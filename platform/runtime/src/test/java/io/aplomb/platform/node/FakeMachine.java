@@ -11,6 +11,8 @@ import java.util.Optional;
 public interface FakeMachine {
     MachineClient.State state() throws IOException;
 
+    String name();
+
     boolean isApplying();
 
     boolean has(String sign);
@@ -25,13 +27,16 @@ public interface FakeMachine {
 
     void createAccount(String name, int id) throws IOException;
 
+    FakeApplications applications();
+
     /** Makes a change that leaves no trace in the fake. */
     void change(String description) throws IOException;
 
     /** Returns a client of this machine. */
     default MachineClient client() {
         Operations operations =
-                new Operations()
+                applications()
+                        .operations(this)
                         .on(MachineClient.STATE, _ -> state())
                         .on(MachineClient.APPLYING, _ -> isApplying())
                         .on(

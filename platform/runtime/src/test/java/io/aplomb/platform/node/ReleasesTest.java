@@ -3,8 +3,17 @@ package io.aplomb.platform.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aplomb.cluster.agent.AgentPaths;
+import io.aplomb.cluster.secret.SecretSource;
 import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.rpc.Operations;
+import io.aplomb.host.time.Poll;
+import io.aplomb.platform.compile.Artifact;
+import io.aplomb.platform.compile.Build;
+import io.aplomb.platform.compile.Task;
+import io.aplomb.testkit.Polling;
+import io.aplomb.testkit.RequiredPrivileges;
+import io.aplomb.testkit.SystemTest;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
@@ -13,6 +22,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -183,5 +194,44 @@ class ReleasesTest {
                 .hasMessageContaining("outside");
         assertThatThrownBy(() -> releases.append("../escaped", 0, new byte[1]))
                 .hasMessageContaining("not a digest");
+    }
+
+    @Test
+    @SystemTest
+    void build_runsAsTheAccount_andIsPrunedWithoutFollowingItsLinks() throws Exception {
+        RequiredPrivileges.root();
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+        LocalSystem.createRootDirectory(root);
+        Artifact result = new Artifact("app", "nobody", "0123456789abcdef", "web", true);
+        Path log = directory.resolve("web.build.log");
+        Task task =
+                new Task(
+                        "web",
+                        "build",
+                        Map.of(
+                                "user",
+                                "nobody",
+                                "log",
+                                log.toString(),
+                                "directory",
+                                root.resolve(result.digest()).resolve("web").toString(),
+                                "command",
+                                "mkdir cache && ln -s %s cache/link && chmod 500 cache && printf $(id -un)"
+                                        .formatted(source)));
+        Tasks tasks =
+                new Tasks(
+                        AgentPaths.of("", directory.resolve("state")), releases, SecretSource.NONE);
+
+        for (int attempt = 0; attempt < 2; attempt++) {
+            tasks.start(new Build(List.of("n1"), result, task));
+            assertThat(new Poll(Polling.LIMIT).until(() -> !tasks.status(task).running())).isTrue();
+            assertThat(tasks.status(task).failure()).isEmpty();
+        }
+        releases.endBuild(result.digest());
+        releases.prune(Set.of());
+
+        assertThat(log).content().isEqualTo("nobody\nnobody\n");
+        assertThat(root).isEmptyDirectory();
+        assertThat(source.resolve("run")).exists();
     }
 }

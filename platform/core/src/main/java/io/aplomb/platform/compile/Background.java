@@ -1,0 +1,42 @@
+package io.aplomb.platform.compile;
+
+import io.aplomb.cluster.model.Element;
+import java.util.List;
+import java.util.Map;
+
+/** The resource of a worker or of a job. Immutable. */
+public record Background(Definition definition) {
+    /** Returns those that a CIB has, in its order. */
+    public static List<Background> all(Element cib) {
+        return Definition.members(cib)
+                .filter(
+                        each -> {
+                            Map<String, String> meta = Definition.metaAttributes(each);
+                            return meta.containsKey(Instance.APPLICATION)
+                                    && !meta.containsKey(Instance.HEALTH);
+                        })
+                .flatMap(each -> Definition.find(cib, each.id()).stream())
+                .map(Background::new)
+                .toList();
+    }
+
+    /** Returns those of one application. */
+    public static List<Background> of(Element cib, String application) {
+        return all(cib).stream().filter(each -> each.application().equals(application)).toList();
+    }
+
+    /** Returns the name of its resource. */
+    public String id() {
+        return definition.id();
+    }
+
+    /** Returns the name of its application. */
+    public String application() {
+        return Definition.metaAttributes(definition.main()).getOrDefault(Instance.APPLICATION, "");
+    }
+
+    /** Returns whether it is a job. */
+    public boolean isJob() {
+        return definition.parameters().containsKey("schedule");
+    }
+}

@@ -1,0 +1,26 @@
+package io.aplomb.platform.compile;
+
+import io.aplomb.platform.model.Application;
+
+/** The places of a platform's logs on each machine. */
+public final class LogFiles {
+    /**
+     * The directory with the applications' output, in files named {@code APPLICATION.SOURCE.log}.
+     */
+    public static final String OUTPUT = "/srv/aplomb/logs";
+
+    /** The directory of the access log, which belongs to the balancer's account. */
+    public static final String ACCESS_DIRECTORY = "/srv/aplomb/access-log";
+
+    /** The circular file of the access log. */
+    public static final String ACCESS = ACCESS_DIRECTORY + "/requests";
+
+    /** The size of that file. The balancer also keeps these lines in memory. */
+    public static final int ACCESS_BYTES = 4 << 20;
+
+    private LogFiles() {}
+
+    static String of(Application application, String source) {
+        return "%s/%s.%s.log".formatted(OUTPUT, application.name(), source);
+    }
+}

@@ -1,0 +1,112 @@
+package io.aplomb.platform.file;
+
+import io.aplomb.base.Suggestions;
+import io.aplomb.base.yaml.YamlReader;
+import io.aplomb.databases.model.Engine;
+import io.aplomb.platform.job.Schedule;
+import io.aplomb.platform.model.Deployment;
+import io.aplomb.platform.model.Platform;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.TreeSet;
+
+/** The reader of an application's commands, workers, jobs and static files. Not thread-safe. */
+record DeploymentReader(YamlReader yaml, Value application) {
+    private static final int STATIC_PORT_OFFSET = 1000;
+
+    Deployment read(int port) {
+        require(application.has("files"), "build", "'files'", "add 'files' with a directory");
+        require(application.has("static"), "static-port", "'static'", "remove it");
+        int staticPort = application.count("static-port", port + STATIC_PORT_OFFSET);
+        require(staticPort <= ApplicationReader.MAX_PORT, "static", "a port", "add 'static-port'");
+        return new Deployment(
+                application.text("build"),
+                application.text("release"),
+                application.children("workers").entrySet().stream()
+                        .map(each -> worker(each.getKey(), each.getValue()))
+                        .toList(),
+                application.children("jobs").entrySet().stream()
+                        .map(each -> job(each.getKey(), each.getValue()))
+                        .toList(),
+                application
+                        .get("static")
+                        .map(
+                                _ ->
+                                        new Deployment.StaticFiles(
+                                                application.pairs("static"), staticPort)),
+                application.texts("extensions"));
+    }
+
+    /** Checks that the platform has what these keys need. */
+    void check(Platform platform) {
+        require(
+                platform.database().filter(each -> each.engine() == Engine.POSTGRESQL).isPresent(),
+                "extensions",
+                "a PostgreSQL database",
+                "remove it");
+        require(platform.entry().balanced(), "static", "a balancer", "remove it");
+        String prefix = application.text("path").orElse("").replaceFirst("/?$", "/");
+        require(
+                application.pairs("static").keySet().stream()
+                        .allMatch(each -> each.startsWith(prefix)),
+                "static",
+                "paths below the application's",
+                "begin them with " + prefix);
+        for (String directory : application.pairs("static").values()) {
+            if (directory.startsWith("$")) {
+                require(
+                        platform.files().isPresent(),
+                        "static",
+                        "shared files for " + directory,
+                        "add the section 'files'");
+            } else if (!directory.startsWith("/")) {
+                require(
+                        application.has("files"),
+                        "static",
+                        "'files' for " + directory,
+                        "add 'files', or write an absolute path");
+            }
+        }
+    }
+
+    private void require(boolean holds, String key, String what, String advice) {
+        if (!holds && application.has(key)) {
+            yaml.error(application.at(key), "'%s' needs %s".formatted(key, what), advice);
+        }
+    }
+
+    private static Deployment.Worker worker(String name, Value value) {
+        return new Deployment.Worker(
+                name,
+                value.text("command").orElse(""),
+                value.flag("single", false),
+                value.count("stop-timeout", 45));
+    }
+
+    private Deployment.Job job(String name, Value value) {
+        String schedule = value.text("schedule").orElse("* * * * *");
+        String zone = value.text("time-zone").orElse("UTC");
+        try {
+            var _ = new Schedule(schedule, ZoneOffset.UTC);
+        } catch (IllegalArgumentException invalid) {
+            yaml.error(
+                    value.at("schedule"),
+                    String.valueOf(invalid.getMessage()),
+                    "write minute, hour, day, month and weekday, such as \"30 3 * * *\"");
+        }
+        if (!ZoneId.getAvailableZoneIds().contains(zone)) {
+            yaml.error(
+                    value.at("time-zone"),
+                    "there is no time zone '%s'".formatted(zone),
+                    "write a name such as "
+                            + Suggestions.nearest(zone, new TreeSet<>(ZoneId.getAvailableZoneIds()))
+                                    .orElse("Europe/Paris"));
+        }
+        return new Deployment.Job(
+                name,
+                value.text("command").orElse(""),
+                schedule,
+                zone,
+                value.count("timeout", 3600));
+    }
+}

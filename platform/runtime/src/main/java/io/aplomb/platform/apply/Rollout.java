@@ -1,0 +1,136 @@
+package io.aplomb.platform.apply;
+
+import io.aplomb.api.platform.MachineStatus;
+import io.aplomb.api.platform.PlatformSnapshot;
+import io.aplomb.cluster.model.Element;
+import io.aplomb.platform.compile.Background;
+import io.aplomb.platform.compile.Definition;
+import io.aplomb.platform.compile.Instance;
+import io.aplomb.platform.plan.ClusterChange;
+import io.aplomb.platform.plan.Health;
+import io.aplomb.platform.plan.History;
+import io.aplomb.platform.plan.Step;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The restart or the rollback of one application, an instance at a time. The caller holds the lock
+ * of {@code apply}. Either can be repeated after an interruption.
+ *
+ * @param out receives the lines of the progress
+ */
+public record Rollout(Cluster cluster, String application, Consumer<String> out) {
+    /**
+     * Restarts the servers and the workers, which then have the current values of their secrets.
+     */
+    public void restart() throws IOException, InterruptedException {
+        Element cib = begin();
+        PlatformSnapshot snapshot = cluster.snapshot();
+        for (Instance each :
+                Instance.of(cib, application).stream()
+                        .sorted(Comparator.comparing(it -> Health.isServing(snapshot, it)))
+                        .toList()) {
+            out.accept("drain, restart and check " + each.id());
+            instances().restart(each);
+        }
+        for (Background each : Background.of(cib, application)) {
+            if (!each.isJob() && Health.location(cluster.snapshot(), each.id()).isPresent()) {
+                cluster.change(new ClusterChange.Restart(each.id()));
+            }
+        }
+    }
+
+    /**
+     * Returns to a release, which becomes the newest. It runs no release command. An instance that
+     * fails its check gets its former definition back.
+     *
+     * @param number empty for the one before the newest
+     */
+    public void rollBack(Optional<Integer> number) throws IOException, InterruptedException {
+        Element cib = begin();
+        List<History.Release> releases = cluster.local().applications().history().of(application);
+        History.Release target =
+                releases.stream()
+                        .filter(
+                                each ->
+                                        each.number()
+                                                == number.orElse(releases.getLast().number() - 1))
+                        .findFirst()
+                        .orElseThrow(
+                                () ->
+                                        new IOException(
+                                                "there is no such release; see: aplomb app releases "
+                                                        + application));
+        List<Step> steps =
+                new ArrayList<>(
+                        target.rollback(cib)
+                                .orElseThrow(
+                                        () ->
+                                                new IOException(
+                                                        "release %d had other instances, workers or jobs; apply its platform file instead"
+                                                                .formatted(target.number()))));
+        PlatformSnapshot snapshot = cluster.snapshot();
+        steps.sort(
+                Comparator.comparing(
+                        each ->
+                                !(each instanceof Step.Replace it)
+                                        || Health.isServing(snapshot, it.instance())));
+        for (Step step : steps) {
+            out.accept(step.description());
+            if (step instanceof Step.Replace it) {
+                replace(it);
+            } else if (step instanceof Step.Define it) {
+                new Definitions(cluster).install(it.definition(), 0);
+            }
+        }
+        Element after = new Observer(cluster).cib();
+        cluster.local()
+                .applications()
+                .record(history -> history.with(application, after, System.currentTimeMillis()));
+        out.accept(
+                "%s is back at release %d. The next apply deploys the platform file's version again."
+                        .formatted(application, target.number()));
+    }
+
+    private void replace(Step.Replace step) throws IOException, InterruptedException {
+        try {
+            instances().replace(step.instance());
+        } catch (IOException failed) {
+            out.accept(
+                    "restore %s, because %s".formatted(step.previous().id(), failed.getMessage()));
+            instances().replace(step.previous());
+            throw failed;
+        }
+    }
+
+    private Instances instances() {
+        return new Instances(cluster, line -> out.accept(Applier.INDENT + line));
+    }
+
+    private Element begin() throws IOException {
+        PlatformSnapshot snapshot = cluster.snapshot();
+        if (!Health.isActive(snapshot)) {
+            throw new IOException("this is the standby site; run the command at the active one");
+        }
+        for (MachineStatus each : snapshot.machines()) {
+            if (each.reachable()
+                    && !each.name().equals(snapshot.self())
+                    && cluster.machine(each.name()).isApplying()) {
+                throw new IOException("aplomb apply is running on " + each.name());
+            }
+        }
+        Element cib = new Observer(cluster).cib();
+        for (Instance each : Instance.of(cib, application)) {
+            if (Definition.isHeld(cib, each.id())
+                    || !(each.machine().isEmpty() || Health.isOnline(snapshot, each.machine()))) {
+                throw new IOException(
+                        "%s is disabled or unmanaged, or its machine is away".formatted(each.id()));
+            }
+        }
+        return cib;
+    }
+}

@@ -1,0 +1,83 @@
+package io.aplomb.platform.apply;
+
+import io.aplomb.api.platform.MachineStatus;
+import io.aplomb.platform.compile.Build;
+import io.aplomb.platform.compile.Task;
+import io.aplomb.platform.node.ApplicationClient;
+import io.aplomb.platform.node.LogLine;
+import io.aplomb.platform.node.LogQuery;
+import io.aplomb.platform.plan.Health;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/** The execution of builds and release commands, whose output is shown as it arrives. */
+record TaskRunner(Cluster cluster, Consumer<String> progress) {
+    /** Longer than the limit that the machine enforces. */
+    private static final Duration LIMIT = Duration.ofMinutes(65);
+
+    void build(String machine, Build build) throws IOException, InterruptedException {
+        ApplicationClient client = cluster.machine(machine).applications();
+        long startUs = lastLineUs(client, build.task());
+        client.start(build);
+        follow(client, build.task(), startUs);
+        client.complete(build);
+    }
+
+    /** Runs a release command, once that of an interrupted run has ended on whichever machine. */
+    void release(String machine, Task task) throws IOException, InterruptedException {
+        for (MachineStatus each : cluster.snapshot().machines()) {
+            ApplicationClient other = cluster.machine(each.name()).applications();
+            // A machine that is online must answer, even if the snapshot lacks it.
+            if ((each.reachable() || Health.isOnline(cluster.snapshot(), each.name()))
+                    && other.status(task).running()) {
+                String problem = "an earlier release command is still running on " + each.name();
+                progress.accept(problem);
+                cluster.await(
+                        LIMIT,
+                        () ->
+                                other.status(task).running()
+                                        ? Optional.of(problem)
+                                        : Optional.empty());
+            }
+        }
+        ApplicationClient client = cluster.machine(machine).applications();
+        long startUs = lastLineUs(client, task);
+        client.start(task);
+        follow(client, task, startUs);
+    }
+
+    private static long lastLineUs(ApplicationClient client, Task task) throws IOException {
+        return client.logs(new LogQuery(task.application(), task.name(), 0, 1)).stream()
+                .mapToLong(LogLine::timeUs)
+                .max()
+                .orElse(0);
+    }
+
+    private void follow(ApplicationClient client, Task task, long startUs)
+            throws IOException, InterruptedException {
+        AtomicLong shownUs = new AtomicLong(startUs);
+        cluster.await(
+                LIMIT,
+                () -> {
+                    ApplicationClient.TaskStatus status = client.status(task);
+                    for (LogLine line :
+                            client.logs(
+                                    new LogQuery(
+                                            task.application(),
+                                            task.name(),
+                                            shownUs.get(),
+                                            LogQuery.MAX_LINES))) {
+                        progress.accept(line.printable());
+                        shownUs.set(line.timeUs());
+                    }
+                    if (status.failure().isPresent()) {
+                        throw new IOException("the command " + status.failure().get());
+                    }
+                    return Optional.of("the command is still running")
+                            .filter(_ -> status.running());
+                });
+    }
+}

@@ -1,0 +1,143 @@
+package io.aplomb.platform.cli;
+
+import io.aplomb.base.Suggestions;
+import io.aplomb.base.TextTable;
+import io.aplomb.cluster.model.Element;
+import io.aplomb.platform.apply.Cluster;
+import io.aplomb.platform.apply.Observer;
+import io.aplomb.platform.apply.Rollout;
+import io.aplomb.platform.compile.Artifact;
+import io.aplomb.platform.compile.Background;
+import io.aplomb.platform.compile.Instance;
+import io.aplomb.platform.job.JobState;
+import io.aplomb.platform.job.Schedule;
+import io.aplomb.platform.node.ApplyLock;
+import io.aplomb.platform.plan.History;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.ParseResult;
+
+/**
+ * The commands of {@link AppSpec}. They need no platform file, because the cluster has the
+ * definitions.
+ */
+record AppCommands(
+        Cluster cluster, Map<String, String> environment, PrintStream out, PrintStream err) {
+    int run(ParseResult app) throws IOException, InterruptedException {
+        if (!app.hasSubcommand()) {
+            app.commandSpec().commandLine().usage(err);
+            return 1;
+        }
+        ParseResult command = app.subcommand();
+        String name = command.matchedPositionalValue(0, "");
+        Element cib = new Observer(cluster).cib();
+        List<Instance> instances = instances(cib, name);
+        switch (command.commandSpec().name()) {
+            case "run" -> {
+                return new AppRun(cluster, environment)
+                        .run(instances, command.matchedPositionalValue(1, List.of()));
+            }
+            case "logs" -> new AppLogs(cluster, out, err).print(name, command);
+            case "jobs" -> jobs(cib, name);
+            case "releases" -> releases(cib, name);
+            default -> rollOut(command, name);
+        }
+        return 0;
+    }
+
+    private static List<Instance> instances(Element cib, String name) throws IOException {
+        List<Instance> all = Instance.all(cib);
+        List<String> names = all.stream().map(Instance::application).distinct().toList();
+        if (!names.contains(name)) {
+            throw new IOException(
+                    "there is no application '%s'; %s"
+                            .formatted(
+                                    name,
+                                    names.isEmpty()
+                                            ? "run aplomb apply first"
+                                            : Suggestions.advice(name, names)));
+        }
+        return all.stream()
+                .filter(each -> each.application().equals(name) && !each.isFileServer())
+                .toList();
+    }
+
+    private void rollOut(ParseResult command, String name)
+            throws IOException, InterruptedException {
+        Rollout rollout = new Rollout(cluster, name, out::println);
+        try (ApplyLock _ = PlatformCommands.lock(environment)) {
+            if (command.commandSpec().name().equals("restart")) {
+                rollout.restart();
+            } else {
+                rollout.rollBack(Optional.ofNullable(command.matchedPositionalValue(1, null)));
+            }
+        }
+    }
+
+    private void releases(Element cib, String name) throws IOException {
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("RELEASE", "TIME", "FILES", "IN USE"));
+        for (History.Release each : cluster.local().applications().history().of(name)) {
+            rows.add(
+                    List.of(
+                            Integer.toString(each.number()),
+                            time(each.timeMs()),
+                            String.join(" ", Artifact.digestsIn(each.resources().toString())),
+                            each.isIn(cib) ? "yes" : "no"));
+        }
+        out.print(TextTable.of(rows));
+    }
+
+    private void jobs(Element cib, String name) throws IOException {
+        List<JobState> states = cluster.local().applications().jobs();
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("JOB", "LAST RUN", "MACHINE", "RESULT", "LAST MISSED", "NEXT RUN"));
+        for (Background job : Background.all(cib)) {
+            if (job.isJob() && job.application().equals(name)) {
+                rows.add(
+                        row(
+                                job,
+                                states.stream()
+                                        .filter(each -> each.id().equals(job.id()))
+                                        .findFirst()
+                                        .orElse(JobState.initial(job.id()))));
+            }
+        }
+        out.print(TextTable.of(rows));
+    }
+
+    private static List<String> row(Background job, JobState state) {
+        Map<String, String> parameters = job.definition().parameters();
+        Schedule schedule =
+                new Schedule(
+                        parameters.getOrDefault("schedule", ""),
+                        ZoneId.of(parameters.getOrDefault("time_zone", "UTC")));
+        JobState.Run run = state.run();
+        String result =
+                run.running()
+                        ? "running"
+                        : run.failure().isEmpty() && run.startMs() > 0
+                                ? "succeeded"
+                                : run.failure();
+        return List.of(
+                job.id(),
+                time(run.startMs()),
+                run.machine(),
+                result,
+                time(state.missedMs()),
+                time(schedule.nextMs(System.currentTimeMillis())));
+    }
+
+    private static String time(long epochMs) {
+        return epochMs == 0
+                ? "never"
+                : Instant.ofEpochMilli(epochMs).truncatedTo(ChronoUnit.SECONDS).toString();
+    }
+}

@@ -1,0 +1,95 @@
+package io.aplomb.platform.node;
+
+import io.aplomb.host.rpc.Operation;
+import io.aplomb.host.rpc.Operation.Empty;
+import io.aplomb.host.rpc.Transport;
+import io.aplomb.platform.compile.Build;
+import io.aplomb.platform.compile.Task;
+import io.aplomb.platform.job.JobState;
+import io.aplomb.platform.plan.History;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * The client of one machine's {@link ApplicationService}. Each method blocks, and throws an {@link
+ * IOException} with a message for the administrator.
+ */
+public record ApplicationClient(Transport transport, String machine) {
+    static final Operation<Task, Empty> START = Operation.of("application.start", Task.class);
+    static final Operation<Build, Empty> BUILD = Operation.of("application.build", Build.class);
+    static final Operation<String, Empty> BUILT = Operation.of("application.built", String.class);
+    static final Operation<Task, TaskStatus> STATUS =
+            new Operation<>("application.status", Task.class, TaskStatus.class);
+    static final Operation<LogQuery, LogLine[]> LOGS =
+            new Operation<>("application.logs", LogQuery.class, LogLine[].class);
+    static final Operation<String, String> SECRET =
+            new Operation<>("application.secret", String.class, String.class);
+    static final Operation<Empty, JobState[]> JOBS =
+            new Operation<>("application.jobs", Empty.class, JobState[].class);
+
+    static final Operation<Empty, History> HISTORY =
+            new Operation<>("application.history", Empty.class, History.class);
+    static final Operation<History, Empty> RECORD =
+            Operation.of("application.record", History.class);
+
+    /**
+     * The status of the last task of a name.
+     *
+     * @param failure how it has failed, such as "exited with status 1"
+     */
+    public record TaskStatus(boolean running, Optional<String> failure) {}
+
+    /** Starts a task, unless one of its name is running on the machine. */
+    public void start(Task task) throws IOException {
+        transport.run(machine, START, task);
+    }
+
+    /** Starts a build, in place of any other of its application. */
+    public void start(Build build) throws IOException {
+        transport.run(machine, BUILD, build);
+    }
+
+    /** Marks a build as complete. */
+    public void complete(Build build) throws IOException {
+        transport.run(machine, BUILT, build.result().digest());
+    }
+
+    /** Returns the status of the last task that had this one's name. */
+    public TaskStatus status(Task task) throws IOException {
+        return transport.call(machine, STATUS, task);
+    }
+
+    /** Returns lines of the logs, the oldest first. */
+    public List<LogLine> logs(LogQuery query) throws IOException {
+        return List.of(transport.call(machine, LOGS, query));
+    }
+
+    /** Returns the value of a secret that is in the environment of an application. */
+    public String secret(String name) throws IOException {
+        return transport.call(machine, SECRET, name);
+    }
+
+    /** Returns the states of the cluster's jobs, including removed ones. */
+    public List<JobState> jobs() throws IOException {
+        return List.of(transport.call(machine, JOBS, Operation.EMPTY));
+    }
+
+    /** Returns the releases of the cluster's applications. */
+    public History history() throws IOException {
+        return transport.call(machine, HISTORY, Operation.EMPTY);
+    }
+
+    /**
+     * Commits a change of the history, unless it changes nothing. The caller holds the {@link
+     * ApplyLock}.
+     */
+    public void record(UnaryOperator<History> change) throws IOException {
+        History known = history();
+        History next = change.apply(known);
+        if (!next.equals(known)) {
+            transport.run(machine, RECORD, next);
+        }
+    }
+}

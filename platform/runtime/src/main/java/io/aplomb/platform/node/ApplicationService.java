@@ -1,0 +1,114 @@
+package io.aplomb.platform.node;
+
+import io.aplomb.cluster.agent.AgentPaths;
+import io.aplomb.cluster.agent.ResourceAgent;
+import io.aplomb.cluster.controller.ClusterState;
+import io.aplomb.cluster.controller.SecretReferences;
+import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.cluster.node.ReplicatedValue;
+import io.aplomb.cluster.node.SecretStore;
+import io.aplomb.cluster.node.ValueType;
+import io.aplomb.cluster.secret.SecretSource;
+import io.aplomb.daemon.capability.DaemonContext;
+import io.aplomb.daemon.capability.DaemonService;
+import io.aplomb.host.rpc.Operations;
+import io.aplomb.platform.compile.Artifact;
+import io.aplomb.platform.compile.Instance;
+import io.aplomb.platform.compile.LogFiles;
+import io.aplomb.platform.job.JobState;
+import io.aplomb.platform.plan.History;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** The service that runs the applications' tasks and jobs, and keeps their logs. Thread-safe. */
+public final class ApplicationService implements DaemonService {
+    private static final ValueType<History> HISTORY =
+            ValueType.of("releases", History::encode, History::decode);
+
+    private final OutputLogs output = new OutputLogs(Path.of(LogFiles.OUTPUT));
+    private final JobAgent jobs = new JobAgent();
+
+    @Override
+    public List<ResourceAgent> agents() {
+        return List.of(jobs);
+    }
+
+    @Override
+    public void addHandlers(Operations operations, DaemonContext daemon) {
+        JournalStore store = new JournalStore(daemon.state(), daemon.node());
+        SecretSource secrets = name -> new SecretStore(store.node(), daemon.state()).value(name);
+        Releases releases = new Releases(Path.of(Artifact.RELEASES));
+        Tasks tasks = new Tasks(AgentPaths.of("", daemon.state()), releases, secrets);
+        var _ =
+                operations
+                        .onVoid(ApplicationClient.START, tasks::start)
+                        .onVoid(ApplicationClient.BUILD, tasks::start)
+                        .onVoid(ApplicationClient.BUILT, releases::endBuild)
+                        .on(ApplicationClient.STATUS, tasks::status)
+                        .on(ApplicationClient.LOGS, query -> logs(query).toArray(LogLine[]::new))
+                        .on(
+                                ApplicationClient.SECRET,
+                                name -> secrets.value(requireUsed(store.node().state(), name)))
+                        .on(
+                                ApplicationClient.HISTORY,
+                                _ -> history(store).readLatest().orElse(History.EMPTY))
+                        .onVoid(
+                                ApplicationClient.RECORD,
+                                next ->
+                                        history(store)
+                                                .update(
+                                                        _ -> Optional.of(next),
+                                                        ReplicatedValue.Option.READ_LATEST))
+                        .on(
+                                ApplicationClient.JOBS,
+                                _ ->
+                                        JobRunner.TYPE
+                                                .readAll(store.node().state())
+                                                .toArray(JobState[]::new));
+    }
+
+    private static ReplicatedValue<History> history(JournalStore store) throws IOException {
+        return new ReplicatedValue<>(store.node(), HISTORY, "history");
+    }
+
+    private List<LogLine> logs(LogQuery query) throws IOException {
+        return query.source().equals(LogQuery.ACCESS)
+                ? new AccessLog(Path.of(LogFiles.ACCESS)).read(query)
+                : output.read(query);
+    }
+
+    /** The service reveals only what root could also read in the environment of an instance. */
+    private static String requireUsed(ClusterState state, String secret) throws IOException {
+        if (Instance.all(state.cib()).stream()
+                .map(each -> each.definition().parameters().getOrDefault("environment", ""))
+                .noneMatch(each -> SecretReferences.in(each).contains(secret))) {
+            throw new IOException("no application has the secret " + secret);
+        }
+        return secret;
+    }
+
+    @Override
+    public void start(DaemonContext daemon) {
+        jobs.use(daemon.state());
+    }
+
+    @Override
+    public void nodeStarted(ClusterNode node, DaemonContext daemon) {
+        jobs.attach(node);
+        var _ =
+                node.subscribeState(
+                        state -> {
+                            if (JournalStore.exists(state)) {
+                                output.start();
+                            }
+                        });
+    }
+
+    @Override
+    public void close() {
+        jobs.close();
+        output.close();
+    }
+}

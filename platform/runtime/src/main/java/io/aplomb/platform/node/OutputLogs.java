@@ -1,0 +1,139 @@
+package io.aplomb.platform.node;
+
+import io.aplomb.host.time.Loop;
+import io.aplomb.linux.DirectoryEvents;
+import io.aplomb.linux.Poller;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The output of the applications on this machine. Programs write their files directly, so they
+ * never wait for the daemon. A thread that sleeps until one is written dates the lines and limits
+ * the sizes. Thread-safe.
+ */
+final class OutputLogs implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(OutputLogs.class);
+    private static final String SUFFIX = ".log";
+
+    /** The least time between two updates, and therefore the precision of a line's time. */
+    private static final long PAUSE_MS = 100;
+
+    private final Path directory;
+    private final Loop loop =
+            new Loop("application-logs", this::watch, () -> PAUSE_MS).onPlatformThread();
+    private final AtomicBoolean started = new AtomicBoolean();
+    private @Nullable Poller poller;
+    private long lastUs;
+
+    OutputLogs(Path directory) {
+        this.directory = directory;
+    }
+
+    /** Starts the thread, unless it has been started. Does not block. */
+    void start() {
+        if (!started.getAndSet(true)) {
+            loop.start();
+        }
+    }
+
+    /** Returns only if the directory is removed, or the kernel has dropped events. */
+    private void watch() throws IOException, InterruptedException {
+        LocalSystem.own(directory, List.of("root"));
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
+        try (Poller own = Poller.open();
+                DirectoryEvents events = DirectoryEvents.open()) {
+            try {
+                use(own);
+                int _ = events.watchWrites(directory.toString());
+                update(names(""));
+                while (!loop.isStopped() && updateWritten(events)) {
+                    Thread.sleep(PAUSE_MS);
+                    var _ = own.await(List.of(events.fd()), -1);
+                }
+            } finally {
+                use(null);
+            }
+        }
+    }
+
+    private boolean updateWritten(DirectoryEvents events) throws IOException {
+        Set<String> written = new TreeSet<>();
+        for (DirectoryEvents.Event event : events.take()) {
+            if (!(event instanceof DirectoryEvents.Event.Changed changed)) {
+                return false;
+            }
+            written.add(changed.name());
+        }
+        update(written.stream().filter(name -> name.endsWith(SUFFIX)).toList());
+        return true;
+    }
+
+    private synchronized void use(@Nullable Poller current) {
+        poller = current;
+    }
+
+    /** A failure for one file, as on a full disk, must not keep the others from being rotated. */
+    private synchronized void update(List<String> names) {
+        lastUs = Math.max(lastUs + 1, TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis()));
+        for (String name : names) {
+            try {
+                new OutputFile(directory.resolve(name)).update(lastUs);
+            } catch (IOException failed) {
+                LOG.debug("cannot update {}: {}", name, failed.getMessage());
+            }
+        }
+    }
+
+    private List<String> names(String prefix) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.map(each -> directory.relativize(each).toString())
+                    .filter(name -> name.startsWith(prefix) && name.endsWith(SUFFIX))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    /** Returns the lines of a query. Lines that are written afterwards get later times. */
+    synchronized List<LogLine> read(LogQuery query) throws IOException {
+        List<String> names = names(query.application() + "." + query.source());
+        update(names);
+        List<LogLine> lines = new ArrayList<>();
+        for (String name : names) {
+            String source =
+                    name.substring(
+                            query.application().length() + 1, name.length() - SUFFIX.length());
+            OutputFile file = new OutputFile(directory.resolve(name));
+            lines.addAll(file.previous().read(source, query));
+            lines.addAll(file.read(source, query));
+            lines = query.newest(lines);
+        }
+        return lines;
+    }
+
+    @Override
+    public synchronized void close() {
+        loop.stop();
+        try {
+            if (poller != null) {
+                poller.wake();
+            }
+        } catch (IOException failed) {
+            LOG.warn("cannot stop watching {}: {}", directory, failed.getMessage());
+        }
+    }
+}

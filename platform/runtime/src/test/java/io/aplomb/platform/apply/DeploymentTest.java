@@ -1,0 +1,186 @@
+package io.aplomb.platform.apply;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests builds, release commands, workers, jobs and rollbacks on a {@link FakeCluster}. */
+class DeploymentTest {
+    private static final String FILE =
+            """
+            name: shop
+            machines: {n1: 192.0.2.11, n2: 192.0.2.12, n3: 192.0.2.13}
+            entry: {address: 192.0.2.100, on: [n1, n2]}
+            applications:
+              web:
+                on: [n1, n2]
+                files: web
+                build: make
+                release: ./migrate
+                command: ./server
+                workers: {mail: ./mail}
+                jobs: {clean: {schedule: "0 3 * * *", command: ./clean}}
+            """;
+
+    @TempDir private Path directory;
+    private FakeCluster cluster = new FakeCluster("n1");
+    private final List<String> printed = new ArrayList<>();
+
+    private List<String> apply(String yaml, int version) throws Exception {
+        printed.clear();
+        cluster.log.clear();
+        cluster.applications.ended.clear();
+        Files.writeString(directory.resolve("web"), "version " + version);
+        Source source =
+                Source.read(Files.writeString(directory.resolve("platform.yaml"), yaml).toString());
+        new Applier(
+                        cluster,
+                        source,
+                        source.compile(source.contents().main()),
+                        new Applier.Options(_ -> false, List.of(), true, false),
+                        printed::add)
+                .apply();
+        return printed.stream()
+                .filter(line -> line.startsWith("["))
+                .map(line -> line.replaceAll("^\\[.*?] | \\(\\w+\\)$", ""))
+                .toList();
+    }
+
+    private Rollout rollout() {
+        return new Rollout(cluster, "web", printed::add);
+    }
+
+    @Test
+    void newVersion_isBuiltAndReleased_beforeAnyInstanceChanges() throws Exception {
+        apply(FILE, 1);
+        assertThat(apply(FILE, 2))
+                .containsSubsequence(
+                        "build web on n1",
+                        "build web on n2",
+                        "run the release command of web on n1",
+                        "drain, update and check web-n1-8080",
+                        "change web.worker-mail.n1",
+                        "change web.worker-mail.n2",
+                        "change web.job-clean");
+        assertThat(printed).containsOnlyOnce(Applier.INDENT + "output of web.release");
+        assertThat(apply(FILE, 2)).isEmpty();
+        assertThat(cluster.log).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "make, exit 3, cannot build web on n1",
+        "./migrate, exit 3, the command exited with status 3",
+        "./mail, ./broken, web.worker-mail.n1 does not keep running",
+        "./server, ./faulty, the new version has failed"
+    })
+    void failingPart_leavesTheOldVersion(String part, String replacement, String message)
+            throws Exception {
+        apply(FILE, 1);
+        String before = cluster.configuration();
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertThatThrownBy(() -> apply(FILE.replace(part, replacement), 2))
+                    .hasMessageContainingAll(message, "rolled back");
+        }
+        assertThat(cluster.configuration()).isEqualTo(before);
+        assertThat(cluster.applications.history.of("web")).hasSize(1);
+    }
+
+    @Test
+    void interruptedReleaseCommand_isAwaitedAndRepeated_alsoFromAnotherMachine() throws Exception {
+        apply(FILE, 1);
+        apply(FILE, 2);
+        cluster.killedAfter = cluster.log.indexOf("run web.release");
+        assertThatThrownBy(() -> apply(FILE, 3)).isInstanceOf(FakeCluster.Killed.class);
+        cluster.killedAfter = -1;
+
+        assertThat(apply(FILE.replace("[n1, n2]\n", "[n2, n1]\n"), 3))
+                .startsWith("run the release command of web on n2");
+        assertThat(cluster.applications.ended).containsExactly("web.release", "web.release");
+    }
+
+    @Test
+    void workerThatBecomesSingle_stopsEverywhereFirst() throws Exception {
+        apply(FILE, 1);
+        assertThat(apply(FILE.replace("./mail", "{command: ./mail, single: true}"), 1))
+                .containsExactly(
+                        "remove web.worker-mail.n1",
+                        "remove web.worker-mail.n2",
+                        "add web.worker-mail",
+                        "check web.worker-mail");
+    }
+
+    @Test
+    void rollback_killedAfterAnyChange_isFinishedByTheNext() throws Exception {
+        for (int i = 0, changes = 1; i < changes; i++) {
+            cluster = new FakeCluster("n1");
+            apply(FILE, 1);
+            String first = cluster.configuration();
+            apply(FILE, 2);
+            cluster.log.clear();
+            cluster.killedAfter = i;
+            assertThatThrownBy(() -> rollout().rollBack(Optional.empty()))
+                    .isInstanceOf(FakeCluster.Killed.class);
+            rollout().rollBack(Optional.empty());
+            changes = i == 0 ? cluster.log.indexOf("history") - 1 : changes;
+
+            assertThat(cluster.configuration()).isEqualTo(first);
+            assertThat(cluster.serversInMaintenance()).isEmpty();
+            assertThat(cluster.log).doesNotContain("run web.release");
+        }
+    }
+
+    @Test
+    void rollback_reachesFiveReleases_withTheSameResources() throws Exception {
+        for (int version = 1; version <= 6; version++) {
+            apply(FILE, version);
+        }
+        assertThat(cluster.releases).as("five builds and one source on each machine").hasSize(12);
+        assertThatThrownBy(() -> rollout().rollBack(Optional.of(1)))
+                .hasMessageContaining("no such release");
+        rollout().rollBack(Optional.of(2));
+
+        apply(FILE.replace("mail:", "post:"), 6);
+        assertThatThrownBy(() -> rollout().rollBack(Optional.empty()))
+                .hasMessageContaining("release 7 had other");
+    }
+
+    @Test
+    void restart_drainsEachInstance_andLeavesTheJobs() throws Exception {
+        apply(FILE, 1);
+        rollout().restart();
+        assertThat(cluster.log)
+                .containsSubsequence(
+                        "MAINTENANCE n2 n1-8080",
+                        "resource restart web-n1-8080",
+                        "READY n2 n1-8080",
+                        "resource restart web-n2-8080",
+                        "resource restart web.worker-mail.n2")
+                .doesNotContain("resource restart web.job-clean");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "0 3 *|0 24 *|12:30|from 0 to 23",
+                "./clean|x, time-zone: Europe/Pari|12:66|Europe/Paris",
+                "files: web|port: 81|8:12|needs 'files'",
+                "build: make|extensions: vector|8:17|PostgreSQL",
+                "build: make|static: {/m: '${FILES}'}|8:5|shared files"
+            })
+    void mistake_isReportedWithItsPosition(
+            String part, String replacement, String position, String message) {
+        assertThatThrownBy(() -> apply(FILE.replace(part, replacement), 1))
+                .hasMessageContainingAll("platform.yaml:" + position, message);
+    }
+}

@@ -1,0 +1,75 @@
+package io.aplomb.platform.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.host.rpc.Operations;
+import io.aplomb.platform.compile.Task;
+import io.aplomb.platform.plan.History;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * The tasks and the history of a fake cluster. A task takes three polls, and fails if its command
+ * has "exit 3".
+ */
+public final class FakeApplications {
+    /** The ids of the tasks that have run to their end. */
+    public final List<String> ended = new ArrayList<>();
+
+    public History history = History.EMPTY;
+
+    private final Map<String, Run> running = new HashMap<>();
+    private final List<LogLine> output = new ArrayList<>();
+
+    private record Run(String machine, Task task, AtomicInteger polls) {}
+
+    Operations operations(FakeMachine machine) {
+        return new Operations()
+                .onVoid(
+                        ApplicationClient.START,
+                        task -> {
+                            assertThat(running)
+                                    .as("tasks in progress")
+                                    .doesNotContainKey(task.id());
+                            start(machine, task);
+                        })
+                .onVoid(ApplicationClient.BUILD, build -> start(machine, build.task()))
+                .onVoid(ApplicationClient.BUILT, machine::unpack)
+                .on(ApplicationClient.STATUS, task -> status(machine, task))
+                .on(ApplicationClient.LOGS, query -> query.newest(output).toArray(LogLine[]::new))
+                .on(ApplicationClient.HISTORY, _ -> history)
+                .onVoid(
+                        ApplicationClient.RECORD,
+                        next -> {
+                            history = History.decode(next.encode());
+                            machine.change("history");
+                        });
+    }
+
+    private void start(FakeMachine machine, Task task) throws IOException {
+        running.put(task.id(), new Run(machine.name(), task, new AtomicInteger()));
+        output.add(new LogLine(output.size() + 1L, task.name(), "output of " + task.id()));
+        machine.change("run " + task.id());
+    }
+
+    private ApplicationClient.TaskStatus status(FakeMachine machine, Task task) {
+        Run run = running.get(task.id());
+        if (run == null || !run.machine().equals(machine.name())) {
+            return new ApplicationClient.TaskStatus(false, Optional.of("was interrupted"));
+        }
+        if (run.polls().incrementAndGet() < 3) {
+            return new ApplicationClient.TaskStatus(true, Optional.empty());
+        }
+        running.remove(task.id());
+        ended.add(task.id());
+        return new ApplicationClient.TaskStatus(
+                false,
+                Optional.of("exited with status 3")
+                        .filter(_ -> run.task().parameter("command").contains("exit 3")));
+    }
+}
