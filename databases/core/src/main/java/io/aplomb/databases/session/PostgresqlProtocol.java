@@ -1,0 +1,29 @@
+package io.aplomb.databases.session;
+
+import io.aplomb.api.relay.Relay;
+import io.aplomb.api.relay.RelayEffects;
+import io.aplomb.api.relay.RelayProtocol;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The service that gives the load balancer PostgreSQL's protocol. Thread-safe. */
+public final class PostgresqlProtocol implements RelayProtocol {
+    /** The current cancel key of each moved session, by the key that its client knows. */
+    private final Map<String, String> cancelKeys = new ConcurrentHashMap<>();
+
+    @Override
+    public Relay open(RelayEffects effects) {
+        return new RelayedSession(effects, cancelKeys);
+    }
+
+    @Override
+    public byte[] tlsRequest() {
+        return ByteBuffer.allocate(8).putInt(8).putInt(Login.TLS_REQUEST).array();
+    }
+
+    @Override
+    public byte tlsAccepted() {
+        return 'S';
+    }
+}

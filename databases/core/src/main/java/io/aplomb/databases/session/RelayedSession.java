@@ -1,0 +1,337 @@
+package io.aplomb.databases.session;
+
+import io.aplomb.api.relay.Relay;
+import io.aplomb.api.relay.RelayEffects;
+import io.aplomb.base.Check;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state machine of one client's session. Not thread-safe.
+ *
+ * <pre>
+ *  STARTING -> CONNECTING -> LOGGING_IN -> SERVING -> WAITING &lt;-> MOVING
+ *                   |             |         |  ^                     |
+ *                   '-------> FORWARDING &lt;--'  '---------------------'
+ * </pre>
+ */
+final class RelayedSession implements Relay, Move.Listener {
+    /** A server that accepts connections but is not yet the primary gets 30 s. */
+    private static final int MAX_ATTEMPTS = 300;
+
+    private static final long RETRY_DELAY_MS = 100;
+
+    /** The SQLSTATEs admin_shutdown, crash_shutdown and cannot_connect_now. */
+    private static final Set<String> SHUTDOWN = Set.of("57P01", "57P02", "57P03");
+
+    private enum Phase {
+        /** The startup packet is awaited. */
+        STARTING,
+        /** The first server is awaited. */
+        CONNECTING,
+        /** The client authenticates with the server. */
+        LOGGING_IN,
+        /** Messages are forwarded and followed. */
+        SERVING,
+        /** The session can never move, and its bytes are forwarded unread. */
+        FORWARDING,
+        /** Another server is awaited. */
+        WAITING,
+        /** A {@link Move} is in progress. */
+        MOVING,
+        /** The session has ended, which it can do in any phase. */
+        CLOSED
+    }
+
+    private final RelayEffects effects;
+    private final Login login;
+    private final ServerCalls calls;
+    private final Conversation conversation;
+    private final SessionState state = new SessionState();
+    private final Requests requests = new Requests(state);
+    private final Decoder client = new Decoder();
+    private Decoder server = new Decoder();
+    private Phase phase = Phase.STARTING;
+    private @Nullable Interruption interruption;
+    private @Nullable Move move;
+    private boolean confidential;
+    private boolean leaving;
+    private int attempts;
+
+    /** Whether the rest of each side's current message is forwarded, as its start was. */
+    private boolean forwardsRequest;
+
+    private boolean forwardsReply;
+
+    RelayedSession(RelayEffects effects, Map<String, String> cancelKeys) {
+        this.effects = effects;
+        this.login = new Login(effects, cancelKeys);
+        this.calls = new ServerCalls(effects);
+        this.conversation = new Conversation(effects, calls, requests);
+    }
+
+    @Override
+    public int maxBufferedBytes() {
+        boolean anonymous =
+                phase == Phase.STARTING || phase == Phase.CONNECTING || phase == Phase.LOGGING_IN;
+        return anonymous ? Login.MAX_STARTUP_BYTES : Decoder.MAX_MESSAGE_BYTES;
+    }
+
+    @Override
+    public void process(ByteBuffer fromClient, ByteBuffer fromServer) {
+        try {
+            if (phase == Phase.STARTING && login.readStartup(fromClient)) {
+                phase = Phase.CONNECTING;
+                effects.connect(0);
+            }
+            while (isDecoding()
+                    && (readServer(fromServer)
+                            || betweenTransactions()
+                            || readClient(fromClient))) {
+                if (!state.isTraceable() && isDecoding() && !calls.isBusy()) {
+                    phase = Phase.FORWARDING;
+                }
+            }
+            if (phase == Phase.FORWARDING) {
+                effects.toClient(fromServer.slice());
+                effects.toServer(fromClient.slice());
+                fromServer.position(fromServer.limit());
+                fromClient.position(fromClient.limit());
+            }
+        } catch (ProtocolViolation violation) {
+            end(Message.error("FATAL", "08P01", String.valueOf(violation.getMessage())));
+        }
+    }
+
+    private boolean isDecoding() {
+        return phase == Phase.SERVING || phase == Phase.LOGGING_IN || phase == Phase.MOVING;
+    }
+
+    private boolean readClient(ByteBuffer input) {
+        if (phase == Phase.MOVING || calls.isBusy() || !input.hasRemaining()) {
+            return false;
+        }
+        if (client.isInsideMessage()) {
+            ByteBuffer part = client.continuation(input);
+            if (forwardsRequest) {
+                effects.toServer(part);
+            }
+            return true;
+        }
+        Message message = client.peek(input);
+        if (message == null) {
+            return false;
+        }
+        if (message.type() == 'X') {
+            phase = Phase.FORWARDING;
+            leaving = false;
+            return false;
+        }
+        if (!(phase == Phase.SERVING
+                ? conversation.fromClient(message, leaving)
+                : login.fromClient(message))) {
+            return false;
+        }
+        forwardsRequest = conversation.hasForwarded();
+        client.consume(input, message);
+        return true;
+    }
+
+    private boolean readServer(ByteBuffer input) {
+        if (server.isInsideMessage() && input.hasRemaining()) {
+            ByteBuffer part = server.continuation(input);
+            if (forwardsReply) {
+                effects.toClient(part);
+            }
+            return true;
+        }
+        Message message = server.peek(input);
+        if (message == null) {
+            return false;
+        }
+        server.consume(input, message);
+        forwardsReply = false;
+        char type = message.type();
+        if (type == 'E' && Set.of("FATAL", "PANIC").contains(message.field('V'))) {
+            terminated(message);
+        } else if (phase == Phase.MOVING) {
+            Check.present(move, "move").receive(message);
+        } else if (calls.isBusy() && type != 'A' && type != 'S') {
+            calls.receive(message);
+        } else if (phase == Phase.SERVING) {
+            conversation.fromServer(message);
+            forwardsReply = true;
+        } else if (type == 'Z') {
+            login.complete(calls, confidential, this::loggedIn);
+        } else {
+            login.fromServer(message, state);
+            forwardsReply = true;
+        }
+        return true;
+    }
+
+    private void loggedIn(boolean movable) {
+        effects.toClient(Message.of('Z', "I").bytes());
+        phase = movable ? Phase.SERVING : Phase.FORWARDING;
+    }
+
+    /** Lists the state or leaves the server, if that is due. Returns whether it has done either. */
+    private boolean betweenTransactions() {
+        if (phase != Phase.SERVING
+                || calls.isBusy()
+                || !requests.isIdle()
+                || requests.status() != 'I'
+                || isInsideMessage()) {
+            return false;
+        }
+        SessionState.Activity activity = state.activity();
+        boolean moves = leaving && state.obstacle().isEmpty();
+        if (activity == SessionState.Activity.ANY
+                || (moves && activity == SessionState.Activity.PLAIN)) {
+            calls.query(
+                    SessionSql.STATE,
+                    List.of(login.server().roles(), state.customSettings()),
+                    state::listed);
+            return true;
+        }
+        if (moves) {
+            effects.toServer(Message.of('X', "").bytes());
+            leaveServer();
+        }
+        return moves;
+    }
+
+    private boolean isInsideMessage() {
+        return client.isInsideMessage() || server.isInsideMessage();
+    }
+
+    private void terminated(Message error) {
+        boolean failure = SHUTDOWN.contains(error.field('C')) || error.field('V').equals("PANIC");
+        if (failure && phase != Phase.LOGGING_IN) {
+            serverLost();
+        } else if (phase == Phase.MOVING) {
+            giveUp(error.field('M'));
+        } else {
+            end(error);
+        }
+    }
+
+    @Override
+    public void serverConnected(boolean isConfidential) {
+        confidential = isConfidential;
+        leaving = false;
+        login.sendStartup();
+        if (phase == Phase.CONNECTING) {
+            phase = login.isCancelRequest() ? Phase.FORWARDING : Phase.LOGGING_IN;
+        } else {
+            move =
+                    new Move(
+                            effects,
+                            login,
+                            state,
+                            Check.present(interruption, "interruption"),
+                            this);
+            phase = Phase.MOVING;
+        }
+    }
+
+    @Override
+    public void serverLeaving() {
+        leaving = true;
+    }
+
+    @Override
+    public void serverLost() {
+        switch (phase) {
+            case SERVING -> leaveServer();
+            case MOVING -> retry();
+            case LOGGING_IN, FORWARDING -> {
+                if (leaving) {
+                    effects.countClosed();
+                }
+                phase = Phase.CLOSED;
+                effects.close();
+            }
+            case STARTING, CONNECTING, WAITING, CLOSED -> {}
+        }
+    }
+
+    private void leaveServer() {
+        calls.cancel();
+        interruption = conversation.interrupt(leaving);
+        if (!state.obstacle().isEmpty()) {
+            giveUp(state.obstacle());
+        } else if (isInsideMessage() || !state.isTraceable() || !conversation.isAnswerable()) {
+            giveUp("a pipeline or a long message was in progress");
+        } else {
+            attempts = 0;
+            reconnect(0);
+        }
+    }
+
+    private void reconnect(long delayMs) {
+        server = new Decoder();
+        phase = Phase.WAITING;
+        effects.connect(delayMs);
+    }
+
+    @Override
+    public void retry() {
+        if (++attempts < MAX_ATTEMPTS) {
+            reconnect(RETRY_DELAY_MS);
+        } else {
+            noServer();
+        }
+    }
+
+    @Override
+    public void noServer() {
+        if (phase == Phase.CONNECTING) {
+            end(Message.error("FATAL", "57P03", "there is no primary server"));
+        } else {
+            giveUp("there is no primary server");
+        }
+    }
+
+    @Override
+    public void moved(Interruption.Outcome outcome) {
+        phase = Phase.SERVING;
+        move = null;
+        effects.countMoved();
+        conversation.answer(Check.present(interruption, "interruption"), outcome);
+    }
+
+    private void giveUp(String reason) {
+        refused(Check.present(interruption, "interruption").outcome(), reason);
+    }
+
+    @Override
+    public void refused(Interruption.Outcome outcome, String reason) {
+        Interruption lost = Check.present(interruption, "interruption");
+        if (outcome != Interruption.Outcome.UNKNOWN && lost.commit() != null) {
+            conversation.answer(lost, outcome);
+        }
+        // A client takes an error before ReadyForQuery as the result, even after CommandComplete.
+        boolean unknown = outcome != Interruption.Outcome.ROLLED_BACK && !requests.isIdle();
+        effects.countClosed();
+        String text = "the server's connection has ended, and the session cannot be moved: ";
+        end(Message.error("FATAL", unknown ? "08007" : "57P01", text + reason));
+    }
+
+    private void end(Message error) {
+        if (!(forwardsReply && server.isInsideMessage())) {
+            effects.toClient(error.bytes());
+        }
+        phase = Phase.CLOSED;
+        effects.close();
+    }
+
+    @Override
+    public void closed() {
+        phase = Phase.CLOSED;
+        login.close();
+    }
+}

@@ -1,0 +1,84 @@
+package io.aplomb.databases.session;
+
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.util.Arrays;
+import java.util.Base64;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The client's side of one SCRAM-SHA-256 exchange, from keys instead of a password (RFC 5802,
+ * section 3, and RFC 7677). Not thread-safe.
+ */
+final class Scram {
+    static final String MECHANISM = "SCRAM-SHA-256";
+
+    /** The codes of PostgreSQL's Authentication messages. */
+    static final int OK = 0;
+
+    static final int START = 10;
+    static final int CONTINUE = 11;
+    static final int FINAL = 12;
+
+    private static final int KEY_BYTES = 32;
+
+    private final byte[] clientKey;
+    private final byte[] serverKey;
+    private final String nonce;
+    private byte @Nullable [] expectedFinal;
+    private boolean verified;
+
+    /** Takes ClientKey followed by ServerKey, and random bytes for the nonce. */
+    Scram(byte[] keys, byte[] random) {
+        this.clientKey = Arrays.copyOf(keys, KEY_BYTES);
+        this.serverKey = Arrays.copyOfRange(keys, KEY_BYTES, 2 * KEY_BYTES);
+        this.nonce = Base64.getEncoder().encodeToString(random);
+    }
+
+    /** Returns whether the server has proved that it knows the user's verifier. */
+    boolean isVerified() {
+        return verified;
+    }
+
+    Message first() {
+        String text = "n,,n=,r=" + nonce;
+        return Message.of('p', MECHANISM + '\0' + Message.int32(text.length()) + text);
+    }
+
+    Message proof(String serverFirst) {
+        if (!serverFirst.startsWith("r=" + nonce)) {
+            throw new ProtocolViolation("the server has changed the SCRAM nonce");
+        }
+        String withoutProof = "c=biws," + serverFirst.split(",", 2)[0];
+        String transcript = "n=,r=" + nonce + ',' + serverFirst + ',' + withoutProof;
+        try {
+            byte[] proof = hmac(MessageDigest.getInstance("SHA-256").digest(clientKey), transcript);
+            for (int i = 0; i < KEY_BYTES; i++) {
+                proof[i] ^= clientKey[i];
+            }
+            Base64.Encoder base64 = Base64.getEncoder();
+            expectedFinal =
+                    ("v=" + base64.encodeToString(hmac(serverKey, transcript)))
+                            .getBytes(StandardCharsets.ISO_8859_1);
+            return Message.of('p', withoutProof + ",p=" + base64.encodeToString(proof));
+        } catch (GeneralSecurityException missing) {
+            throw new IllegalStateException("every JDK has SHA-256", missing);
+        }
+    }
+
+    void verify(String serverFinal) {
+        verified =
+                MessageDigest.isEqual(
+                        expectedFinal, serverFinal.getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    private static byte[] hmac(byte[] key, String text) throws GeneralSecurityException {
+        Mac mac = Mac.getInstance("HmacSHA256");
+        mac.init(new SecretKeySpec(key, "HmacSHA256"));
+        mac.update(Message.encode(text));
+        return mac.doFinal();
+    }
+}

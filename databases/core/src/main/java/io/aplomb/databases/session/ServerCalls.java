@@ -1,0 +1,102 @@
+package io.aplomb.databases.session;
+
+import io.aplomb.api.relay.RelayEffects;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The relay's own requests in a client's session, whose replies the client does not see. They use a
+ * named statement and portal, which leaves the client's unnamed ones intact. Not thread-safe.
+ */
+final class ServerCalls {
+    private static final String NAME = "aplomb.relay\0";
+
+    /** The longest reply has one row, and one message for each step of a query. */
+    private static final int MAX_REPLY_MESSAGES = 16;
+
+    /** The messages that answer one call, without the ReadyForQuery. */
+    record Reply(List<Message> messages) {
+        @Nullable Message error() {
+            return first('E');
+        }
+
+        /** Returns the only row, with an empty string for NULL. */
+        List<String> row(int columns) {
+            Message row = first('D');
+            if (row == null || row.readInt16() != columns) {
+                throw new ProtocolViolation("the server has not returned the expected row");
+            }
+            List<String> values = new ArrayList<>();
+            for (int i = 0; i < columns; i++) {
+                values.add(row.read(Math.max(0, row.readInt32())));
+            }
+            return values;
+        }
+
+        private @Nullable Message first(char type) {
+            return messages.stream().filter(each -> each.type() == type).findFirst().orElse(null);
+        }
+    }
+
+    private final RelayEffects effects;
+    private final Deque<Consumer<Reply>> waiting = new ArrayDeque<>();
+    private final List<Message> received = new ArrayList<>();
+
+    ServerCalls(RelayEffects effects) {
+        this.effects = effects;
+    }
+
+    boolean isBusy() {
+        return !waiting.isEmpty();
+    }
+
+    /** Runs a statement that returns at most one row. The arguments are ASCII text. */
+    void query(String sql, List<String> arguments, Consumer<Reply> then) {
+        StringBuilder bind = new StringBuilder(NAME + NAME + Message.int16(0));
+        bind.append(Message.int16(arguments.size()));
+        arguments.forEach(value -> bind.append(Message.int32(value.length())).append(value));
+        Message closePortal = Message.of('C', 'P' + NAME);
+        Message closeStatement = Message.of('C', 'S' + NAME);
+        // A call that failed has left its statement and its portal behind.
+        call(
+                List.of(
+                        closePortal,
+                        closeStatement,
+                        Message.of('P', NAME + sql + '\0' + Message.int16(0)),
+                        Message.of('B', bind + Message.int16(0)),
+                        Message.of('E', NAME + Message.int32(0)),
+                        closePortal,
+                        closeStatement),
+                then);
+    }
+
+    /** Sends messages and a Sync. */
+    void call(List<Message> messages, Consumer<Reply> then) {
+        messages.forEach(message -> effects.toServer(message.bytes()));
+        effects.toServer(Message.of('S', "").bytes());
+        waiting.add(then);
+    }
+
+    void receive(Message message) {
+        if (message.type() == 'Z') {
+            Reply reply = new Reply(List.copyOf(received));
+            received.clear();
+            waiting.remove().accept(reply);
+        } else if (received.size() == MAX_REPLY_MESSAGES) {
+            throw new ProtocolViolation("the server's reply is too long");
+        } else if (message.missingBytes() > 0) {
+            received.add(Message.error("ERROR", "54000", "the server's reply is too long"));
+        } else if (message.type() != 'N') {
+            received.add(message.copy());
+        }
+    }
+
+    void cancel() {
+        waiting.clear();
+        received.clear();
+    }
+}

@@ -1,0 +1,144 @@
+package io.aplomb.databases.session;
+
+import java.util.List;
+
+/** The SQL with which sessions are examined and moved. It needs PostgreSQL 13 or later. */
+public final class SessionSql {
+    /**
+     * The server parameter that a promotion sets to its epoch. For a standby, a space and the
+     * result of {@link #HISTORY_END} follow.
+     */
+    public static final String PROMOTION = "aplomb.promotion";
+
+    /** The query for the ID that follows the last transaction whose end a standby has replayed. */
+    public static final String HISTORY_END = "SELECT txid_snapshot_xmax(txid_current_snapshot())";
+
+    /**
+     * The definition of the function that turns a valid SCRAM proof of the session's own user into
+     * ClientKey and ServerKey (RFC 5802, section 3; HMAC is RFC 2104). A superuser runs it in each
+     * database. In pg_catalog, the database's owner cannot replace it, and pg_dump omits it.
+     */
+    public static final String KEY_FUNCTION =
+            """
+            CREATE OR REPLACE FUNCTION pg_catalog.aplomb_scram_keys(message bytea, proof bytea)
+            RETURNS bytea LANGUAGE sql STRICT SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $f$
+            SELECT client_key || server_key FROM
+              (SELECT decode(split_part(split_part(rolpassword, '$', 3), ':', 1), 'base64') AS stored_key,
+                      decode(split_part(rolpassword, ':', 3), 'base64') AS server_key
+               FROM pg_authid WHERE rolname = session_user AND rolpassword LIKE 'SCRAM-SHA-256$%%' OFFSET 0) a,
+              LATERAL (SELECT sha256(%s || repeat(chr(54), 32)::bytea || message) AS hash OFFSET 0) b,
+              LATERAL (SELECT sha256(%s || decode(repeat('5c', 32), 'hex') || hash) AS signature OFFSET 0) c,
+              LATERAL (SELECT %s AS client_key OFFSET 0) d
+            WHERE sha256(client_key) = stored_key $f$
+            """
+                    .formatted(
+                            xor("stored_key", "repeat('36', 32)"),
+                            xor("stored_key", "repeat('5c', 32)"),
+                            xor("signature", "encode(proof, 'hex')"));
+
+    static final String KEYS =
+            "SELECT pg_catalog.encode(pg_catalog.aplomb_scram_keys($1, $2), 'hex')";
+
+    private static final String ROLES = "pg_catalog.md5(session_user || ' ' || current_user)";
+
+    /** Returns the components of a {@link ServerIdentity}. */
+    static final String IDENTITY =
+            """
+            SELECT pg_catalog.md5(pg_catalog.concat_ws(' ', (pg_catalog.pg_control_system()).system_identifier, d.oid,
+                ARRAY(SELECT setconfig::text FROM pg_catalog.pg_db_role_setting
+                  WHERE setdatabase IN (0, d.oid) AND (setrole = 0 OR pg_catalog.pg_get_userbyid(setrole) = session_user)
+                  ORDER BY setdatabase, setrole))),
+              %s,
+              pg_catalog.encode(pg_catalog.timestamptz_send(pg_catalog.pg_postmaster_start_time()), 'hex'),
+              CASE WHEN NOT pg_catalog.pg_is_in_recovery()
+                THEN pg_catalog.left(pg_catalog.pg_walfile_name(pg_catalog.pg_current_wal_lsn()), 8) END,
+              pg_catalog.current_setting('%s', true),
+              pg_catalog.to_regproc('pg_catalog.aplomb_scram_keys') IS NOT NULL
+            FROM pg_catalog.pg_database d WHERE datname = pg_catalog.current_database()
+            """
+                    .formatted(ROLES, PROMOTION);
+
+    /**
+     * Takes the roles of the login and the names of custom settings. Returns what prevents a move,
+     * the settings, and the names of the prepared statements.
+     */
+    static final String STATE =
+            """
+            SELECT CASE
+                WHEN %s <> $1 THEN 'it has changed its role'
+                WHEN EXISTS (SELECT FROM pg_catalog.pg_depend WHERE refobjid = pg_catalog.pg_my_temp_schema()
+                  AND refclassid = 'pg_catalog.pg_namespace'::regclass) THEN 'it has temporary objects'
+                WHEN EXISTS (SELECT FROM pg_catalog.pg_locks WHERE locktype = 'advisory'
+                  AND pid = pg_catalog.pg_backend_pid()) THEN 'it holds an advisory lock'
+                WHEN EXISTS (SELECT FROM pg_catalog.pg_listening_channels()) THEN 'it has run LISTEN'
+                WHEN EXISTS (SELECT FROM pg_catalog.pg_cursors WHERE is_holdable) THEN 'it holds a cursor'
+                WHEN EXISTS (SELECT FROM pg_catalog.pg_prepared_statements WHERE from_sql) THEN 'it has run PREPARE' END,
+              (SELECT pg_catalog.string_agg(name || '=' || pg_catalog.encode(
+                  pg_catalog.convert_to(setting, pg_catalog.getdatabaseencoding()), 'hex'), ',')
+                FROM (SELECT name, setting FROM pg_catalog.pg_settings WHERE source = 'session'
+                    AND name NOT IN ('transaction_isolation', 'transaction_read_only', 'transaction_deferrable')
+                  UNION ALL SELECT name, pg_catalog.current_setting(name, true)
+                    FROM pg_catalog.unnest(pg_catalog.string_to_array($2, ',')) name) s),
+              (SELECT pg_catalog.string_agg(name, ' ') FROM pg_catalog.pg_prepared_statements)
+            """
+                    .formatted(ROLES);
+
+    static final String RESTORE =
+            """
+            SELECT pg_catalog.count(pg_catalog.set_config(pg_catalog.split_part(s, '=', 1), pg_catalog.convert_from(
+              pg_catalog.decode(pg_catalog.split_part(s, '=', 2), 'hex'), pg_catalog.getdatabaseencoding()), false))
+            FROM pg_catalog.unnest(pg_catalog.string_to_array($1, ',')) s
+            """;
+
+    /**
+     * Takes {@link #STORED_CODE_PATTERNS}. Returns whether code in the database may create state
+     * that {@link #STATE} does not list, whether it may create state that it does list, and whether
+     * there are foreign tables. Objects below OID 16384 belong to the server.
+     */
+    static final String STORED_CODE =
+            """
+            SELECT pg_catalog.bool_or(code IS NULL OR code ~* $1), pg_catalog.bool_or(code ~* $2),
+              EXISTS (SELECT FROM pg_catalog.pg_foreign_table)
+            FROM (SELECT CASE WHEN lanname IN ('sql', 'plpgsql', 'internal') THEN
+                  CASE prosrc WHEN '' THEN pg_catalog.pg_get_functiondef(p.oid) ELSE prosrc END
+                  || ' ' || pg_catalog.pg_get_function_arguments(p.oid) END
+                FROM pg_catalog.pg_proc p JOIN pg_catalog.pg_language l ON l.oid = prolang
+                WHERE p.oid >= 16384 AND lanname <> 'c'
+              UNION ALL SELECT proname::text FROM pg_catalog.pg_proc WHERE oid = ANY (ARRAY(
+                SELECT (pg_catalog.regexp_matches(tree, 'funcid ([0-9]+)', 'g'))[1]::oid FROM (
+                  SELECT ev_action::text || ev_qual::text FROM pg_catalog.pg_rewrite WHERE oid >= 16384
+                  UNION ALL SELECT adbin::text FROM pg_catalog.pg_attrdef
+                  UNION ALL SELECT conbin::text FROM pg_catalog.pg_constraint
+                  UNION ALL SELECT tgqual::text FROM pg_catalog.pg_trigger
+                  UNION ALL SELECT typdefaultbin::text FROM pg_catalog.pg_type WHERE oid >= 16384
+                  UNION ALL SELECT 'funcid ' || oprcode::oid FROM pg_catalog.pg_operator WHERE oid >= 16384
+                  UNION ALL SELECT pg_catalog.concat(polqual, polwithcheck) FROM pg_catalog.pg_policy) t (tree)))
+              ) c (code)
+            """;
+
+    static final List<String> STORED_CODE_PATTERNS =
+            List.of(
+                    "set_config|setseed|dblink|u&\"|\\mload\\s+'"
+                            + "|\\m(re)?set\\s+(session\\s+)?(seed\\M|[\\w\"]+\\s*\\.)|['$]\\s*(re)?set\\s",
+                    "advisory_lock|pg_settings|pg_temp|set_limit|query_to_xml"
+                            + "|\\m(execute|temp|temporary|listen|hold|prepare|deallocate|discard|reset|ts_stat|ts_rewrite)\\M"
+                            + "|(^|;|\\*/|--[^\\n]*|\\m(begin|then|else|loop))\\s*set\\M");
+
+    static final String TRANSACTION =
+            "SELECT pg_catalog.pg_current_xact_id_if_assigned(), pg_catalog.current_setting('%s', true)"
+                    .formatted(PROMOTION);
+
+    static final String TRANSACTION_STATUS = "SELECT pg_catalog.pg_xact_status($1)";
+
+    /** A statement that fails, and explains itself in the server's log. */
+    static final String FAIL =
+            "SELECT 'Aplomb: a failover has interrupted this transaction'::integer";
+
+    private SessionSql() {}
+
+    /** Returns an expression for the exclusive or of 32 bytes and 64 hexadecimal digits. */
+    private static String xor(String bytes, String digits) {
+        return "substr(bit_send(('x' || encode(%s, 'hex'))::bit(256) # ('x' || %s)::bit(256)), 5)"
+                .formatted(bytes, digits);
+    }
+}

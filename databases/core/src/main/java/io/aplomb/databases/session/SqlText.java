@@ -1,0 +1,192 @@
+package io.aplomb.databases.session;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What the tokens of a statement reveal about its effects on the session. The text is not parsed: a
+ * word also counts inside a literal or a comment, which errs towards caution. Immutable.
+ *
+ * @param customSettings the names with a dot that it may set; pg_settings does not list those
+ */
+record SqlText(Kind kind, Set<String> customSettings) {
+    /** The classes of statements. */
+    enum Kind {
+        BEGIN,
+        COMMIT,
+        ROLLBACK,
+        /** One statement that ends no transaction block, and itself changes no session state. */
+        PLAIN,
+        /** Anything whose effects on the session the server can list afterwards. */
+        OTHER,
+        /** A statement that may create state which the server cannot list. */
+        UNTRACEABLE
+    }
+
+    static final SqlText UNKNOWN = new SqlText(Kind.OTHER, Set.of());
+
+    private static final Set<String> PLAIN_COMMANDS =
+            Set.of(
+                    "select",
+                    "insert",
+                    "update",
+                    "delete",
+                    "merge",
+                    "with",
+                    "values",
+                    "table",
+                    "show",
+                    "copy",
+                    "savepoint",
+                    "release",
+                    "lock",
+                    "fetch",
+                    "move",
+                    "truncate",
+                    "notify");
+    private static final List<String> STATE_NAMES =
+            List.of("set_config", "advisory_lock", "advisory_unlock", "pg_settings", "set_limit");
+
+    /**
+     * Functions that keep hidden state or run computed SQL, and escapes that can spell any name.
+     */
+    private static final List<String> HIDDEN_NAMES =
+            List.of("setseed", "dblink", "query_to_xml", "ts_stat", "ts_rewrite", "u&\"");
+
+    private static final Pattern HIDDEN_CALL =
+            Pattern.compile("\\b(setseed|dblink|query_to_xml|ts_stat\\b|ts_rewrite\\b|u&\")");
+    private static final Pattern DO = Pattern.compile("(^|[;/\\r\\n])[ \\t]*+do\\b");
+    private static final Pattern SELECT_INTO = Pattern.compile("(?<!insert )into\\b");
+    private static final Pattern SET =
+            Pattern.compile(
+                    "\\b(?:re)?set\\b\\s*+(?:(?:session|local)(?:\\s++|(?=\")))?+"
+                            + "([\\w$.\"\\x80-\\xff]*+)\\s*+(/\\*|--|\\.)?");
+    private static final Pattern SET_CONFIG =
+            Pattern.compile("set_config(?:\\s*+\\(\\s*+'([\\w.]++)'\\s*+,)?");
+    private static final Pattern CUSTOM_NAME = Pattern.compile("[\\w.]{1,126}\\w");
+
+    static SqlText of(String sql) {
+        String text = sql.toLowerCase(Locale.ROOT);
+        Tokens tokens = new Tokens(text);
+        String command = tokens.next();
+        if ((containsAny(text, HIDDEN_NAMES) && HIDDEN_CALL.matcher(text).find())
+                || (text.contains("execute") && DO.matcher(text).find())) {
+            return new SqlText(Kind.UNTRACEABLE, Set.of());
+        }
+        int semicolon = text.indexOf(';');
+        boolean single = semicolon < 0 || text.substring(semicolon + 1).isBlank();
+        Kind kind = single && !containsAny(text, STATE_NAMES) ? kind(command, tokens) : Kind.OTHER;
+        return kind == Kind.OTHER || command.equals("set")
+                ? withSettings(kind, text)
+                : new SqlText(kind, Set.of());
+    }
+
+    private static Kind kind(String command, Tokens rest) {
+        return switch (command) {
+            case "" -> rest.isAtEnd() ? Kind.PLAIN : Kind.OTHER;
+            case "begin", "start" -> Kind.BEGIN;
+            case "commit", "end" -> ending(Kind.COMMIT, rest);
+            case "rollback", "abort" -> ending(Kind.ROLLBACK, rest);
+            case "set" ->
+                    Set.of("local", "transaction", "constraints").contains(rest.next())
+                                    && !rest.next().isEmpty()
+                            ? Kind.PLAIN
+                            : Kind.OTHER;
+            case "select", "with" ->
+                    rest.text.contains("into") && SELECT_INTO.matcher(rest.text).find()
+                            ? Kind.OTHER
+                            : Kind.PLAIN;
+            default -> PLAIN_COMMANDS.contains(command) ? Kind.PLAIN : Kind.OTHER;
+        };
+    }
+
+    private static Kind ending(Kind kind, Tokens rest) {
+        String word = rest.next();
+        if (word.equals("work") || word.equals("transaction")) {
+            word = rest.next();
+        }
+        if (kind == Kind.ROLLBACK && word.equals("to")) {
+            return Kind.PLAIN;
+        }
+        return word.isEmpty() && rest.isAtEnd() ? kind : Kind.OTHER;
+    }
+
+    private static SqlText withSettings(Kind kind, String text) {
+        Set<String> names = new HashSet<>();
+        boolean readable = true;
+        for (Matcher set = SET.matcher(text); set.find(); ) {
+            readable &= set.group(2) == null;
+            names.add(set.group(1).replace("\"", ""));
+        }
+        for (Matcher call = SET_CONFIG.matcher(text); call.find(); ) {
+            readable &= call.group(1) != null;
+            names.add(Objects.requireNonNullElse(call.group(1), ""));
+        }
+        readable &= !names.contains("seed");
+        names.removeIf(name -> !name.contains("."));
+        return readable && names.stream().allMatch(CUSTOM_NAME.asMatchPredicate())
+                ? new SqlText(kind, Set.copyOf(names))
+                : new SqlText(Kind.UNTRACEABLE, Set.of());
+    }
+
+    private static boolean containsAny(String text, List<String> tokens) {
+        for (String word : tokens) {
+            if (text.contains(word)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The leading keywords of a statement. They end at any other token or a nested comment. */
+    private static final class Tokens {
+        private final String text;
+        private int position;
+
+        Tokens(String text) {
+            this.text = text;
+        }
+
+        String next() {
+            skipSpace();
+            int start = position;
+            while (position < text.length()
+                    && Character.isJavaIdentifierPart(text.charAt(position))) {
+                position++;
+            }
+            return text.substring(start, position);
+        }
+
+        boolean isAtEnd() {
+            return position == text.length() || text.charAt(position) == ';';
+        }
+
+        private void skipSpace() {
+            while (position < text.length()) {
+                if (" \t\r\n".indexOf(text.charAt(position)) >= 0) {
+                    position++;
+                } else if (text.startsWith("--", position)) {
+                    while (position < text.length() && "\r\n".indexOf(text.charAt(position)) < 0) {
+                        position++;
+                    }
+                } else if (!text.startsWith("/*", position) || !skipComment()) {
+                    return;
+                }
+            }
+        }
+
+        private boolean skipComment() {
+            int end = text.indexOf("*/", position + 2);
+            if (end < 0 || text.indexOf("/*", position + 2, end + 1) >= 0) {
+                return false;
+            }
+            position = end + 2;
+            return true;
+        }
+    }
+}

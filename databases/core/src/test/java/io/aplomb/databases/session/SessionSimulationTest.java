@@ -1,0 +1,218 @@
+package io.aplomb.databases.session;
+
+import static io.aplomb.databases.session.SimulatedDatabase.message;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.aplomb.api.relay.Relay;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests seeded clients whose server fails at each message in turn, and fuzzes both inputs. */
+class SessionSimulationTest {
+    private static final int SEEDS = Integer.getInteger("aplomb.sessions.seeds", 25);
+    private static final String STARTUP =
+            Message.int32(18) + Message.int32(3 << 16) + "user\0app\0\0";
+    private static final String SYNC = message('S', "");
+
+    private final Set<String> seen = new TreeSet<>();
+
+    @Test
+    void cutAtEveryMessage_leavesAnswersAndStateTrue() {
+        simulate(true);
+        assertThat(seen)
+                .contains(
+                        "COMMIT ok", "COMMIT 40001", "INSERT 40001", "INSERT 08007", "ROLLBACK ok")
+                .doesNotContain("COMMIT 08007");
+    }
+
+    @Test
+    void promotionThatRecordsAWrongEnd_isFound() {
+        assertThatThrownBy(() -> simulate(false)).hasMessageContaining("acknowledged rows");
+    }
+
+    @Test
+    void damagedInput_throwsNothing() {
+        String requests = STARTUP + extended("BEGIN") + SYNC + message('Q', "SET a.b /* */ = 1\0");
+        String row = Message.int16(6) + (Message.int32(8) + "00000001").repeat(6);
+        String login =
+                message('S', "a\0b\0") + message('Z', "I") + message('D', row) + message('Z', "I");
+        String replies =
+                message('1', "")
+                        + message('2', "")
+                        + message('T', "\0\1a\0" + "x".repeat(18))
+                        + message('C', "BEGIN\0")
+                        + message('Z', "T")
+                        + message('E', "VERROR\0\0")
+                        + message('Z', "I");
+        int closed = 0;
+        for (int seed = 0; seed < 20_000; seed++) {
+            Random random = new Random(seed);
+            SimulatedDatabase effects = new SimulatedDatabase(random, -1, true);
+            Relay relay = new PostgresqlProtocol().open(effects);
+            ByteBuffer client = damage(requests, random);
+            relay.process(client, ByteBuffer.allocate(0));
+            if (!effects.closed && client.position() > 0) {
+                relay.serverConnected(true);
+                relay.process(client, damage(login, random));
+                relay.process(client, damage(replies, random));
+            }
+            closed += effects.closed ? 1 : 0;
+        }
+        assertThat(closed).isBetween(1_000, 19_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "/* a */ commit work; | COMMIT",
+                "COMMIT AND CHAIN | OTHER",
+                "SELECT 1; COMMIT | OTHER",
+                "/* /* */ SELECT */ COMMIT | OTHER",
+                "ROLLBACK TO a | PLAIN",
+                "BEGIN; DO $$ BEGIN EXECUTE x; END $$ | UNTRACEABLE",
+                "SELECT 1 INTO TEMP t | OTHER",
+                "SET LOCAL a.b = 1 | PLAIN",
+                "SET local.b = 1 | OTHER",
+                "SET a . b = 1 | UNTRACEABLE",
+                "SELECT set_config($1, $2, false) | UNTRACEABLE",
+                "SELECT pg_advisory_xact_lock(1) | PLAIN"
+            })
+    void statement_isClassifiedCautiously(String sql, SqlText.Kind kind) {
+        assertThat(SqlText.of(sql).kind()).isEqualTo(kind);
+    }
+
+    private static ByteBuffer damage(String text, Random random) {
+        ByteBuffer bytes = Message.encode(text);
+        for (int left = random.nextInt(3); left > 0; left--) {
+            bytes.put(
+                    random.nextInt(text.length()),
+                    (byte) random.nextInt(random.nextBoolean() ? 8 : 256));
+        }
+        return bytes;
+    }
+
+    private void simulate(boolean recordsHistoryEnd) {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            boolean wasCut = true;
+            for (int cut = 0; wasCut; cut++) {
+                Random random = new Random(seed);
+                SimulatedDatabase database = new SimulatedDatabase(random, cut, recordsHistoryEnd);
+                new Client(database, random, "seed " + seed + ", cut " + cut).run();
+                wasCut = database.epoch > 1;
+            }
+        }
+    }
+
+    private static String extended(String sql) {
+        return message('P', "\0" + sql + "\0\0\0")
+                + message('B', "\0".repeat(8))
+                + message('D', "P\0")
+                + message('E', "\0".repeat(5));
+    }
+
+    private final class Client {
+        final SimulatedDatabase database;
+        final Random random;
+        final String name;
+        String setting = "";
+        String listening = "";
+
+        Client(SimulatedDatabase database, Random random, String name) {
+            this.database = database;
+            this.random = random;
+            this.name = name;
+        }
+
+        void run() {
+            database.exchange(STARTUP);
+            boolean prepared = send("PARSE", message('P', "show\0SHOW\0\0\0") + SYNC).equals("ok");
+            for (int i = 0; i < 6 && !database.closed; i++) {
+                String row = "INSERT " + i;
+                switch (random.nextInt(12)) {
+                    case 0, 1 ->
+                            setting = run("SET x = " + i).equals("ok") ? "SET x = " + i : setting;
+                    case 2 -> listening = run("LISTEN").equals("ok") ? "LISTEN" : listening;
+                    case 3 -> database.withdrawRoute();
+                    case 4, 5 -> check(row, run(row));
+                    case 6 ->
+                            check(
+                                    row,
+                                    send(
+                                            "PIPELINE",
+                                            extended("BEGIN")
+                                                    + extended(row)
+                                                    + extended("COMMIT")
+                                                    + SYNC));
+                    default -> transaction(row);
+                }
+                if (prepared) {
+                    send(
+                            "SHOW",
+                            message('B', "\0show" + "\0".repeat(7))
+                                    + message('E', "\0".repeat(5))
+                                    + SYNC);
+                }
+                run("ROLLBACK");
+            }
+            assertThat(database.executed).as(name).doesNotHaveDuplicates();
+        }
+
+        String run(String sql) {
+            return send(
+                    sql.split(" ", 2)[0],
+                    random.nextBoolean()
+                            ? message('Q', sql + '\0')
+                            : message('C', "Sold\0").repeat(random.nextInt(2))
+                                    + extended(sql)
+                                    + SYNC);
+        }
+
+        void transaction(String row) {
+            if (run("BEGIN").equals("ok") && run(row).equals("ok")) {
+                check(row, run("COMMIT"));
+            } else {
+                run("ROLLBACK");
+                check(row, "40001");
+            }
+        }
+
+        void check(String row, String answer) {
+            if (answer.equals("ok")) {
+                assertThat(database.table).as("acknowledged rows, " + name).contains(row);
+            } else if (!answer.equals("08007")) {
+                assertThat(database.table).as("refused rows, " + name).doesNotContain(row);
+            }
+        }
+
+        String send(String command, String request) {
+            int epoch = database.epoch;
+            StringBuilder types = new StringBuilder();
+            String answer = database.closed ? "closed" : "ok";
+            for (Message reply : database.exchange(request)) {
+                if (reply.type() == 'E' && types.indexOf("Z") < 0) {
+                    answer = reply.field('C');
+                } else if (reply.type() == 'D') {
+                    assertThat(new ServerCalls.Reply(List.of(reply)).row(2))
+                            .as(name)
+                            .containsExactly(setting, listening);
+                }
+                types.append(reply.type());
+            }
+            if (!database.closed) {
+                assertThat(types).as(name).matches("[123nDC]*E?Z");
+                if (database.epoch == epoch + 1) {
+                    seen.add(command + ' ' + answer);
+                }
+            }
+            return answer;
+        }
+    }
+}
