@@ -5,6 +5,7 @@ import io.aplomb.databases.model.OwnedDatabase;
 import io.aplomb.databases.server.Account;
 import io.aplomb.databases.server.Environment;
 import io.aplomb.databases.server.Inspection;
+import io.aplomb.databases.session.SessionSql;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -250,6 +251,11 @@ final class Initializer {
             session.execute(
                     "REVOKE ALL ON DATABASE \"%1$s\" FROM PUBLIC; ALTER DATABASE \"%1$s\" ALLOW_CONNECTIONS true"
                             .formatted(database.name()));
+        }
+        try (Session inside =
+                instance.connect(
+                        Session.MONITOR, database.name(), Session.TIMEOUT.multipliedBy(12))) {
+            inside.execute(SessionSql.KEY_FUNCTION);
         }
     }
 }

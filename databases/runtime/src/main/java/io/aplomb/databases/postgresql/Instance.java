@@ -3,6 +3,7 @@ package io.aplomb.databases.postgresql;
 import io.aplomb.databases.failover.Quorum;
 import io.aplomb.databases.server.Environment;
 import io.aplomb.databases.server.ServerProcesses;
+import io.aplomb.databases.session.SessionSql;
 import io.aplomb.host.time.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -245,6 +246,16 @@ final class Instance implements AutoCloseable {
                 poll.pauseOrFail("the server has not read its configuration; see its log");
             }
         }
+    }
+
+    /** Sets {@link SessionSql#PROMOTION}, together with other parameters. */
+    void recordPromotion(String value, Map<String, String> others)
+            throws IOException, InterruptedException {
+        // Before version 17, ALTER SYSTEM accepts only a name that the session has seen.
+        session().execute("RESET " + SessionSql.PROMOTION);
+        Map<String, String> parameters = new HashMap<>(others);
+        parameters.put(SessionSql.PROMOTION, value);
+        configure(parameters);
     }
 
     /** Does a fast shutdown, in which a commit that waits for a replica gets no answer. */

@@ -13,6 +13,7 @@ import io.aplomb.databases.server.DiskSpace;
 import io.aplomb.databases.server.Environment;
 import io.aplomb.databases.server.Health;
 import io.aplomb.databases.server.Inspection;
+import io.aplomb.databases.session.SessionSql;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -196,7 +197,8 @@ public final class PostgresqlServer implements DatabaseServer {
         if (instance.data().isStandby()) {
             standby.ensureRunning();
             requireLog(standby.detach(), floor);
-            instance.configure(
+            instance.recordPromotion(
+                    epoch + " " + instance.session().text(SessionSql.HISTORY_END),
                     Map.of(SynchronousStandbys.PARAMETER, SynchronousStandbys.format(quorum)));
             standby.promote();
         } else {
@@ -207,6 +209,7 @@ public final class PostgresqlServer implements DatabaseServer {
             }
             requireLog(
                     Lsn.parse(instance.session().text("SELECT pg_current_wal_flush_lsn()")), floor);
+            instance.recordPromotion(Long.toString(epoch), Map.of());
             primary.setQuorum(quorum);
         }
         primary.beginEpoch(epoch);

@@ -51,6 +51,7 @@ final class Session implements AutoCloseable {
         return local(socket, user, "postgres", timeout);
     }
 
+    /** Connects to a database, whose owner cannot override the options of the session. */
     static Session local(Path socket, String user, String database, Duration timeout)
             throws IOException {
         Properties properties = properties(user, timeout);
@@ -60,7 +61,8 @@ final class Session implements AutoCloseable {
         properties.setProperty(
                 "options",
                 "-c synchronous_commit=local -c statement_timeout=0 -c lock_timeout=1s"
-                        + " -c search_path=pg_catalog -c default_transaction_read_only=off");
+                        + " -c search_path=pg_catalog -c default_transaction_read_only=off"
+                        + " -c role=none");
         return open("127.0.0.1", database, properties);
     }
 
@@ -93,7 +95,7 @@ final class Session implements AutoCloseable {
             throws IOException {
         try {
             return new Session(
-                    DRIVER.connect("jdbc:postgresql://" + host + '/' + database, properties));
+                    DRIVER.connect("jdbc:postgresql://" + host + "/" + database, properties));
         } catch (SQLException failed) {
             throw converted(failed);
         }
