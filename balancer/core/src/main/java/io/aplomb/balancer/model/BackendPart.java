@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param fastCgi {@code use-fcgi-app}, or null
  * @param hold {@code option hold}, or null if a request fails immediately when no server is
  *     available
+ * @param pgsqlSessions {@code option pgsql-sessions}
  */
 public record BackendPart(
         Balance balance,
@@ -45,7 +46,8 @@ public record BackendPart(
         @Nullable String serverStateFile,
         @Nullable ServersFile serversFile,
         @Nullable FastCgiApp fastCgi,
-        @Nullable HoldLimits hold) {
+        @Nullable HoldLimits hold,
+        boolean pgsqlSessions) {
 
     public BackendPart {
         servers = List.copyOf(servers);

@@ -145,7 +145,11 @@ public enum Counter {
      * {@code hold_fail}: held requests that got no server, and requests that exceeded the hold
      * limits.
      */
-    HOLDS_FAILED;
+    HOLDS_FAILED,
+    /** Sessions that {@code option pgsql-sessions} has attached to a new server. */
+    SESSIONS_MOVED,
+    /** Sessions that it could not move, and has closed. */
+    SESSIONS_CLOSED;
 
     private static final Counter[] BY_HUNDRED = {
         RESPONSES_OTHER, RESPONSES_1XX, RESPONSES_2XX, RESPONSES_3XX, RESPONSES_4XX, RESPONSES_5XX

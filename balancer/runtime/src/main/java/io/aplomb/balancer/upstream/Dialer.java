@@ -108,7 +108,7 @@ public final class Dialer {
                     if (ssl == null) {
                         handler.established();
                     } else {
-                        startTlsHandshake(server, channel, ssl, handler);
+                        negotiateTls(server, channel, ssl, handler);
                     }
                 });
         return channel;
@@ -158,6 +158,20 @@ public final class Dialer {
 
     private static EndpointSpec.@Nullable Inet at(@Nullable IpAddress address, int port) {
         return address == null ? null : new EndpointSpec.Inet(address, port);
+    }
+
+    private void negotiateTls(
+            ServerRuntime server, Channel channel, SslHandler ssl, ServerHandler handler) {
+        handler.negotiateTls(
+                agreed -> {
+                    if (agreed) {
+                        startTlsHandshake(server, channel, ssl, handler);
+                    } else {
+                        ReferenceCountUtil.release(ssl.engine());
+                        ChannelFuture _ = channel.close();
+                        handler.failed(new IOException("the server has declined TLS"));
+                    }
+                });
     }
 
     private void startTlsHandshake(

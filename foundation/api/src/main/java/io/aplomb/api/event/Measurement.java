@@ -18,6 +18,10 @@ public enum Measurement {
     RETRIED,
     /** Requests that were redispatched to another server. */
     REDISPATCHED,
+    /** Database sessions that were attached to a new primary. */
+    SESSIONS_MOVED,
+    /** Database sessions that could not be moved, and were closed. */
+    SESSIONS_CLOSED,
     /**
      * The time at which the cluster agreed on the event, in epoch milliseconds. Identifies
      * duplicate reports from several nodes.

@@ -29,6 +29,8 @@ final class TimelineMessages {
     private static final List<Measurement> REQUEST_OUTCOMES =
             List.of(
                     Measurement.FAILED,
+                    Measurement.SESSIONS_CLOSED,
+                    Measurement.SESSIONS_MOVED,
                     Measurement.RETRIED,
                     Measurement.REDISPATCHED,
                     Measurement.HELD);

@@ -329,7 +329,8 @@ final class Assembler {
                 backend.fastCgiApp == null
                         ? null
                         : load.shared().fastCgiApps.get(backend.fastCgiApp.text()),
-                hold(backend, servers));
+                hold(backend, servers),
+                backend.pgsqlSessions != null);
     }
 
     private static @Nullable HoldLimits hold(BackendDraft backend, List<Server> servers) {

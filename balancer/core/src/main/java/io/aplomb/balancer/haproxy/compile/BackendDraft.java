@@ -80,6 +80,9 @@ final class BackendDraft {
     /** Whether {@code no option hold} was given. */
     boolean holdDisabled;
 
+    /** The position of {@code option pgsql-sessions}, or null. */
+    @Nullable ConfigToken pgsqlSessions;
+
     ConnectOptions.@Nullable Source source;
     SocketDraft sockets = new SocketDraft();
     ServerDraft defaultServer = new ServerDraft();

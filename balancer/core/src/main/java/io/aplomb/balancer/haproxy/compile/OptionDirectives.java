@@ -30,6 +30,7 @@ final class OptionDirectives {
                 (line, proxy) -> connection(line, proxy, ConnectionMode.CLOSE));
         registry.onInvertible("option redispatch", OptionDirectives::redispatch);
         registry.onInvertible("option hold", OptionDirectives::hold);
+        registry.onInvertible("option pgsql-sessions", OptionDirectives::pgsqlSessions);
         for (String obsolete : new String[] {"redispatch", "redisp"}) {
             registry.on(
                     obsolete,
@@ -124,6 +125,11 @@ final class OptionDirectives {
                     line.hasNext() ? line.signed("an interval in retries") : -1;
         }
         line.end();
+    }
+
+    private static void pgsqlSessions(Line line, ProxyDraft proxy) throws InvalidLineException {
+        line.end();
+        proxy.backend.pgsqlSessions = line.isModified() ? null : line.keyword();
     }
 
     private static void hold(Line line, ProxyDraft proxy) throws InvalidLineException {

@@ -31,8 +31,22 @@ final class ProxyCheck {
         }
         logs();
         statistics();
+        pgsqlSessions();
         if (proxy.hasBackend() && proxy.backend.cookie != null && proxy.isHttp()) {
             cookie();
+        }
+    }
+
+    private void pgsqlSessions() {
+        ConfigToken option = proxy.backend.pgsqlSessions;
+        if (option != null
+                && (proxy.isHttp()
+                        || !proxy.rules.tcpResponseContent.isEmpty()
+                        || !proxy.backend.stickRules.isEmpty())) {
+            findings.error(
+                    option,
+                    "'option pgsql-sessions' excludes 'mode http', 'tcp-response' and 'stick' rules",
+                    "write it in a section that is in mode tcp and has no such rules");
         }
     }
 

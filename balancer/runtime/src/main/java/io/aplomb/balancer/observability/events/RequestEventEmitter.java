@@ -69,6 +69,8 @@ public final class RequestEventEmitter {
         measurements.put(Measurement.HELD, backend.granted());
         measurements.put(Measurement.RETRIED, counters.total(Counter.RETRIES));
         measurements.put(Measurement.REDISPATCHED, counters.total(Counter.REDISPATCHES));
+        measurements.put(Measurement.SESSIONS_MOVED, counters.total(Counter.SESSIONS_MOVED));
+        measurements.put(Measurement.SESSIONS_CLOSED, counters.total(Counter.SESSIONS_CLOSED));
         return measurements;
     }
 
@@ -77,9 +79,13 @@ public final class RequestEventEmitter {
         Map<Measurement, Long> before = state.seen;
         state.seen = now;
         if (grew(Measurement.FAILED, before, now)
+                || grew(Measurement.SESSIONS_MOVED, before, now)
+                || grew(Measurement.SESSIONS_CLOSED, before, now)
                 || grew(Measurement.RETRIED, before, now)
                 || grew(Measurement.REDISPATCHED, before, now)) {
-            if (state.lastMs < nowMs - QUIET_PERIOD_MS) {
+            // Sessions move only when the primary changes, which is a new incident.
+            if (state.lastMs < nowMs - QUIET_PERIOD_MS
+                    || grew(Measurement.SESSIONS_MOVED, before, now)) {
                 state.pauseMs = FIRST_PAUSE_MS;
                 state.nextMs = nowMs;
             }
@@ -102,7 +108,9 @@ public final class RequestEventEmitter {
     }
 
     private void emit(String backend, BackendState state, long nowMs) {
-        boolean lost = state.unreported.getOrDefault(Measurement.FAILED, 0L) > 0;
+        boolean lost =
+                state.unreported.getOrDefault(Measurement.FAILED, 0L) > 0
+                        || state.unreported.getOrDefault(Measurement.SESSIONS_CLOSED, 0L) > 0;
         state.unreported.values().removeIf(count -> count <= 0);
         sink.emit(
                 lost ? EventKind.REQUESTS_LOST : EventKind.REQUESTS_SAVED,

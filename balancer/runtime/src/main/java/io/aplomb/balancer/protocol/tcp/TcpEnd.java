@@ -67,6 +67,15 @@ final class TcpEnd {
         return input;
     }
 
+    /** Discards all input except a number of bytes at its end. */
+    void keepLast(int count) {
+        if (count == 0) {
+            dropInput();
+        } else if (input != null) {
+            input.readerIndex(input.writerIndex() - count);
+        }
+    }
+
     int bufferedBytes() {
         return input == null ? 0 : input.readableBytes();
     }

@@ -270,6 +270,11 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
         }
         state = State.DISPATCHING;
         RequestPhases.beforeTcpServer(backend, stream);
+        if (backend.part().pgsqlSessions()) {
+            retire();
+            RelaySession.takeOver(entryPoint, stream, client);
+            return;
+        }
         loop.disarm(clientDeadline);
         dispatch.start(backend);
         if (clientLeftWithoutData()) {
