@@ -88,9 +88,15 @@ record BalancerText(Platform platform) {
 
                listen database
                    bind 127.0.0.1:%d
-                   server primary %s.promoted.aplomb:%d
+                   server primary %s.promoted.aplomb:%d%s
                """
-                .formatted(Database.LOCAL_PORT, Database.SET, database.port());
+                .formatted(
+                        Database.LOCAL_PORT,
+                        Database.SET,
+                        database.port(),
+                        database.moveSessions()
+                                ? " ssl verify none\n    option pgsql-sessions"
+                                : "");
     }
 
     /** Returns the sections that serve the clients. */

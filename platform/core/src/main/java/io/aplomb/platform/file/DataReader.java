@@ -22,6 +22,13 @@ record DataReader(YamlReader yaml, SiteMachines machines) {
             Optional.ofNullable(value.children("options").get(option.label()))
                     .ifPresent(given -> check(option, given, engine));
         }
+        boolean moveSessions = value.flag("move-sessions", false);
+        if (moveSessions && engine != Engine.POSTGRESQL) {
+            yaml.error(
+                    value.at("move-sessions"),
+                    "only PostgreSQL's sessions can be moved",
+                    "remove this key");
+        }
         return new Database(
                 engine,
                 on,
@@ -29,7 +36,8 @@ record DataReader(YamlReader yaml, SiteMachines machines) {
                 value.count("port", engine.defaultPort()),
                 value.text("data-directory"),
                 value.text("password-secret"),
-                value.pairs("options"));
+                value.pairs("options"),
+                moveSessions);
     }
 
     private void check(Option option, Value given, Engine engine) {

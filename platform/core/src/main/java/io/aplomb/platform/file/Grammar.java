@@ -248,6 +248,10 @@ final class Grammar {
                             "name",
                             DATABASE_NAME,
                             "The database and its owner. Default: the platform's name."),
+                    optional(
+                            "move-sessions",
+                            new Flag(),
+                            "Whether sessions survive a change of PostgreSQL's primary. Default: false."),
                     optional("port", PORT, "The servers' port. Default: the engine's usual one."),
                     optional(
                             "data-directory",

@@ -15,6 +15,7 @@ import java.util.TreeMap;
  * @param passwordSecret the administrator's secret with that owner's password; by default one is
  *     generated
  * @param options the options of {@code aplomb db set}
+ * @param moveSessions whether the local port moves sessions to a new primary
  */
 public record Database(
         Engine engine,
@@ -23,7 +24,8 @@ public record Database(
         int port,
         Optional<String> dataDirectory,
         Optional<String> passwordSecret,
-        Map<String, String> options) {
+        Map<String, String> options,
+        boolean moveSessions) {
     /** The name of the replica set. */
     public static final String SET = "database";
 
@@ -54,10 +56,12 @@ public record Database(
     /** Returns the copy on a recovery site's servers, which for Galera is a plain MariaDB. */
     public Database movedTo(List<String> machines) {
         Engine copy = engine == Engine.GALERA ? Engine.MARIADB : engine;
-        return new Database(copy, machines, name, port, dataDirectory, passwordSecret, options);
+        return new Database(
+                copy, machines, name, port, dataDirectory, passwordSecret, options, moveSessions);
     }
 
     Database withDataDirectory(String path) {
-        return new Database(engine, on, name, port, Optional.of(path), passwordSecret, options);
+        return new Database(
+                engine, on, name, port, Optional.of(path), passwordSecret, options, moveSessions);
     }
 }

@@ -58,7 +58,10 @@ final class FileSteps {
                 desired.platform().applicationMachines(),
                 machine -> {
                     String text = current(machine, Desired.HAPROXY);
+                    // A route with other options is replaced later, with the whole file.
                     return text.contains(route)
+                                    || (text.contains(Desired.MARKER)
+                                            && text.contains("\nlisten database\n"))
                             ? text
                             : text
                                     + (text.contains(Desired.MARKER) ? "" : Desired.MARKER)

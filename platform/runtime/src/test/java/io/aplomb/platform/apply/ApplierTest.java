@@ -92,6 +92,16 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
     }
 
     @Test
+    void movingSessions_isSwitchedOnAndOff() throws Exception {
+        apply(SMALL);
+        for (String yaml :
+                List.of(SMALL.replace("postgresql,", "postgresql, move-sessions: true,"), SMALL)) {
+            assertThat(apply(yaml)).singleElement().asString().contains("haproxy.cfg");
+            assertConverged(yaml);
+        }
+    }
+
+    @Test
     void emptyMachines_getThePlatform_andASecondRunChangesNothing() throws Exception {
         assertThat(apply(SMALL))
                 .containsExactly(
