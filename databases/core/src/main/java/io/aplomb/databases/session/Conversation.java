@@ -51,7 +51,10 @@ final class Conversation {
         }
         boolean starts = request.expectsReply() && !requests.isBatchOpen();
         boolean commits = request.kind() == SqlText.Kind.COMMIT;
-        if (starts && !requests.isIdle() && (leaving || commits || untold != null)) {
+        // pgjdbc sends BEGIN as a batch of its own, and the first statement without waiting.
+        boolean beginning =
+                requests.status() == 'I' && requests.work() == Requests.Work.UNCOMMITTED;
+        if (starts && !requests.isIdle() && (leaving || beginning || commits || untold != null)) {
             return false;
         }
         if (request.type() == 'C' && requests.isIdle() && requests.status() == 'T') {

@@ -33,6 +33,19 @@ class SessionSimulationTest {
     }
 
     @Test
+    void statementSentTogetherWithBegin_keepsItsConnection() {
+        for (int cut = 0; cut < 60; cut++) {
+            SimulatedDatabase database = new SimulatedDatabase(new Random(cut), cut, true);
+            database.exchange(STARTUP);
+            if (!database.closed) {
+                database.exchange(message('Q', "BEGIN\0") + extended("INSERT") + SYNC);
+                assertThat(database.closed).as("cut " + cut).isFalse();
+                assertThat(database.table).isEmpty();
+            }
+        }
+    }
+
+    @Test
     void promotionThatRecordsAWrongEnd_isFound() {
         assertThatThrownBy(() -> simulate(false)).hasMessageContaining("acknowledged rows");
     }
