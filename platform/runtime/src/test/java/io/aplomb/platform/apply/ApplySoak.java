@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.api.admin.Outcome;
 import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.process.StateDirectory;
-import io.aplomb.platform.model.Platform;
 import io.aplomb.sites.model.Item;
 import io.aplomb.sites.model.ItemSpec;
 import io.aplomb.sites.model.Takeover;
@@ -15,9 +14,10 @@ import io.aplomb.testkit.ProjectDirectory;
 import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
+import java.io.BufferedReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -25,10 +25,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
-import java.util.function.Consumer;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -36,12 +33,12 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Kills {@code apply} at each of its steps in a lab with two sites, and then checks the {@link
- * AdminContract} there.
+ * Kills {@code apply} at each of its steps in a lab with one site or two, and then checks the
+ * {@link AdminContract} there.
  *
- * <p>The runs are threads of this process, because on a machine of a lab {@code apply} leaves the
- * backups out. A killed run closes its connection in the middle of a call and does nothing more,
- * which is all that a daemon sees of the death of a process.
+ * <p>Each run is a process of the real command, and is killed with SIGKILL. It runs outside the lab
+ * and uses the socket of a machine's daemon, because on a machine of a lab {@code apply} leaves the
+ * backups out.
  */
 @SystemTest
 @Timeout(3600)
@@ -57,6 +54,10 @@ applications:
 database: {engine: postgresql, on: [n1, n2], data-directory: /srv/database/data}
 files: {on: [n1, n2], disk: /srv, root-disk: true, mount: /srv/documents}
 backups: {to: %s}
+""";
+
+    private static final String RECOVERY_SITE =
+"""
 recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100, applications: r1, database: r1}
 """;
 
@@ -65,6 +66,7 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
             Pattern.compile(
                     " +(joining the servers|creating the volume|preparing the primary|attaching|copying the database).*");
 
+    private static final int KILLED_STATUS = 128 + 9;
     private static final int STEP_DELAY_MS = 400;
     private static final int PART_DELAY_MS = 2_000;
 
@@ -73,11 +75,6 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
 
     /** The lines at which a run has been killed, after the name of its machine. */
     private final Set<String> killedAt = new LinkedHashSet<>();
-
-    /** The end of a run whose step has finished before its time was up. */
-    private static final class Killed extends Error {
-        private static final long serialVersionUID = 1;
-    }
 
     private String sh(String script) throws Exception {
         Path output = directory.resolve("output.txt");
@@ -99,20 +96,32 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
                 "for each in n1 n2 w r1; do aplomb lab logs $each/aplomb | tail -n 40; done; aplomb lab down");
     }
 
-    private Cluster cluster(String machine, Consumer<String> progress) {
+    private Map<String, String> environment(String machine) {
         Path state =
                 directory.resolve(
                         "labs/portal/%s/root%s".formatted(machine, StateDirectory.DEFAULT));
-        return new DaemonCluster(
-                Map.of(StateDirectory.VARIABLE, state.toString(), EventJournal.NODE, machine),
-                progress);
+        return Map.of(StateDirectory.VARIABLE, state.toString(), EventJournal.NODE, machine);
     }
 
     @Test
-    void apply_killedAtEachStep_isFinishedByTheNextRun() throws Exception {
+    void oneSite_killedAtEachStep_isFinishedByTheNextRun() throws Exception {
+        killAtEachStep(PLATFORM, List.of("n1"));
+        checkContract();
+    }
+
+    @Test
+    void twoSites_killedAtEachStep_areFinishedByTheNextRun() throws Exception {
+        // The first round links the sites, and in the second each consents to the copies.
+        killAtEachStep(PLATFORM + RECOVERY_SITE, List.of("n1", "r1", "n1", "r1"));
+        assertThat(killedAt).contains("r1 copy the database on r1");
+        checkContract();
+        checkContractOfSites();
+    }
+
+    private void killAtEachStep(String template, List<String> machines) throws Exception {
         RequiredPrivileges.root();
         List.of("psql", "glusterd", "restic", "rsync", "python3").forEach(RequiredTool::path);
-        String platform = PLATFORM.formatted(directory.resolve("backups"));
+        String platform = template.formatted(directory.resolve("backups"));
         Files.writeString(directory.resolve("platform.yaml"), platform);
         // The lab cannot read a directory as haproxy.cfg, and so leaves its machines empty.
         Files.writeString(
@@ -124,8 +133,7 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
                                         .formatted(ProjectDirectory.root())))
                 .contains("The lab is still up");
 
-        // The first round links the sites, and in the second each consents to the copies.
-        for (String machine : List.of("n1", "r1", "n1", "r1")) {
+        for (String machine : machines) {
             while (run(machine).isEmpty()) {
                 assertThat(killedAt).hasSizeLessThan(100);
             }
@@ -136,21 +144,18 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
                 .contains(
                         "n1 set up the database on n1, n2",
                         "n1 creating the volume",
-                        "n1 make the first backup of the files",
-                        "r1 copy the database on r1");
-        for (String machine : List.of("n1", "r1")) {
+                        "n1 make the first backup of the files");
+        for (String machine : new LinkedHashSet<>(machines)) {
             assertThat(run(machine).orElseThrow())
                     .anyMatch(line -> line.startsWith("No changes"))
                     .noneMatch(line -> line.startsWith("Warning"));
         }
         assertThat(sh("aplomb lab exec client curl -sf http://192.0.2.100/visits"))
                 .contains("Visits: 1");
-        checkContract();
     }
 
     private void checkContract() throws Exception {
-        Cluster main = cluster("n1", System.out::println);
-        SiteAdmin far = cluster("r1", System.out::println).sites();
+        Cluster main = new DaemonCluster(environment("n1"), System.out::println);
         AdminContract.volumes(main.volumes());
         AdminContract.backups(main.backups(), directory.resolve("vault").toString());
         // An interruption after the creation of a repository leaves the same as this.
@@ -160,6 +165,10 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
         sh("aplomb lab exec n1 aplomb backup remove-destination spare");
         assertThat(main.backups().ensureDestination(spare).kind()).isEqualTo(Outcome.Kind.CREATED);
         AdminContract.databases(main.databases());
+    }
+
+    private void checkContractOfSites() throws Exception {
+        SiteAdmin far = new DaemonCluster(environment("r1"), System.out::println).sites();
         ItemSpec documents =
                 new ItemSpec(new Item(Item.Kind.DIRECTORY, "documents"), "r1:/srv/documents");
         AdminContract.sites(
@@ -175,55 +184,41 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
      * was the first to reach.
      */
     private Optional<List<String>> run(String machine) throws Exception {
-        Source source = Source.read(directory.resolve("platform.yaml").toString());
-        Platform site = source.contents().siteOf(machine).orElseThrow();
-        List<String> output = new CopyOnWriteArrayList<>();
-        CompletableFuture<Integer> delayMs = new CompletableFuture<>();
-        Consumer<String> out =
-                line -> {
-                    boolean step = line.startsWith("[");
-                    if (step && delayMs.isDone()) {
-                        throw new Killed();
-                    }
-                    System.out.println(machine + ": " + line);
-                    output.add(line);
-                    if (!delayMs.isDone()
-                            && (step || PART.matcher(line).matches())
-                            && killedAt.add(
-                                    machine + " " + line.replaceFirst("^\\[.*?]", "").strip())) {
-                        delayMs.complete(random.nextInt(step ? STEP_DELAY_MS : PART_DELAY_MS));
-                    }
-                };
-        // Without a rollback, an interrupted run does nothing more.
-        Applier.Options options = new Applier.Options(_ -> false, List.of(), false, true);
-        Applier applier =
-                new Applier(
-                        cluster(machine, line -> out.accept(Applier.INDENT + line)),
-                        source,
-                        source.compile(site),
-                        options,
-                        out);
-        FutureTask<Boolean> work =
-                new FutureTask<>(
-                        () -> {
-                            try {
-                                applier.apply();
-                                return true;
-                            } finally {
-                                delayMs.complete(-1);
-                            }
-                        });
-        Thread thread = Thread.ofPlatform().start(work);
-        if (delayMs.get() < 0) {
-            work.get();
+        ProcessBuilder builder =
+                new ProcessBuilder(ProjectDirectory.root() + "/aplomb", "apply", "platform.yaml")
+                        .directory(directory.toFile())
+                        .redirectErrorStream(true);
+        builder.environment().putAll(environment(machine));
+        // The launcher replaces itself with the JVM.
+        Process process = builder.start();
+        // Unlike the method of Process, this leaves the remaining output readable.
+        Runnable kill = process.toHandle()::destroyForcibly;
+        List<String> output = new ArrayList<>();
+        boolean killing = false;
+        try (BufferedReader reader = process.inputReader()) {
+            for (String line = reader.readLine(); line != null; line = reader.readLine()) {
+                boolean step = line.startsWith("[");
+                String place = machine + " " + line.replaceFirst("^\\[.*?]", "").strip();
+                if (killing && step) {
+                    kill.run(); // the step has ended before the delay
+                } else if (!killing
+                        && (step || PART.matcher(line).matches())
+                        && killedAt.add(place)) {
+                    killing = true;
+                    int delayMs = random.nextInt(step ? STEP_DELAY_MS : PART_DELAY_MS);
+                    CompletableFuture.delayedExecutor(delayMs, TimeUnit.MILLISECONDS).execute(kill);
+                }
+                System.out.println(machine + ": " + line);
+                output.add(line);
+            }
+            if (process.waitFor() == KILLED_STATUS && killing) {
+                System.out.println(machine + ": KILLED");
+                return Optional.empty();
+            }
+            assertThat(process.exitValue()).as("%s", output).isZero();
             return Optional.of(output);
+        } finally {
+            kill.run();
         }
-        if (thread.join(Duration.ofMillis(delayMs.get())) && work.state() == Future.State.FAILED) {
-            assertThat(work.exceptionNow()).isInstanceOf(Killed.class);
-        }
-        thread.interrupt();
-        thread.join();
-        System.out.println(machine + ": KILLED");
-        return Optional.empty();
     }
 }
