@@ -20,7 +20,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -62,11 +61,10 @@ public final class Console implements Closeable {
     private final StatusSampler live;
     private final Sessions sessions;
     private final WebServer server;
-    private final Optional<Path> firstToken;
 
     private Console(ConsoleSettings settings, Platform platform) throws IOException {
         TokenStore tokens = new TokenStore(settings.directory());
-        this.firstToken = tokens.createInitialToken();
+        tokens.createInitialToken();
         this.originCheck = new OriginCheck(settings.names());
         originCheck.accept(settings.address().getHostString());
         AuditLog audit = new AuditLog(settings.directory());
@@ -106,13 +104,6 @@ public final class Console implements Closeable {
     /** Returns the listening address. */
     public InetSocketAddress address() {
         return server.address();
-    }
-
-    /**
-     * Returns the file that holds the initial administrator token; empty if tokens already existed.
-     */
-    public Optional<Path> firstToken() {
-        return firstToken;
     }
 
     /**

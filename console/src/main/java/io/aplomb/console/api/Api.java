@@ -40,11 +40,6 @@ public final class Api {
         this.authenticator = services.authenticator();
     }
 
-    /** Returns all operations, for the OpenAPI description and for tests. */
-    List<ApiOperation> table() {
-        return table;
-    }
-
     /**
      * Executes the requested operation.
      *

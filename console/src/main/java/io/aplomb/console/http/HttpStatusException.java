@@ -23,9 +23,6 @@ public final class HttpStatusException extends Exception {
     /** The body is too long. */
     public static final int TOO_LARGE = 413;
 
-    /** The body has an unsupported media type. */
-    public static final int UNSUPPORTED_TYPE = 415;
-
     /** The requested host name is not one of this console's. */
     public static final int MISDIRECTED = 421;
 

@@ -1,8 +1,8 @@
 package io.aplomb.daemon.cache;
 
 import io.aplomb.api.cache.CacheInvalidation;
-import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.file.AtomicFile;
+import io.aplomb.host.rpc.Json;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -88,7 +88,7 @@ final class InvalidationLog {
         if (Files.exists(file)) {
             try (BufferedReader lines = Files.newBufferedReader(file)) {
                 for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                    boolean _ = remember(PlatformJson.read(line, Entry.class));
+                    boolean _ = remember(Json.read(line, Entry.class));
                 }
             } catch (IOException damaged) {
                 LOG.warn("the rest of {} is ignored: {}", file, damaged.getMessage());
@@ -174,7 +174,7 @@ final class InvalidationLog {
     }
 
     private static byte[] lines(Stream<Entry> entries) {
-        return entries.map(entry -> PlatformJson.write(entry) + "\n")
+        return entries.map(entry -> Json.write(entry) + "\n")
                 .collect(Collectors.joining())
                 .getBytes(StandardCharsets.UTF_8);
     }

@@ -2,7 +2,7 @@ package io.aplomb.daemon.cache;
 
 import io.aplomb.api.cache.CacheInvalidation;
 import io.aplomb.balancer.routing.cache.CacheReplica;
-import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.rpc.Json;
 import io.aplomb.host.time.Loop;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,7 +70,7 @@ final class LocalCache implements AutoCloseable {
     /** Applying an invalidation again is harmless, so the file is never synchronized. */
     private static Positions read(Path file) {
         try {
-            return PlatformJson.read(Files.readString(file), Positions.class);
+            return Json.read(Files.readString(file), Positions.class);
         } catch (IOException absentOrDamaged) {
             return Positions.NONE;
         }
@@ -105,7 +105,7 @@ final class LocalCache implements AutoCloseable {
     private synchronized void save(Positions positions) {
         try {
             if (!closed) {
-                Files.writeString(appliedFile, PlatformJson.write(positions));
+                Files.writeString(appliedFile, Json.write(positions));
             }
         } catch (IOException failed) {
             LOG.warn("cannot write {}: {}", appliedFile, failed.toString());

@@ -1,8 +1,8 @@
 package io.aplomb.daemon.console;
 
-import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.process.ListenAddress;
 import io.aplomb.host.process.ProcessSignals;
+import io.aplomb.host.rpc.Json;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
@@ -55,7 +55,7 @@ public final class ConsoleCommand {
                 new TokenCommandRunner(ConsoleServer.directory(environment), userName(), out)
                         .run(command.subcommand());
             } else if (command.hasMatchedOption(ConsoleSpec.SNAPSHOT_OPTION)) {
-                out.println(PlatformJson.write(new AplombPlatform(environment).snapshot()));
+                out.println(Json.write(new AplombPlatform(environment).snapshot()));
                 out.flush();
             } else {
                 serve(command);

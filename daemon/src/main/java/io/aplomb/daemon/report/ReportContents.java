@@ -3,7 +3,7 @@ package io.aplomb.daemon.report;
 import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.console.backend.Platform;
-import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.rpc.Json;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ final class ReportContents {
      */
     Map<String, String> collect() throws IOException {
         PlatformSnapshot snapshot = platform.snapshot();
-        add("status.json", () -> PlatformJson.write(snapshot));
+        add("status.json", () -> Json.write(snapshot));
         for (MachineStatus machine : snapshot.machines()) {
             addLog(machine);
         }

@@ -5,8 +5,8 @@ import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.daemon.console.AplombPlatform;
 import io.aplomb.daemon.service.DaemonStatus;
 import io.aplomb.host.control.ParallelCalls;
-import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.process.StateDirectory;
+import io.aplomb.host.rpc.Json;
 import io.aplomb.host.rpc.Operation;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -78,7 +78,7 @@ public final class StatusCommand {
                 throw new IOException(
                         "no daemon runs here\n  start it: systemctl start aplomb, or: aplomb daemon &");
             }
-            out.print(json ? PlatformJson.write(status) + "\n" : StatusText.of(status));
+            out.print(json ? Json.write(status) + "\n" : StatusText.of(status));
             out.flush();
             return 0;
         } catch (IOException failed) {

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.aplomb.api.cache.CacheInvalidation;
 import io.aplomb.api.cache.HotObject;
 import io.aplomb.api.cache.SoftPurge;
-import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.rpc.Call;
+import io.aplomb.host.rpc.Json;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.testkit.Polling;
 import java.io.IOException;
@@ -111,14 +111,11 @@ class CacheReplicationTest {
     @Test
     void log_invalidationWithoutACacheName_staysUsable() {
         InvalidationLog log = new InvalidationLog(directory.resolve("log"), InstantSource.system());
-        String json = PlatformJson.write(CacheInvalidation.EVERYTHING).replace("\"\"", "null");
+        String json = Json.write(CacheInvalidation.EVERYTHING).replace("\"\"", "null");
 
         Throwable refusal =
                 catchThrowable(
-                        () ->
-                                log.append(
-                                        "a",
-                                        List.of(PlatformJson.read(json, CacheInvalidation.class))));
+                        () -> log.append("a", List.of(Json.read(json, CacheInvalidation.class))));
 
         assertThat(log.after(Positions.NONE)).isEmpty();
         assertThat(refusal).isInstanceOf(IOException.class);

@@ -102,12 +102,12 @@ final class PcsScript {
         cib =
                 cib.withChanged(
                         child -> child.is("configuration"),
-                        element("configuration", Map.of()),
+                        Element.of("configuration", Map.of()),
                         configuration ->
                                 configuration.withChanged(
                                         child -> child.is("nodes"),
-                                        element("nodes", Map.of()),
-                                        all -> all.withChild(element("node", attributes))));
+                                        Element.of("nodes", Map.of()),
+                                        all -> all.withChild(Element.of("node", attributes))));
     }
 
     private void addDiagnostics(int number, List<String> lines) {
@@ -122,21 +122,17 @@ final class PcsScript {
     }
 
     private static Element empty() {
-        Element configuration = element("configuration", Map.of());
+        Element configuration = Element.of("configuration", Map.of());
         for (String part : List.of("crm_config", "nodes", "resources", "constraints")) {
-            configuration = configuration.withChild(element(part, Map.of()));
+            configuration = configuration.withChild(Element.of(part, Map.of()));
         }
         Map<String, String> version = new LinkedHashMap<>();
         version.put("validate-with", "pacemaker-3.9");
         version.put("epoch", "1");
         version.put("num_updates", "0");
         version.put("admin_epoch", "0");
-        return element("cib", version)
+        return Element.of("cib", version)
                 .withChild(configuration)
-                .withChild(element("status", Map.of()));
-    }
-
-    private static Element element(String name, Map<String, String> attributes) {
-        return Element.of(name, attributes);
+                .withChild(Element.of("status", Map.of()));
     }
 }

@@ -16,8 +16,8 @@ import io.aplomb.cluster.cli.client.ClusterRun;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.pcs.AgentCatalog;
 import io.aplomb.doctor.facts.HeartbeatStatus;
-import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.process.StateDirectory;
+import io.aplomb.host.rpc.Json;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -113,7 +113,7 @@ public final class RunningCluster {
 
     private static <T> Optional<T> parse(String json, Class<T> type) {
         try {
-            return Optional.of(PlatformJson.read(json, type));
+            return Optional.of(Json.read(json, type));
         } catch (IOException _) {
             return Optional.empty(); // a daemon of another version
         }

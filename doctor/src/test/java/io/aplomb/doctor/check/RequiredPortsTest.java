@@ -6,7 +6,7 @@ import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.DatabaseStatus.DatabasePhase;
 import io.aplomb.api.platform.DatabaseStatus.MemberState;
 import io.aplomb.doctor.facts.Configurations;
-import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.rpc.Json;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +17,7 @@ class RequiredPortsTest {
     void databaseStatus_withoutAnArbitratorInItsJson_hasNone() throws IOException {
         String json = "{\"name\": \"app\", \"ports\": [5432], \"members\": []}";
 
-        assertThat(PlatformJson.read(json, DatabaseStatus.class).arbitrator()).isEmpty();
+        assertThat(Json.read(json, DatabaseStatus.class).arbitrator()).isEmpty();
     }
 
     @Test

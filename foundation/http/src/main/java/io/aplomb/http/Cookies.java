@@ -104,15 +104,6 @@ public final class Cookies {
         return fieldIndex;
     }
 
-    /** Returns the offset of the value in {@link HttpHead#array()}. */
-    public int valueOffset() {
-        return valueOffset;
-    }
-
-    public int valueLength() {
-        return valueLength;
-    }
-
     public String value(HttpHead head) {
         return text(head, valueOffset, valueOffset + valueLength);
     }

@@ -245,10 +245,6 @@ public final class HeadParser {
         return behindHttp2;
     }
 
-    Compliance compliance() {
-        return compliance;
-    }
-
     /** Returns whether a line ending in a bare LF is rejected, and records the violation. */
     boolean refusesBareLf(HttpHead head) {
         return refuses(requests ? Violation.BARE_LF : Violation.BARE_LF_IN_RESPONSE, head);

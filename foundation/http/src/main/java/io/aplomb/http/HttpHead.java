@@ -226,14 +226,6 @@ public final class HttpHead {
         return start.targetLength;
     }
 
-    public int pathOffset() {
-        return start.pathOffset;
-    }
-
-    public int pathLength() {
-        return start.pathLength;
-    }
-
     public int queryOffset() {
         return start.queryOffset();
     }

@@ -1,35 +1,25 @@
 package io.aplomb.http;
 
-import java.nio.charset.StandardCharsets;
-
 /**
  * Request methods that the proxy distinguishes (RFC 9110 section 9; PATCH is from RFC 5789).
  * Methods are case-sensitive. Any other token maps to {@link #OTHER}, and the {@link HttpHead}
  * keeps its text.
  */
 public enum HttpMethod {
-    GET(true, true),
-    HEAD(true, true),
-    POST(false, false),
-    PUT(false, true),
-    DELETE(false, true),
-    OPTIONS(true, true),
-    TRACE(true, true),
-    PATCH(false, false),
-    CONNECT(false, false),
-    OTHER(false, false);
-
-    private final boolean safe;
+    GET(true),
+    HEAD(true),
+    POST(false),
+    PUT(true),
+    DELETE(true),
+    OPTIONS(true),
+    TRACE(true),
+    PATCH(false),
+    CONNECT(false),
+    OTHER(false);
     private final boolean idempotent;
 
-    HttpMethod(boolean safe, boolean idempotent) {
-        this.safe = safe;
+    HttpMethod(boolean idempotent) {
         this.idempotent = idempotent;
-    }
-
-    /** Returns whether the method is read-only (RFC 9110 section 9.2.1). */
-    public boolean isSafe() {
-        return safe;
     }
 
     /**
@@ -38,12 +28,6 @@ public enum HttpMethod {
      */
     public boolean isIdempotent() {
         return idempotent;
-    }
-
-    /** Returns the constant for a token, or {@link #OTHER} if there is none. */
-    public static HttpMethod of(String token) {
-        byte[] bytes = token.getBytes(StandardCharsets.ISO_8859_1);
-        return of(bytes, 0, bytes.length);
     }
 
     static HttpMethod of(byte[] bytes, int offset, int length) {

@@ -47,8 +47,6 @@ public final class Processes {
     private static final int STANDARD_INPUT = 0;
     private static final int STANDARD_OUTPUT = 1;
     private static final int FIRST_NON_STANDARD_FD = 3;
-
-    private static final MethodHandle SETSID = intFunction("setsid");
     private static final MethodHandle GETUID = intFunction("getuid");
     private static final MethodHandle SETUID = intFunction("setuid", JAVA_INT);
     private static final MethodHandle SETGID = intFunction("setgid", JAVA_INT);
@@ -397,21 +395,6 @@ public final class Processes {
                 return false;
             }
             throw e;
-        }
-    }
-
-    /**
-     * Makes this process the leader of a new session (setsid(2)). Fails with EPERM if it is already
-     * a process group leader.
-     */
-    public static int setsid() throws SystemCallException {
-        try (Arena arena = Arena.ofConfined()) {
-            MemorySegment state = callState(arena);
-            return check("setsid", (int) SETSID.invokeExact(state), state);
-        } catch (SystemCallException e) {
-            throw e;
-        } catch (Throwable thrown) {
-            throw impossible(thrown);
         }
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.api.platform.BackupStatus;
 import io.aplomb.databases.model.Engine;
-import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.rpc.Json;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.system.cluster.AdminSocket;
 import io.aplomb.system.cluster.HookReceiver;
@@ -173,7 +173,7 @@ final class BackupLab implements AutoCloseable {
     }
 
     BackupStatus status(String job) throws IOException {
-        return PlatformJson.read(backup("status " + job + " --json"), BackupStatus[].class)[0];
+        return Json.read(backup("status " + job + " --json"), BackupStatus[].class)[0];
     }
 
     /** Waits until a job's log is archived beyond the time of the call. */

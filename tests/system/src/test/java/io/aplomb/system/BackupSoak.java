@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.api.platform.BackupStatus;
 import io.aplomb.api.platform.DatabaseStatus.DatabasePhase;
 import io.aplomb.databases.model.Engine;
-import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.rpc.Json;
 import io.aplomb.lab.machine.LabProcess;
 import io.aplomb.system.BackupLab.Transport;
 import io.aplomb.system.cluster.AdminSocket;
@@ -270,7 +270,7 @@ class BackupSoak {
                     .await(
                             "the log is archived again",
                             () ->
-                                    PlatformJson.read(
+                                    Json.read(
                                                     lab.run("a3", "backup status --json"),
                                                     BackupStatus[].class)[0]
                                                     .archivedUntilMs()

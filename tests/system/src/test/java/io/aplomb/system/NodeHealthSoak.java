@@ -6,7 +6,7 @@ import com.google.gson.JsonParser;
 import io.aplomb.api.platform.DatabaseStatus.DatabaseLoad;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.databases.model.Engine;
-import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.rpc.Json;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.Signal;
 import io.aplomb.system.cluster.ClusterLab;
@@ -113,8 +113,7 @@ class NodeHealthSoak {
     private List<DatabaseLoad> loads() throws IOException {
         String json = lab.runOrFail(first, "status", "--json");
         String platform = JsonParser.parseString(json).getAsJsonObject().get("platform").toString();
-        return Optional.ofNullable(PlatformJson.read(platform, PlatformSnapshot.class).cluster())
-                .stream()
+        return Optional.ofNullable(Json.read(platform, PlatformSnapshot.class).cluster()).stream()
                 .flatMap(cluster -> cluster.databases().stream())
                 .flatMap(database -> database.members().stream())
                 .flatMap(member -> Stream.ofNullable(member.load()))

@@ -9,7 +9,7 @@ import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.api.platform.ProxyStatus.ServerStatus;
 import io.aplomb.base.Check;
-import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.rpc.Json;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.system.cluster.ClusterLab;
 import io.aplomb.system.machine.PortForwarder;
@@ -278,13 +278,13 @@ class PlatformTest {
     }
 
     private static PlatformSnapshot snapshot(LabMachine controlSocket) throws IOException {
-        return PlatformJson.read(
+        return Json.read(
                 request(controlSocket, "platform", Optional.empty()), PlatformSnapshot.class);
     }
 
     private static ActionOutcome post(LabMachine controlSocket, String path, String body)
             throws IOException {
-        return PlatformJson.read(
+        return Json.read(
                 request(controlSocket, path, Optional.of(body.isEmpty() ? "{}" : body)),
                 ActionOutcome.class);
     }

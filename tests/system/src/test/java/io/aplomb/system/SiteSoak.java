@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.api.platform.SiteStatus.SiteStep;
 import io.aplomb.databases.admin.SetStatus;
-import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.rpc.Json;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.Signal;
 import io.aplomb.system.cluster.HookReceiver;
@@ -100,9 +100,7 @@ class SiteSoak {
     /** The recovery site must be able to follow a server that has joined after the failback. */
     private void switchOverTheMainDatabase() throws Exception {
         String primary =
-                PlatformJson.read(
-                                lab.attempt("a1", "db status progres --json").output(),
-                                SetStatus.class)
+                Json.read(lab.attempt("a1", "db status progres --json").output(), SetStatus.class)
                         .primary();
         lab.repeat("a1", "db switchover progres " + (primary.equals("a1") ? "a2" : "a1"));
         long sinceNs = System.nanoTime();

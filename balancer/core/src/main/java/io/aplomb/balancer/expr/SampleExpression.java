@@ -86,11 +86,6 @@ public final class SampleExpression {
         return !steps.isEmpty();
     }
 
-    /** Returns the signature of the fetch. */
-    public Signature fetchSignature() {
-        return fetchSignature;
-    }
-
     /**
      * Returns the first requirement that is unavailable at the point, or null if all are available.
      */

@@ -262,11 +262,6 @@ public final class FakeContext implements SampleContext {
         }
 
         @Override
-        public int threadCount() {
-            return 2;
-        }
-
-        @Override
         public int threadIndex() {
             return 0;
         }

@@ -14,13 +14,11 @@ final class ProgramFacts implements ProcessFacts {
     private static final String HOST_NAME = readHostName();
 
     private final ProxyConfig config;
-    private final int threads;
     private final int thread;
     private final BooleanSupplier stopping;
 
-    ProgramFacts(ProxyConfig config, int threads, int thread, BooleanSupplier stopping) {
+    ProgramFacts(ProxyConfig config, int thread, BooleanSupplier stopping) {
         this.config = config;
-        this.threads = threads;
         this.thread = thread;
         this.stopping = stopping;
     }
@@ -57,11 +55,6 @@ final class ProgramFacts implements ProcessFacts {
     @Override
     public int processNumber() {
         return 1;
-    }
-
-    @Override
-    public int threadCount() {
-        return threads;
     }
 
     @Override

@@ -639,9 +639,7 @@ public final class ProxyEngine {
                         this::tlsOpened);
         List<SessionContext> contexts = new ArrayList<>();
         for (Loop loop : loops.all()) {
-            ProgramFacts facts =
-                    new ProgramFacts(
-                            config, loops.all().size(), loop.index(), () -> stopping || draining);
+            ProgramFacts facts = new ProgramFacts(config, loop.index(), () -> stopping || draining);
             LoopEnvironment environment = new LoopEnvironment(loop, process, proxies, facts);
             contexts.add(
                     new SessionContext(

@@ -269,7 +269,7 @@ final class ServerServices
 
     HealthChecks startChecks(ProxyConfig config, LoadedTlsContexts tls) {
         ProxyEngine running = running();
-        ProgramFacts facts = new ProgramFacts(config, 1, 0, () -> stopping);
+        ProgramFacts facts = new ProgramFacts(config, 0, () -> stopping);
         HealthChecks started =
                 HealthChecks.start(
                         running.proxies(),

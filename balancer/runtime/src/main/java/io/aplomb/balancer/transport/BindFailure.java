@@ -6,7 +6,6 @@ import io.aplomb.base.SourcePosition;
 public final class BindFailure extends Exception {
 
     private final SourcePosition position;
-    private final String address;
     private final String reason;
 
     /**
@@ -19,16 +18,11 @@ public final class BindFailure extends Exception {
     public BindFailure(SourcePosition position, String address, String reason) {
         super("cannot bind " + address + ": " + reason);
         this.position = position;
-        this.address = address;
         this.reason = reason;
     }
 
     public SourcePosition position() {
         return position;
-    }
-
-    public String address() {
-        return address;
     }
 
     public String reason() {

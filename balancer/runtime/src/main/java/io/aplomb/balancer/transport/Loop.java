@@ -129,10 +129,6 @@ public final class Loop {
         return clock.nowNs() / NS_PER_MS;
     }
 
-    public boolean isCurrent() {
-        return executor.inEventLoop();
-    }
-
     /** Runs a task on the loop, from any thread. */
     public void execute(Runnable task) {
         executor.execute(task);

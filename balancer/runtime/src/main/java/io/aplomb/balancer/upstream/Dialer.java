@@ -13,7 +13,6 @@ import io.aplomb.balancer.routing.stream.StreamConnection;
 import io.aplomb.balancer.state.Counter;
 import io.aplomb.balancer.state.ServerRuntime;
 import io.aplomb.balancer.tls.TlsSessionFacts;
-import io.aplomb.balancer.transport.Addresses;
 import io.aplomb.balancer.transport.Connections;
 import io.aplomb.balancer.transport.Loop;
 import io.aplomb.balancer.transport.Outbound;
@@ -274,10 +273,5 @@ public final class Dialer {
             key.append(name).append('|');
         }
         return key.append(targetOf(server, stream).text()).toString();
-    }
-
-    /** Returns the reason for a failure, for the log. */
-    public static String reason(Throwable cause) {
-        return Addresses.systemMessage(String.valueOf(cause.getMessage()));
     }
 }

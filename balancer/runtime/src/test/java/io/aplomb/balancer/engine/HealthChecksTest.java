@@ -395,7 +395,7 @@ class HealthChecksTest {
     }
 
     private static HealthChecks start(RunningProxies proxies, HealthEvents events) {
-        ProgramFacts facts = new ProgramFacts(proxies.config(), 1, 0, () -> false);
+        ProgramFacts facts = new ProgramFacts(proxies.config(), 0, () -> false);
         return HealthChecks.start(
                 proxies,
                 facts,

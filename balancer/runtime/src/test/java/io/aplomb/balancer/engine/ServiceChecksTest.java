@@ -277,7 +277,7 @@ class ServiceChecksTest {
     }
 
     private HealthChecks start(RunningProxies proxies) {
-        ProgramFacts facts = new ProgramFacts(proxies.config(), 1, 0, () -> false);
+        ProgramFacts facts = new ProgramFacts(proxies.config(), 0, () -> false);
         return HealthChecks.start(
                 proxies,
                 facts,

@@ -95,8 +95,8 @@ public final class VarnishdRun {
         }
         Optional<Daemon.Child> child = Daemon.child(environment);
         if (!options.has('F') && !options.has('d') && !options.has('C') && child.isEmpty()) {
-            if (Daemon.launch() instanceof Daemon.LaunchResult.Failed(String reason)) {
-                throw new CommandException(reason);
+            if (Daemon.launch().isEmpty()) {
+                throw new CommandException(""); // the child has printed the reason
             }
             return;
         }

@@ -92,11 +92,6 @@ final class Action {
         return wanted != null && wanted == node;
     }
 
-    /** Returns whether the action belongs to the resource. */
-    boolean belongsTo(Resource wanted) {
-        return resource == wanted;
-    }
-
     boolean isProbe() {
         return Task.isProbe(task, intervalMs);
     }

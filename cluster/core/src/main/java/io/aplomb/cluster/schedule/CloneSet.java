@@ -8,7 +8,6 @@ import java.util.Map;
 /** A clone: several instances of one primitive or group. */
 final class CloneSet extends Collective {
     final List<Resource> instances = new ArrayList<>();
-    boolean interleave;
     boolean ordered;
     int max;
     int maxPerNode = 1;

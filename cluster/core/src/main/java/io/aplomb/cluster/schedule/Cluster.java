@@ -57,7 +57,6 @@ final class Cluster {
 
     boolean haveFenceDevice;
     boolean unfencing;
-    @Nullable Node dc;
     int actionCount;
 
     /** A failed operation with its history entry, for the status output. */

@@ -91,7 +91,6 @@ final class ConfigurationReader {
         node.attributes.put("#uname", node.name);
         node.attributes.put("#id", node.id);
         if (node.id.equals(cluster.cib.attribute("dc-uuid"))) {
-            cluster.dc = node;
             node.dc = true;
         }
         node.attributes.put("#is_dc", Boolean.toString(node.dc));

@@ -49,8 +49,6 @@ final class Node {
     /** The sum of the priorities of the resources running on it. */
     int priority;
 
-    boolean unfenced;
-
     Node(String id, String name, String kind) {
         this.id = id;
         this.name = name;

@@ -24,9 +24,6 @@ final class Primitive extends Resource {
     @Nullable String pendingTask;
     @Nullable Node pendingNode;
 
-    /** Sort key for the instances of a promotable clone; -1 while unknown. */
-    int promotionScore;
-
     Primitive(
             String id,
             Element xml,

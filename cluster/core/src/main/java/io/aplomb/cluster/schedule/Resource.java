@@ -99,9 +99,6 @@ abstract sealed class Resource permits Primitive, Collective {
     /** Set while its scores are being merged, to detect loops. */
     boolean merging;
 
-    /** Set while its colocations are being traversed, to detect loops. */
-    boolean visited;
-
     Role role = Role.STOPPED;
     Role nextRole = Role.UNKNOWN;
     @Nullable Node assigned;

@@ -274,7 +274,6 @@ final class ResourceReader {
     }
 
     private void readClone(CloneSet clone) {
-        clone.interleave = clone.metaIsTrue("interleave", false);
         clone.ordered = clone.metaIsTrue("ordered", false);
         clone.max =
                 Math.max(

@@ -8,19 +8,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Log of the placement scores, in the format of {@code crm_simulate --show-scores}. */
 final class ScoreLog {
-    private final List<Line> lines = new ArrayList<>();
     private final List<OutputLine> output = new ArrayList<>();
 
     /** A score or utilization line. Lines are kept in the order in which they were logged. */
     private record OutputLine(boolean ofUtilization, String text) {}
-
-    /**
-     * One score.
-     *
-     * @param text the formatted line
-     */
-    record Line(
-            String resource, @Nullable String node, int score, boolean promotion, String text) {}
 
     void add(Resource resource) {
         String function =
@@ -43,38 +34,16 @@ final class ScoreLog {
     }
 
     private void addLine(String function, Resource resource, Candidate candidate) {
-        add(
-                new Line(
-                        resource.id,
-                        candidate.node.name,
-                        candidate.score,
-                        false,
-                        function
-                                + ": "
-                                + resource.id
-                                + " allocation score on "
-                                + candidate.node.name
-                                + ": "
-                                + Scores.print(candidate.score)));
+        addScore(function + ": " + resource.id + " allocation", candidate.node, candidate.score);
     }
 
     void addPromotion(Resource instance, @Nullable Node node, int score) {
-        add(
-                new Line(
-                        instance.id,
-                        node == null ? null : node.name,
-                        score,
-                        true,
-                        instance.id
-                                + " promotion score on "
-                                + (node == null ? "none" : node.name)
-                                + ": "
-                                + Scores.print(score)));
+        addScore(instance.id + " promotion", node, score);
     }
 
-    private void add(Line line) {
-        lines.add(line);
-        output.add(new OutputLine(false, line.text()));
+    private void addScore(String subject, @Nullable Node node, int score) {
+        String where = " score on " + (node == null ? "none" : node.name);
+        output.add(new OutputLine(false, subject + where + ": " + Scores.print(score)));
     }
 
     /** Logs the current remaining capacity of each node. */
@@ -96,10 +65,6 @@ final class ScoreLog {
         StringBuilder text = new StringBuilder();
         amounts.forEach((kind, amount) -> text.append(' ').append(kind).append('=').append(amount));
         return text.toString();
-    }
-
-    List<Line> lines() {
-        return lines;
     }
 
     /** Returns the score lines, the utilization lines, or both. */

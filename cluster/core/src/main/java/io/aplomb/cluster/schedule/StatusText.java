@@ -564,17 +564,6 @@ final class StatusText {
             return worst;
         }
 
-        /** Returns the sum of the base and all health scores. */
-        static int sum(Cluster cluster, Node node, int base) {
-            int sum = base;
-            for (Map.Entry<String, String> attribute : node.attributes.entrySet()) {
-                if (attribute.getKey().toLowerCase(Locale.ROOT).startsWith("#health")) {
-                    sum = Scores.add(sum, score(cluster, attribute.getValue()));
-                }
-            }
-            return sum;
-        }
-
         static int score(Cluster cluster, String value) {
             return Scores.parse(value, cluster.settings.health());
         }

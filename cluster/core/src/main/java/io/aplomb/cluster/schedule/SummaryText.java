@@ -39,13 +39,6 @@ final class SummaryText {
         return summary.text.toString();
     }
 
-    /** Returns the changes to all resources. */
-    static List<Change> changes(Cluster cluster) {
-        SummaryText summary = new SummaryText();
-        summary.addAll(cluster);
-        return summary.changes;
-    }
-
     private void nodes(Cluster cluster) {
         for (Action action : cluster.actions) {
             if (action.resource != null || action.optional || action.node == null) {

@@ -217,11 +217,6 @@ public final class Executor implements Closeable {
         updateSchedule(() -> schedule.cancelAll(now()));
     }
 
-    /** Sets the maximum number of concurrent one-off operations. Values below 1 count as 1. */
-    public void limit(int maxConcurrent) {
-        updateSchedule(() -> schedule.limit(Math.max(1, maxConcurrent), now()));
-    }
-
     /** Runs the monitors of a resource immediately. */
     public void monitorNow(String resource) {
         updateSchedule(() -> schedule.monitorNow(resource, now()));

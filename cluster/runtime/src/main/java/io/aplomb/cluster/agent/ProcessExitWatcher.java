@@ -84,13 +84,6 @@ final class ProcessExitWatcher implements Closeable {
         wake();
     }
 
-    /** Returns the number of watched processes. */
-    int size() {
-        synchronized (all) {
-            return (int) all.stream().filter(one -> !one.cancelled).count();
-        }
-    }
-
     private void wake() {
         try {
             poller.wake();

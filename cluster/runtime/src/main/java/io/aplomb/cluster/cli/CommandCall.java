@@ -3,7 +3,7 @@ package io.aplomb.cluster.cli;
 import io.aplomb.api.admin.Outcome;
 import io.aplomb.base.Setting;
 import io.aplomb.cluster.node.ClusterNode;
-import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.rpc.Json;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -91,7 +91,7 @@ public interface CommandCall extends Progress {
 
     /** Prints a value as JSON if the user asked for it, or else a text. Returns the exit code 0. */
     default int print(Object value, String text) {
-        tool().print(arguments().has(Subcommands.JSON) ? PlatformJson.write(value) + "\n" : text);
+        tool().print(arguments().has(Subcommands.JSON) ? Json.write(value) + "\n" : text);
         return 0;
     }
 }

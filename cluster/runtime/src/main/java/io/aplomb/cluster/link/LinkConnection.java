@@ -74,7 +74,6 @@ final class LinkConnection {
     private final SelectionKey key;
     private final boolean outgoing;
     private final ByteBuffer scratch;
-    private final long createdNs;
 
     private Stage stage;
     private @Nullable TlsChannel tls;
@@ -90,14 +89,12 @@ final class LinkConnection {
      * @param outgoing whether this is an outgoing connection that is still connecting
      * @param scratch a buffer for outgoing frames, shared by all connections
      */
-    LinkConnection(
-            Owner owner, SelectionKey key, boolean outgoing, ByteBuffer scratch, long createdNs) {
+    LinkConnection(Owner owner, SelectionKey key, boolean outgoing, ByteBuffer scratch) {
         this.owner = owner;
         this.key = key;
         this.channel = (SocketChannel) key.channel();
         this.outgoing = outgoing;
         this.scratch = scratch;
-        this.createdNs = createdNs;
         this.stage = outgoing ? Stage.CONNECTING : Stage.HANDSHAKING;
         key.attach(this);
         key.interestOps(outgoing ? SelectionKey.OP_CONNECT : SelectionKey.OP_READ);
@@ -118,10 +115,6 @@ final class LinkConnection {
 
     SocketChannel channel() {
         return channel;
-    }
-
-    long createdNs() {
-        return createdNs;
     }
 
     long deadlineNs() {

@@ -402,7 +402,7 @@ final class LinkLoop implements LinkConnection.Owner {
     }
 
     private LinkConnection connection(SocketChannel channel, boolean outgoing) throws IOException {
-        return new LinkConnection(this, channel.register(selector, 0), outgoing, scratch, nowNs);
+        return new LinkConnection(this, channel.register(selector, 0), outgoing, scratch);
     }
 
     private void prepare(SocketChannel channel) throws IOException {

@@ -199,10 +199,6 @@ final class PeerState {
 
     // Messages
 
-    OutboundStream outbound() {
-        return outbound;
-    }
-
     InboundStream inbound() {
         return inbound;
     }

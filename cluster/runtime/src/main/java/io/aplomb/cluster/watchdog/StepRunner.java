@@ -185,11 +185,6 @@ final class StepRunner implements Closeable {
         }
     }
 
-    /** Returns a read-write descriptor for {@code /dev/null}. */
-    int nullFd() {
-        return nullFd;
-    }
-
     /** Returns the descriptors to poll. */
     List<Integer> descriptors() {
         return List.copyOf(children.keySet());

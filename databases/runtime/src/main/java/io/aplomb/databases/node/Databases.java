@@ -24,7 +24,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -203,15 +202,6 @@ public final class Databases implements AutoCloseable {
                 members.remove(name);
             }
         }
-    }
-
-    /**
-     * Returns the live state of the servers whose resources are started, by the name of the set.
-     */
-    public Map<String, ServerStatus> statuses() {
-        Map<String, ServerStatus> all = new TreeMap<>();
-        members.forEach((name, member) -> all.put(name, member.status()));
-        return all;
     }
 
     /** Kills this node's server of a set if it accepts writes. It does not need the store. */

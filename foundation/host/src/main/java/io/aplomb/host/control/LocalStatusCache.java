@@ -55,11 +55,6 @@ public final class LocalStatusCache {
         last = null;
     }
 
-    /** Returns the control sockets of this machine's processes. */
-    public ControlSocketDirectory sockets() {
-        return sockets;
-    }
-
     static MachineStatus of(
             String name,
             String version,

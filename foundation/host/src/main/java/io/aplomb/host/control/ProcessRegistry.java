@@ -1,6 +1,7 @@
 package io.aplomb.host.control;
 
 import io.aplomb.host.file.AtomicFile;
+import io.aplomb.host.rpc.Json;
 import io.aplomb.linux.ProcessStatus;
 import io.aplomb.linux.ProcessTable;
 import java.io.IOException;
@@ -99,7 +100,7 @@ public final class ProcessRegistry {
     private static void write(Path directory, Entry entry) throws IOException {
         AtomicFile.write(
                 directory.resolve(entry.component() + "-" + UUID.randomUUID() + SUFFIX),
-                PlatformJson.write(entry).getBytes(StandardCharsets.UTF_8),
+                Json.write(entry).getBytes(StandardCharsets.UTF_8),
                 AtomicFile.Mode.READABLE,
                 AtomicFile.Option.NO_SYNC);
     }
@@ -142,7 +143,7 @@ public final class ProcessRegistry {
     private static Optional<Entry> read(Path file) {
         try {
             return isTrusted(file)
-                    ? Optional.of(PlatformJson.read(Files.readString(file), Entry.class))
+                    ? Optional.of(Json.read(Files.readString(file), Entry.class))
                     : Optional.empty();
         } catch (IOException removed) {
             return Optional.empty();

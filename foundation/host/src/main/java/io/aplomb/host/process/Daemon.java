@@ -3,12 +3,13 @@ package io.aplomb.host.process;
 import io.aplomb.linux.Descriptors;
 import io.aplomb.linux.Processes;
 import io.aplomb.linux.SystemCallException;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
@@ -27,24 +28,11 @@ public final class Daemon {
      */
     static final String MARKER = "APLOMB_DAEMON_PIPE";
 
-    private static final String READY = "ready";
-    private static final int MESSAGE_LIMIT_BYTES = 64 * 1024;
+    private static final byte[] READY = "ready".getBytes(StandardCharsets.UTF_8);
 
     private Daemon() {}
 
-    /** The result of launching the background process. */
-    public sealed interface LaunchResult {
-        /** The child is serving. */
-        record Ready(int pid) implements LaunchResult {}
-
-        /**
-         * The child exited or gave up before serving. {@code reason} is empty if it printed the
-         * reason itself.
-         */
-        record Failed(String reason) implements LaunchResult {}
-    }
-
-    /** The child's end of the pipe. Call either {@link #ready} or {@link #failed}, once. */
+    /** The child's end of the pipe. A child that cannot serve prints the reason and exits. */
     public static final class Child {
         private final int pipe;
 
@@ -55,13 +43,7 @@ public final class Daemon {
         /** Notifies the parent that this process is serving, and detaches from the terminal. */
         public void ready() throws SystemCallException {
             Descriptors.silenceStandardStreams();
-            Descriptors.write(pipe, READY.getBytes(StandardCharsets.UTF_8));
-            Descriptors.close(pipe);
-        }
-
-        /** Sends the parent the reason why this process cannot serve. */
-        public void failed(String reason) throws SystemCallException {
-            Descriptors.write(pipe, reason.getBytes(StandardCharsets.UTF_8));
+            Descriptors.write(pipe, READY);
             Descriptors.close(pipe);
         }
     }
@@ -86,15 +68,18 @@ public final class Daemon {
         return Optional.of(new Child(fd));
     }
 
-    /** Starts the child and blocks until it is serving or has failed. */
-    public static LaunchResult launch() throws IOException {
+    /**
+     * Starts the child and blocks until it is serving or has failed. Returns its process ID if it
+     * is serving.
+     */
+    public static OptionalInt launch() throws IOException {
         return launch(List.of());
     }
 
     /**
      * Like {@link #launch()}, with further {@code NAME=VALUE} entries in the child's environment.
      */
-    public static LaunchResult launch(List<String> variables) throws IOException {
+    public static OptionalInt launch(List<String> variables) throws IOException {
         Descriptors.Pipe pipe = Descriptors.pipe();
         int pid;
         try {
@@ -108,20 +93,12 @@ public final class Daemon {
         } finally {
             Descriptors.close(pipe.writeFd());
         }
-        String message = readAll(pipe.readFd());
-        return message.equals(READY)
-                ? new LaunchResult.Ready(pid)
-                : new LaunchResult.Failed(message);
-    }
-
-    private static String readAll(int fd) throws SystemCallException {
-        var all = new ByteArrayOutputStream();
-        byte[] part = Descriptors.read(fd, 4096);
-        while (part.length > 0 && all.size() < MESSAGE_LIMIT_BYTES) {
-            all.writeBytes(part);
-            part = Descriptors.read(fd, 4096);
+        try {
+            // A write of a few bytes to a pipe is atomic, and the child's exit ends the read.
+            byte[] message = Descriptors.read(pipe.readFd(), READY.length);
+            return Arrays.equals(message, READY) ? OptionalInt.of(pid) : OptionalInt.empty();
+        } finally {
+            Descriptors.close(pipe.readFd());
         }
-        Descriptors.close(fd);
-        return all.toString(StandardCharsets.UTF_8);
     }
 }

@@ -8,6 +8,7 @@ import io.aplomb.api.platform.Action.NodeVerb;
 import io.aplomb.api.platform.Action.ResourceVerb;
 import io.aplomb.api.platform.Action.ServerVerb;
 import io.aplomb.api.platform.PlatformSnapshot;
+import io.aplomb.host.rpc.Json;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -33,8 +34,7 @@ class PlatformJsonTest {
                         new Action.OfMonitor("web", "http", Action.MonitorVerb.TEST));
 
         for (Action action : actions) {
-            assertThat(PlatformJson.read(PlatformJson.write(action), Action.class))
-                    .isEqualTo(action);
+            assertThat(Json.read(Json.write(action), Action.class)).isEqualTo(action);
         }
     }
 
@@ -42,23 +42,23 @@ class PlatformJsonTest {
     void snapshot_withoutCluster_hasNullCluster() throws IOException {
         PlatformSnapshot snapshot = new PlatformSnapshot(5, "n1", "n1", null, List.of());
 
-        String json = PlatformJson.write(snapshot);
+        String json = Json.write(snapshot);
 
         assertThat(json)
                 .isEqualTo(
                         "{\"atMs\":5,\"name\":\"n1\",\"self\":\"n1\",\"cluster\":null,\"machines\":[]}");
-        assertThat(PlatformJson.read(json, PlatformSnapshot.class)).isEqualTo(snapshot);
+        assertThat(Json.read(json, PlatformSnapshot.class)).isEqualTo(snapshot);
     }
 
     @Test
     void read_jsonOfAnotherVersion_isRefused() {
         for (String invalid : List.of("", "{", "[]", "{\"atMs\":1}", "<html>")) {
-            assertThatThrownBy(() -> PlatformJson.read(invalid, PlatformSnapshot.class))
+            assertThatThrownBy(() -> Json.read(invalid, PlatformSnapshot.class))
                     .as(invalid)
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining(PlatformSnapshot.class.getSimpleName());
         }
-        assertThatThrownBy(() -> PlatformJson.read("{\"kind\":\"Fly\"}", Action.class))
+        assertThatThrownBy(() -> Json.read("{\"kind\":\"Fly\"}", Action.class))
                 .hasMessageContaining("Fly");
     }
 }

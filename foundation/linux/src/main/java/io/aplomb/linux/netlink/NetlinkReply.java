@@ -101,23 +101,6 @@ public record NetlinkReply(int type, int sequence, Body body) {
             }
             return new Attributes(found);
         }
-
-        /** Returns the values of a list of same-typed attributes, in order. */
-        public List<byte[]> repeated(int fixedBytes) {
-            List<byte[]> found = new ArrayList<>();
-            int at = fixedBytes;
-            while (at + NetlinkMessage.ATTRIBUTE_HEADER_BYTES <= bytes.limit()) {
-                int length = shortAt(at);
-                if (length < NetlinkMessage.ATTRIBUTE_HEADER_BYTES || at + length > bytes.limit()) {
-                    break;
-                }
-                byte[] value = new byte[length - NetlinkMessage.ATTRIBUTE_HEADER_BYTES];
-                bytes.get(at + NetlinkMessage.ATTRIBUTE_HEADER_BYTES, value);
-                found.add(value);
-                at += aligned(length);
-            }
-            return found;
-        }
     }
 
     /** Attribute values indexed by type. */

@@ -42,7 +42,6 @@ final class Rtnetlink {
     static final int IFLA_INFO_DATA = 2;
     static final int IFLA_MACVLAN_MODE = 1;
     static final int MACVLAN_MODE_PRIVATE = 1;
-    static final int MACVLAN_MODE_BRIDGE = 4;
 
     static final int IFF_UP = 0x1;
     static final int IFF_RUNNING = 0x40;

@@ -121,15 +121,7 @@ public final class MonRun {
     }
 
     private int daemonize() throws IOException {
-        return switch (Daemon.launch()) {
-            case Daemon.LaunchResult.Ready _ -> OK;
-            case Daemon.LaunchResult.Failed(String reason) -> {
-                if (!reason.isEmpty()) {
-                    err.println(NAME + ": " + reason);
-                }
-                yield FAILED;
-            }
-        };
+        return Daemon.launch().isPresent() ? OK : FAILED;
     }
 
     private int serve(

@@ -1,9 +1,9 @@
 package io.aplomb.platform.cli;
 
 import io.aplomb.base.Suggestions;
-import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.process.StateDirectory;
+import io.aplomb.host.rpc.Json;
 import io.aplomb.platform.apply.Applier;
 import io.aplomb.platform.apply.DaemonCluster;
 import io.aplomb.platform.apply.Observer;
@@ -178,7 +178,7 @@ public record PlatformCommands(
         if (command.hasMatchedOption(PlatformSpec.JSON)) {
             Files.writeString(
                     Path.of(command.matchedOptionValue(PlatformSpec.JSON, "")),
-                    PlatformJson.write(report) + "\n");
+                    Json.write(report) + "\n");
         }
         if (command.hasMatchedOption(PlatformSpec.HTML)) {
             Files.writeString(

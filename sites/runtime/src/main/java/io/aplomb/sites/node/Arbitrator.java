@@ -1,9 +1,9 @@
 package io.aplomb.sites.node;
 
 import io.aplomb.base.Clock;
-import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.rpc.CallFailedException;
+import io.aplomb.host.rpc.Json;
 import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.rpc.Operation.Empty;
 import io.aplomb.sites.model.Pairing;
@@ -69,7 +69,7 @@ public final class Arbitrator {
         if (Files.isDirectory(directory)) {
             try (Stream<Path> files = Files.list(directory)) {
                 for (Path file : files.filter(each -> each.toString().endsWith(".json")).toList()) {
-                    remember(PlatformJson.read(Files.readString(file), Pair.class));
+                    remember(Json.read(Files.readString(file), Pair.class));
                 }
             }
         }
@@ -133,7 +133,7 @@ public final class Arbitrator {
         Files.createDirectories(directory);
         AtomicFile.write(
                 directory.resolve(pair.identity() + ".json"),
-                PlatformJson.write(pair).getBytes(StandardCharsets.UTF_8),
+                Json.write(pair).getBytes(StandardCharsets.UTF_8),
                 AtomicFile.Mode.PRIVATE);
     }
 }

@@ -1,6 +1,6 @@
 package io.aplomb.storage.rsync;
 
-import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.rpc.Json;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
@@ -22,7 +22,7 @@ public record Changes(String id, long digest, Optional<List<String>> paths) {
 
     /** Writes this message as JSON, after its length in four bytes. */
     public void send(Socket socket) throws IOException {
-        byte[] bytes = PlatformJson.write(this).getBytes(StandardCharsets.UTF_8);
+        byte[] bytes = Json.write(this).getBytes(StandardCharsets.UTF_8);
         socket.getOutputStream()
                 .write(
                         ByteBuffer.allocate(Integer.BYTES + bytes.length)
@@ -37,7 +37,6 @@ public record Changes(String id, long digest, Optional<List<String>> paths) {
         if (length < 0 || length > MAX_BYTES) {
             throw new IOException("the list of changes is too long");
         }
-        return PlatformJson.read(
-                new String(in.readNBytes(length), StandardCharsets.UTF_8), Changes.class);
+        return Json.read(new String(in.readNBytes(length), StandardCharsets.UTF_8), Changes.class);
     }
 }

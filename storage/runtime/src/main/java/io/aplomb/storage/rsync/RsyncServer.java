@@ -1,7 +1,7 @@
 package io.aplomb.storage.rsync;
 
 import io.aplomb.cluster.agent.AgentPaths;
-import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.rpc.Json;
 import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.rpc.Operation.Empty;
 import io.aplomb.linux.ProcessTable;
@@ -54,11 +54,11 @@ public final class RsyncServer {
     public record Greeting(long epoch, String problem) {
 
         public void send(Socket socket) throws IOException {
-            new DataOutputStream(socket.getOutputStream()).writeUTF(PlatformJson.write(this));
+            new DataOutputStream(socket.getOutputStream()).writeUTF(Json.write(this));
         }
 
         static Greeting receive(Socket socket) throws IOException {
-            return PlatformJson.read(
+            return Json.read(
                     new DataInputStream(socket.getInputStream()).readUTF(), Greeting.class);
         }
     }

@@ -3,8 +3,8 @@ package io.aplomb.storage.restic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.process.SystemPrograms;
+import io.aplomb.host.rpc.Json;
 import io.aplomb.storage.backup.Snapshot;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
@@ -109,8 +109,7 @@ class ResticTest {
         Restic.Tree tree =
                 restic.tree(
                         guarded("source"), List.of("socket.sk*", directory + "/source/cache/*"));
-        Supplement supplement =
-                PlatformJson.read(PlatformJson.write(Restic.scan(tree, work())), Supplement.class);
+        Supplement supplement = Json.read(Json.write(Restic.scan(tree, work())), Supplement.class);
         String snapshot = restic.storeDirectory(tree, false, Map.of()).snapshot();
         FileRestore.Producer producer =
                 target -> {

@@ -6,7 +6,7 @@ import io.aplomb.api.platform.DatabaseStatus.DatabasePhase;
 import io.aplomb.api.platform.DatabaseStatus.MemberState;
 import io.aplomb.databases.admin.SetStatus;
 import io.aplomb.databases.model.Engine;
-import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.rpc.Json;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.system.cluster.AdminSocket;
 import io.aplomb.system.cluster.AdminSocket.Result;
@@ -173,7 +173,7 @@ public final class DatabaseLab implements AutoCloseable {
         if (!result.succeeded()) {
             throw new IOException(result.text());
         }
-        return PlatformJson.read(result.output(), SetStatus.class);
+        return Json.read(result.output(), SetStatus.class);
     }
 
     public LabMachine primary() throws IOException {

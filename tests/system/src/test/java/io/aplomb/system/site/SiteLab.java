@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.api.platform.SiteStatus;
 import io.aplomb.api.platform.SiteStatus.SiteStep;
 import io.aplomb.databases.model.Engine;
-import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.rpc.Json;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.system.cluster.AdminSocket;
 import io.aplomb.system.cluster.ClusterLab;
@@ -124,7 +124,7 @@ public final class SiteLab implements AutoCloseable {
 
     /** Returns the status of a node's site. */
     public SiteStatus status(String node) throws IOException {
-        return PlatformJson.read(attempt(node, "site status --json").output(), SiteStatus.class);
+        return Json.read(attempt(node, "site status --json").output(), SiteStatus.class);
     }
 
     /** Waits until the status of a node's site satisfies a condition. */

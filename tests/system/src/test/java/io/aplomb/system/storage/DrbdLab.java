@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.api.platform.VolumeStatus;
 import io.aplomb.api.platform.VolumeStatus.VolumeState;
-import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.rpc.Json;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.system.cluster.AdminSocket;
 import io.aplomb.system.cluster.AdminSocket.Result;
@@ -198,7 +198,7 @@ public final class DrbdLab implements AutoCloseable {
                     if (!result.succeeded()) {
                         return false;
                     }
-                    VolumeStatus status = PlatformJson.read(result.output(), VolumeStatus.class);
+                    VolumeStatus status = Json.read(result.output(), VolumeStatus.class);
                     seen.set(status);
                     return condition.test(status);
                 });

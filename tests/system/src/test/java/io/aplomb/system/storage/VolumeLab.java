@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.api.platform.VolumeStatus;
 import io.aplomb.api.platform.VolumeStatus.CopyState;
 import io.aplomb.api.platform.VolumeStatus.VolumeState;
-import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.rpc.Json;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.ProgramResult;
 import io.aplomb.system.cluster.AdminSocket;
@@ -173,8 +173,7 @@ public final class VolumeLab implements AutoCloseable {
                     try {
                         Result result = tryVolume("status %s --json".formatted(name));
                         return result.succeeded()
-                                && condition.test(
-                                        PlatformJson.read(result.output(), VolumeStatus.class));
+                                && condition.test(Json.read(result.output(), VolumeStatus.class));
                     } catch (IOException _) {
                         return false; // the daemon is starting
                     }

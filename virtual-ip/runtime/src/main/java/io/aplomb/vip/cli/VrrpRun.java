@@ -142,15 +142,7 @@ public final class VrrpRun {
 
     private int daemonize() {
         try {
-            return switch (Daemon.launch()) {
-                case Daemon.LaunchResult.Ready _ -> OK;
-                case Daemon.LaunchResult.Failed(String reason) -> {
-                    if (!reason.isEmpty()) {
-                        err.println("aplomb vrrp: " + reason);
-                    }
-                    yield FAILED;
-                }
-            };
+            return Daemon.launch().isPresent() ? OK : FAILED;
         } catch (IOException e) {
             err.println("aplomb vrrp: could not go into the background: " + e);
             return FAILED;

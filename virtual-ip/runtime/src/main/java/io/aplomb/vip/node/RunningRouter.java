@@ -93,10 +93,6 @@ final class RunningRouter {
         return router;
     }
 
-    DiscardCounters discards() {
-        return discards;
-    }
-
     /** Returns the interface for the virtual addresses, if it exists. */
     Optional<Link> addressLink() {
         return Optional.ofNullable(virtualMac.isPresent() ? virtualLink : link);

@@ -16,8 +16,4 @@ public enum Outcome {
             case UNDECIDED -> UNDECIDED;
         };
     }
-
-    static Outcome of(boolean holds) {
-        return holds ? HOLDS : FAILS;
-    }
 }

@@ -20,9 +20,6 @@ public interface ProcessFacts {
     /** Returns the one-based number of this process. */
     int processNumber();
 
-    /** Returns the number of event loops. */
-    int threadCount();
-
     /** Returns the zero-based index of the calling event loop. */
     int threadIndex();
 

@@ -90,10 +90,6 @@ final class Line {
         next = count;
     }
 
-    Diagnostics diagnostics() {
-        return diagnostics;
-    }
-
     List<ConfigToken> tokens() {
         return tokens;
     }

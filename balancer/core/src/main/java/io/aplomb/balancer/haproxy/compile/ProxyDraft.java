@@ -6,7 +6,6 @@ import io.aplomb.balancer.model.ErrorReplies.ErrorReply;
 import io.aplomb.balancer.model.Proxy;
 import io.aplomb.balancer.model.StickTableSpec;
 import io.aplomb.balancer.model.TcpAction;
-import io.aplomb.base.config.ConfigToken;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
@@ -38,7 +37,6 @@ final class ProxyDraft {
     final FrontendDraft frontend;
     final BackendDraft backend;
     @Nullable StickTableSpec stickTable;
-    @Nullable ConfigToken stickTablePosition;
 
     /** Creates a section that inherits nothing. */
     ProxyDraft(Section section) {

@@ -20,11 +20,6 @@ public final class OptionScanner {
         public Option {
             arguments = List.copyOf(arguments);
         }
-
-        /** Returns the first argument, which exists if the keyword takes any. */
-        public ConfigToken value() {
-            return arguments.getFirst();
-        }
     }
 
     private final KeywordTable table;

@@ -37,11 +37,6 @@ public enum ServerAction {
         this.formValue = formValue;
     }
 
-    /** Returns the action's value in the admin form. */
-    String formValue() {
-        return formValue;
-    }
-
     static @Nullable ServerAction ofForm(String formValue) {
         for (ServerAction each : values()) {
             if (each.formValue.equals(formValue)) {

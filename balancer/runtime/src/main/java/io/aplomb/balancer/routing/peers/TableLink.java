@@ -45,10 +45,6 @@ final class TableLink {
         return shape;
     }
 
-    StickTable table() {
-        return table;
-    }
-
     /** Resets the state for a new connection, so that unacknowledged changes are sent again. */
     void connected() {
         lastSent = acknowledged;

@@ -26,10 +26,6 @@ final class RateWindow {
         this.startMs = nowMs;
     }
 
-    public long periodMs() {
-        return periodMs;
-    }
-
     /** Adds events at the given time. */
     public void add(long events, long nowMs) {
         rotate(nowMs);

@@ -38,10 +38,6 @@ public final class Termination {
         Cause(char letter) {
             this.letter = letter;
         }
-
-        public char letter() {
-            return letter;
-        }
     }
 
     /** Second character: the phase in which the session ended. */
@@ -65,10 +61,6 @@ public final class Termination {
         Phase(char letter) {
             this.letter = letter;
         }
-
-        public char letter() {
-            return letter;
-        }
     }
 
     /** Third character: the persistence cookie the client sent. */
@@ -86,10 +78,6 @@ public final class Termination {
         RequestCookie(char letter) {
             this.letter = letter;
         }
-
-        public char letter() {
-            return letter;
-        }
     }
 
     /** Fourth character: what was done to the persistence cookie of the response. */
@@ -105,10 +93,6 @@ public final class Termination {
 
         ResponseCookie(char letter) {
             this.letter = letter;
-        }
-
-        public char letter() {
-            return letter;
         }
     }
 

@@ -16,6 +16,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -91,20 +92,16 @@ final class NginxControl {
         }
         try {
             movePidFile("", ".oldbin");
-            switch (launch()) {
-                case Daemon.LaunchResult.Ready(int pid) -> {
-                    hasSuccessor = true;
-                    Thread.ofPlatform().daemon().name("successor").start(() -> await(pid));
-                }
-                case Daemon.LaunchResult.Failed(String reason) -> throw new IOException(reason);
-            }
+            int pid = launch().orElseThrow(() -> new IOException("it has exited"));
+            hasSuccessor = true;
+            Thread.ofPlatform().daemon().name("successor").start(() -> await(pid));
         } catch (IOException failure) {
             LOG.error("the new process did not start: {}", failure.getMessage());
             successorEnded();
         }
     }
 
-    private Daemon.LaunchResult launch() throws IOException {
+    private OptionalInt launch() throws IOException {
         List<Integer> sockets = running.copyListeningSockets();
         try {
             closeSocketsOnExec();

@@ -229,15 +229,7 @@ public final class ProxyRun {
 
     private static int daemonize(ProxyTerminal terminal) {
         try {
-            return switch (Daemon.launch()) {
-                case Daemon.LaunchResult.Ready _ -> OK;
-                case Daemon.LaunchResult.Failed(String reason) -> {
-                    if (!reason.isEmpty()) {
-                        terminal.alert(reason);
-                    }
-                    yield FAILED;
-                }
-            };
+            return Daemon.launch().isPresent() ? OK : FAILED;
         } catch (IOException refused) {
             terminal.alert("could not go into the background: " + refused);
             return FAILED;

@@ -62,10 +62,6 @@ final class ProxyTerminal {
         print(Severity.ALERT, text);
     }
 
-    void warning(String text) {
-        print(Severity.WARNING, text);
-    }
-
     /** Prints a line on standard error unchanged. */
     void raw(String line) {
         err.println(line);

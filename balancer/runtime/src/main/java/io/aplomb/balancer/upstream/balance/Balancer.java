@@ -46,7 +46,4 @@ public interface Balancer<C extends Candidate> {
 
     /** Notifies the algorithm that a request on the server has finished. */
     default void released(C server) {}
-
-    /** Returns whether weight changes take effect immediately, which {@code slowstart} requires. */
-    boolean dynamic();
 }

@@ -8,9 +8,6 @@ import java.util.function.Function;
  */
 public final class Balancers {
 
-    /** {@code random} without an argument draws two servers. */
-    public static final int DEFAULT_DRAWS = 2;
-
     /**
      * Time after which {@code lblc} and {@code lblcr} expire an unused key: one day, as in IPVS.
      */

@@ -33,9 +33,4 @@ final class ConsistentHashBalancer<C extends Candidate> implements Balancer<C> {
                 ? ring.byHash(keyHash.of(selection), selection)
                 : ring.nextInRotation(selection);
     }
-
-    @Override
-    public boolean dynamic() {
-        return true;
-    }
 }

@@ -211,9 +211,4 @@ final class DeadlineRoundRobinBalancer<C extends Candidate> implements Balancer<
     public boolean retainsUnusableServers() {
         return true;
     }
-
-    @Override
-    public boolean dynamic() {
-        return true;
-    }
 }

@@ -28,9 +28,4 @@ final class FirstBalancer<C extends Candidate> implements Balancer<C> {
                         (entry, best) -> entry.candidate.id() < best.candidate.id());
         return first == null ? null : first.candidate;
     }
-
-    @Override
-    public boolean dynamic() {
-        return true;
-    }
 }

@@ -105,9 +105,4 @@ final class LeastLoadBalancer<C extends Candidate> implements Balancer<C> {
                                 (bestConnections + 1) * one.weight);
         return order < 0 || (order == 0 && one.lastChange < best.lastChange);
     }
-
-    @Override
-    public boolean dynamic() {
-        return true;
-    }
 }

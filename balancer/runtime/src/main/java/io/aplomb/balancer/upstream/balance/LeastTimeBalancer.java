@@ -56,9 +56,4 @@ final class LeastTimeBalancer<C extends Candidate> implements Balancer<C> {
         }
         return (time < 0 ? slowest : time) * (active + 1);
     }
-
-    @Override
-    public boolean dynamic() {
-        return true;
-    }
 }

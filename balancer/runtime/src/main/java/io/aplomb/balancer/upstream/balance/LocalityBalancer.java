@@ -167,9 +167,4 @@ final class LocalityBalancer<C extends Candidate> implements Balancer<C> {
     int keys() {
         return assignments.size();
     }
-
-    @Override
-    public boolean dynamic() {
-        return true;
-    }
 }

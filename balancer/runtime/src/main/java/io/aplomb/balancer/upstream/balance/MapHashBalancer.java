@@ -31,9 +31,4 @@ final class MapHashBalancer<C extends Candidate> implements Balancer<C> {
                 ? map.byHash(keyHash.of(selection), selection)
                 : map.nextInRotation(selection);
     }
-
-    @Override
-    public boolean dynamic() {
-        return false;
-    }
 }

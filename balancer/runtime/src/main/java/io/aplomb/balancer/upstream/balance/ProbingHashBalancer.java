@@ -50,9 +50,4 @@ final class ProbingHashBalancer<C extends Candidate> implements Balancer<C> {
     public boolean retainsUnusableServers() {
         return true;
     }
-
-    @Override
-    public boolean dynamic() {
-        return true;
-    }
 }

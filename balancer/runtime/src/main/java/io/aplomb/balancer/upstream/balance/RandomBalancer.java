@@ -43,9 +43,4 @@ final class RandomBalancer<C extends Candidate> implements Balancer<C> {
         return (long) one.activeConnections() * other.effectiveWeight()
                 < (long) other.activeConnections() * one.effectiveWeight();
     }
-
-    @Override
-    public boolean dynamic() {
-        return true;
-    }
 }

@@ -66,9 +66,4 @@ final class ReportedLoadBalancer<C extends Candidate> implements Balancer<C> {
         double load = loads.apply(server).value();
         return load < 0 ? FULL_PERCENT / 2 : Math.max(1, FULL_PERCENT - load);
     }
-
-    @Override
-    public boolean dynamic() {
-        return true;
-    }
 }

@@ -115,9 +115,4 @@ final class RoundRobinBalancer<C extends Candidate> implements Balancer<C> {
         Turn<C> avoided = UsableCandidates.best(turns, selection, (turn, best) -> false);
         return avoided == null ? null : avoided.candidate;
     }
-
-    @Override
-    public boolean dynamic() {
-        return true;
-    }
 }

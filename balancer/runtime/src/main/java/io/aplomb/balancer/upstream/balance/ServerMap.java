@@ -95,8 +95,4 @@ final class ServerMap<C extends Candidate> {
         }
         return avoided;
     }
-
-    int size() {
-        return slots.size();
-    }
 }

@@ -20,9 +20,4 @@ final class StaticRoundRobinBalancer<C extends Candidate> implements Balancer<C>
     public @Nullable C pick(Selection selection) {
         return map.nextInRotation(selection);
     }
-
-    @Override
-    public boolean dynamic() {
-        return false;
-    }
 }

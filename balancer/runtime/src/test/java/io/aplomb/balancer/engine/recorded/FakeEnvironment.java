@@ -140,11 +140,6 @@ final class FakeEnvironment implements StreamEnvironment, ProcessFacts {
     }
 
     @Override
-    public int threadCount() {
-        return 1;
-    }
-
-    @Override
     public int threadIndex() {
         return 0;
     }

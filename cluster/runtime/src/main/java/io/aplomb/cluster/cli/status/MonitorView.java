@@ -25,14 +25,6 @@ record MonitorView(
         sections = Set.copyOf(sections);
     }
 
-    /**
-     * Returns the view of {@code crm_mon -1}, optionally with inactive resources as with {@code
-     * -r}.
-     */
-    static MonitorView standard(boolean inactive) {
-        return new MonitorView(Section.DEFAULT, false, inactive, false, false, false, "");
-    }
-
     /** Returns the complete view used for machine-readable output. */
     static MonitorView everything() {
         return new MonitorView(Section.all(), false, true, false, true, false, "");

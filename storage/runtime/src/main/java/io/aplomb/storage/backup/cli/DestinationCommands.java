@@ -2,7 +2,7 @@ package io.aplomb.storage.backup.cli;
 
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.ResourceSetup;
-import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.rpc.Json;
 import io.aplomb.storage.backup.Attempts;
 import io.aplomb.storage.backup.Catalog;
 import io.aplomb.storage.backup.CatalogCodec;
@@ -77,10 +77,7 @@ final class DestinationCommands {
 
     static int exportKey(BackupCall call) throws CommandFailure, IOException, InterruptedException {
         Destination destination = call.destination(call.operand(0));
-        call.tool()
-                .print(
-                        PlatformJson.write(Repository.of(destination, call.local().secrets()))
-                                + "\n");
+        call.tool().print(Json.write(Repository.of(destination, call.local().secrets())) + "\n");
         call.commit(
                 catalog ->
                         catalog.withDestination(destination.name(), Destination::withKeyExported));
@@ -131,7 +128,7 @@ final class DestinationCommands {
                 new String(call.tool().caller().readFile(call.operand(0)), StandardCharsets.UTF_8);
         Repository key;
         try {
-            key = PlatformJson.read(text, Repository.class);
+            key = Json.read(text, Repository.class);
         } catch (IOException _) {
             throw CommandFailure.because(
                     call.operand(0) + " is not the output of aplomb backup export-key");

@@ -6,8 +6,8 @@ import io.aplomb.cluster.cib.CibWriter;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.model.Element;
-import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.file.AtomicFile;
+import io.aplomb.host.rpc.Json;
 import io.aplomb.storage.backup.JobReport;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -60,7 +60,7 @@ record ClusterArchive(
 
     /** Parses a stored archive, and requires its configuration to be readable. */
     static ClusterArchive parse(String json) throws IOException {
-        ClusterArchive archive = PlatformJson.read(json, ClusterArchive.class);
+        ClusterArchive archive = Json.read(json, ClusterArchive.class);
         Element _ = archive.parsedConfiguration();
         return archive;
     }

@@ -3,7 +3,7 @@ package io.aplomb.storage.backup.node;
 import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.backup.BackupEngine;
 import io.aplomb.host.backup.DatabaseCatalog;
-import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.rpc.Json;
 import io.aplomb.storage.backup.Archive;
 import io.aplomb.storage.backup.Backup;
 import io.aplomb.storage.backup.Job;
@@ -156,8 +156,7 @@ record RequestSteps(NodeContext local, Runs runs, Task task) {
         return switch (job.settings().source()) {
             case Source.Cluster _ ->
                     new Copy(
-                            context.restic()
-                                    .storeText(PlatformJson.write(ClusterArchive.of(local)), tags),
+                            context.restic().storeText(Json.write(ClusterArchive.of(local)), tags),
                             "",
                             "");
             case Source.Database _ -> storeDatabase(context, job, tags);
@@ -205,9 +204,7 @@ record RequestSteps(NodeContext local, Runs runs, Task task) {
         return new Copy(
                 stored,
                 context.restic()
-                        .storeText(
-                                PlatformJson.write(supplement),
-                                context.tags(Snapshot.Kind.SUPPLEMENT))
+                        .storeText(Json.write(supplement), context.tags(Snapshot.Kind.SUPPLEMENT))
                         .snapshot(),
                 "");
     }

@@ -2,8 +2,8 @@ package io.aplomb.storage.backup.node;
 
 import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.backup.BackupEngine;
-import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.process.SystemPrograms;
+import io.aplomb.host.rpc.Json;
 import io.aplomb.storage.backup.Backup;
 import io.aplomb.storage.backup.Job;
 import io.aplomb.storage.backup.JobReport;
@@ -150,7 +150,7 @@ record Restoration(RunContext context) {
         String snapshot = backup.details().supplement();
         return snapshot.isEmpty()
                 ? Supplement.NONE
-                : PlatformJson.read(context.restic().readText(snapshot), Supplement.class);
+                : Json.read(context.restic().readText(snapshot), Supplement.class);
     }
 
     private String restoreFiles(Backup backup, Optional<GuardedDirectory> into)

@@ -1,8 +1,8 @@
 package io.aplomb.storage.mirror.node;
 
-import io.aplomb.host.control.PlatformJson;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.file.PinnedFile;
+import io.aplomb.host.rpc.Json;
 import io.aplomb.storage.mirror.Mark;
 import io.aplomb.storage.mirror.Run;
 import io.aplomb.storage.rsync.FileTrees;
@@ -45,8 +45,7 @@ public record MirrorDirectory(Path path) {
         try (PinnedFile metadata = pinMetadata()) {
             return isOwn(metadata)
                     ? Optional.of(
-                            PlatformJson.read(
-                                    Files.readString(metadata.path().resolve(MARK)), Mark.class))
+                            Json.read(Files.readString(metadata.path().resolve(MARK)), Mark.class))
                     : Optional.empty();
         } catch (NoSuchFileException _) {
             return Optional.empty();
@@ -90,7 +89,7 @@ public record MirrorDirectory(Path path) {
         try (PinnedFile metadata = createMetadata()) {
             AtomicFile.write(
                     metadata.path().resolve(MARK),
-                    PlatformJson.write(mark).getBytes(StandardCharsets.UTF_8),
+                    Json.write(mark).getBytes(StandardCharsets.UTF_8),
                     AtomicFile.Mode.PRIVATE);
         }
     }

@@ -24,10 +24,6 @@ final class BlockReader {
         this.diagnostics = diagnostics;
     }
 
-    Diagnostics diagnostics() {
-        return diagnostics;
-    }
-
     /** Parses the block that the line must have. */
     <D> void read(Line line, Registry<D> registry, D draft) throws InvalidLineException {
         read(line.block(), registry, draft);

@@ -291,8 +291,4 @@ final class Line {
             report(invalid, "the option is ignored");
         }
     }
-
-    Diagnostics diagnostics() {
-        return diagnostics;
-    }
 }

@@ -1,7 +1,5 @@
 package io.aplomb.vip.vrrp.wire;
 
-import org.jspecify.annotations.Nullable;
-
 /** The two VRRP versions in use, which are not interoperable. */
 public enum VrrpVersion {
     /** RFC 3768: IPv4 only, intervals in whole seconds, and an insecure clear-text password. */
@@ -18,14 +16,5 @@ public enum VrrpVersion {
     /** Returns the value of an advert's 4-bit version field. */
     public int number() {
         return number;
-    }
-
-    /** Returns the version with this number, or null if it is unsupported. */
-    public static @Nullable VrrpVersion ofNumber(int number) {
-        return switch (number) {
-            case 2 -> V2;
-            case 3 -> V3;
-            default -> null;
-        };
     }
 }
