@@ -1,11 +1,10 @@
 package io.aplomb.console.access;
 
+import io.aplomb.base.hash.Digest;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.Base64;
-import java.util.HexFormat;
 
 /**
  * Generates random 256-bit tokens. Storing an unsalted SHA-256 of one is safe: unlike a password,
@@ -27,12 +26,7 @@ final class Secret {
 
     /** Returns the hexadecimal SHA-256 hash, which is stored instead of the secret. */
     static String hash(String secret) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            return HexFormat.of().formatHex(digest.digest(secret.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every JVM provides SHA-256", impossible);
-        }
+        return Digest.SHA_256.hex(secret);
     }
 
     /** Compares two hashes in constant time. */

@@ -1,6 +1,7 @@
 package io.aplomb.console.pages;
 
 import com.google.gson.Gson;
+import io.aplomb.base.hash.Digest;
 import io.aplomb.base.text.Messages;
 import io.aplomb.console.http.Gzip;
 import io.aplomb.console.http.HttpStatusException;
@@ -12,8 +13,6 @@ import java.io.UncheckedIOException;
 import java.net.URL;
 import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Locale;
@@ -146,12 +145,8 @@ public final class StaticPages {
     }
 
     private static Page pageOf(String type, byte[] plain) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(plain);
-            String tag = "\"" + HexFormat.of().formatHex(hash, 0, TAG_BYTES) + "\"";
-            return new Page(type, tag, plain, Gzip.compress(plain));
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every JVM provides SHA-256", impossible);
-        }
+        byte[] hash = Digest.SHA_256.of(plain);
+        String tag = "\"" + HexFormat.of().formatHex(hash, 0, TAG_BYTES) + "\"";
+        return new Page(type, tag, plain, Gzip.compress(plain));
     }
 }

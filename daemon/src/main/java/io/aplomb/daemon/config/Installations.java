@@ -2,14 +2,12 @@ package io.aplomb.daemon.config;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.aplomb.base.hash.Digest;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,7 +31,7 @@ record Installations(Path directory, String store, AtomicWriter disk) {
 
     /** Returns whether a text is one that the store has put into the file. */
     boolean isInstalled(ManagedFile file, String text) throws IOException {
-        return digests(file).contains(digest(text));
+        return digests(file).contains(Digest.SHA_256.hex(text));
     }
 
     /** Returns whether an installation did not get as far as a successful reload. */
@@ -48,13 +46,17 @@ record Installations(Path directory, String store, AtomicWriter disk) {
 
     /** Records that the file has a text of the store. */
     void confirm(ManagedFile file, String text) throws IOException {
-        record(file, List.of(digest(text)));
+        record(file, List.of(Digest.SHA_256.hex(text)));
     }
 
     /** Replaces the file and reloads its processes. */
     void install(ManagedFile file, String text) throws IOException {
         String old = file.read();
-        record(file, List.of(digest(isInstalled(file, old) ? old : text), digest(text)));
+        record(
+                file,
+                List.of(
+                        Digest.SHA_256.hex(isInstalled(file, old) ? old : text),
+                        Digest.SHA_256.hex(text)));
         if (!old.equals(text)) {
             file.write(text, disk);
         }
@@ -65,7 +67,10 @@ record Installations(Path directory, String store, AtomicWriter disk) {
     /** Keeps a copy of an edited file, and returns its path. */
     Path saveCopy(ManagedFile file) throws IOException {
         String text = file.read();
-        Path copy = fileOf(file.name(), digest(text).substring(0, SHORT_DIGEST_CHARS) + ".saved");
+        Path copy =
+                fileOf(
+                        file.name(),
+                        Digest.SHA_256.hex(text).substring(0, SHORT_DIGEST_CHARS) + ".saved");
         disk.write(copy, text.getBytes(UTF_8));
         return copy;
     }
@@ -93,14 +98,5 @@ record Installations(Path directory, String store, AtomicWriter disk) {
 
     private Path fileOf(String document, String suffix) {
         return directory.resolve(URLEncoder.encode(document, UTF_8) + '.' + suffix);
-    }
-
-    private static String digest(String text) {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)));
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
-        }
     }
 }

@@ -17,18 +17,14 @@ import io.aplomb.cluster.pki.ClusterIdentity;
 import io.aplomb.cluster.pki.Keys;
 import io.aplomb.host.control.RuntimeDirectory;
 import io.aplomb.host.events.EventHistory;
+import io.aplomb.host.file.FileTrees;
 import io.aplomb.host.process.StateDirectory;
-import java.io.ByteArrayInputStream;
+import io.aplomb.host.security.Pem;
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
-import java.security.cert.CertificateFactory;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -183,20 +179,14 @@ public final class LocalMachine implements EnrolHandler {
         configure(
                 ClusterIdentity.of(
                         pair.getPrivate(),
-                        certificate(prepare.certificate()),
-                        certificate(prepare.authority())),
+                        Pem.certificate(prepare.certificate()),
+                        Pem.certificate(prepare.authority())),
                 MembershipCodec.decode(prepare.membership()));
         if (prepare.authorityKey().isPresent()) {
             ClusterAuthority.decoded(prepare.authorityKey().get()).save(state.path());
         }
         pendingKey = null;
         return new EnrolReply.Done();
-    }
-
-    private static X509Certificate certificate(byte[] der) throws GeneralSecurityException {
-        return (X509Certificate)
-                CertificateFactory.getInstance("X.509")
-                        .generateCertificate(new ByteArrayInputStream(der));
     }
 
     /** Configures this machine as a node, after deleting the state of any previous cluster. */
@@ -225,7 +215,7 @@ public final class LocalMachine implements EnrolHandler {
                 if (!PRESERVED_ENTRIES.contains(file)
                         && !file.matches(WATCHDOG_SOCKETS)
                         && !containsMount(entry)) {
-                    remove(entry);
+                    FileTrees.delete(entry);
                 }
             }
         }
@@ -233,30 +223,5 @@ public final class LocalMachine implements EnrolHandler {
 
     private static boolean containsMount(Path entry) throws IOException {
         return !Mounts.read().under(entry.toAbsolutePath()).isEmpty();
-    }
-
-    private static void remove(Path tree) throws IOException {
-        Path _ =
-                Files.walkFileTree(
-                        tree,
-                        new SimpleFileVisitor<>() {
-                            @Override
-                            public FileVisitResult visitFile(
-                                    Path file, BasicFileAttributes attributes) throws IOException {
-                                Files.delete(file);
-                                return FileVisitResult.CONTINUE;
-                            }
-
-                            @Override
-                            public FileVisitResult postVisitDirectory(
-                                    Path directory, @Nullable IOException failed)
-                                    throws IOException {
-                                if (failed != null) {
-                                    throw failed;
-                                }
-                                Files.delete(directory);
-                                return FileVisitResult.CONTINUE;
-                            }
-                        });
     }
 }

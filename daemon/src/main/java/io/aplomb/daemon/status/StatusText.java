@@ -9,13 +9,13 @@ import io.aplomb.api.platform.MirrorStatus;
 import io.aplomb.api.platform.ProxyStatus;
 import io.aplomb.api.platform.SiteStatus;
 import io.aplomb.api.platform.VolumeStatus;
+import io.aplomb.base.TextTable;
 import io.aplomb.daemon.service.ComponentStatus;
 import io.aplomb.host.time.InternalErrors;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -364,16 +364,7 @@ final class StatusText {
             return;
         }
         rows.addFirst(List.of(header.split(" ")));
-        int[] widths = new int[rows.getFirst().size()];
-        rows.forEach(row -> Arrays.setAll(widths, i -> Math.max(widths[i], row.get(i).length())));
-        text.append('\n');
-        for (List<String> row : rows) {
-            StringBuilder line = new StringBuilder();
-            for (int i = 0; i < widths.length; i++) {
-                line.append(row.get(i)).repeat(' ', widths[i] - row.get(i).length() + 2);
-            }
-            text.append(line.toString().stripTrailing()).append('\n');
-        }
+        text.append('\n').append(TextTable.of(rows));
     }
 
     /** Replaces control characters, because a probe's summary can quote a remote server. */

@@ -1,9 +1,5 @@
 package io.aplomb.base;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,16 +51,6 @@ public final class KeywordRows<S extends Enum<S>, K extends KeywordRows.Row<S>> 
                 throw new IllegalArgumentException(
                         "line " + (i + 1) + ": " + bad.getMessage(), bad);
             }
-        }
-    }
-
-    /** Returns the text of the resource {@code keywords.tsv} in the package of a class. */
-    public static String resource(Class<?> owner) {
-        try (InputStream in = owner.getResourceAsStream("keywords.tsv")) {
-            return new String(
-                    Check.present(in, "keywords.tsv").readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException broken) {
-            throw new UncheckedIOException(broken);
         }
     }
 

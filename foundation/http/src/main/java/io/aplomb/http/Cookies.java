@@ -212,7 +212,7 @@ public final class Cookies {
         while (at < end && bytes[at] != '=' && !isSeparator(bytes[at])) {
             at++;
         }
-        nameEnd = trimmed(bytes, pairOffset, at);
+        nameEnd = HttpChars.trimEnd(bytes, pairOffset, at);
         hasValue = at < end && bytes[at] == '=';
         if (hasValue) {
             at++;
@@ -222,7 +222,7 @@ public final class Cookies {
         }
         valueOffset = at;
         pairEnd = valueEnd(bytes, at, end);
-        valueLength = trimmed(bytes, valueOffset, pairEnd) - valueOffset;
+        valueLength = HttpChars.trimEnd(bytes, valueOffset, pairEnd) - valueOffset;
         scanAt = pairEnd;
         return true;
     }
@@ -239,14 +239,6 @@ public final class Cookies {
             at++;
         }
         return Math.min(at, end);
-    }
-
-    private static int trimmed(byte[] bytes, int from, int end) {
-        int at = end;
-        while (at > from && HttpChars.isBlank(bytes[at - 1])) {
-            at--;
-        }
-        return at;
     }
 
     private static boolean isSeparator(byte b) {

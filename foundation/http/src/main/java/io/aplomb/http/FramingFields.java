@@ -91,7 +91,7 @@ final class FramingFields {
         while (at < end) {
             int comma = elementEnd(bytes, at, end);
             int first = skipBlanks(bytes, at, comma);
-            int last = trimBlanks(bytes, first, comma);
+            int last = HttpChars.trimEnd(bytes, first, comma);
             if (is(bytes, first, last, KEEP_ALIVE)) {
                 head.flags |= HttpHead.KEEP_ALIVE;
             } else if (is(bytes, first, last, CLOSE)) {
@@ -116,7 +116,7 @@ final class FramingFields {
         do {
             int comma = elementEnd(bytes, at, end);
             int first = skipBlanks(bytes, at, comma);
-            int last = trimBlanks(bytes, first, comma);
+            int last = HttpChars.trimEnd(bytes, first, comma);
             long length = decimal(bytes, first, last);
             if (length < 0) {
                 return Violation.CONTENT_LENGTH_INVALID;
@@ -147,7 +147,7 @@ final class FramingFields {
         do {
             int comma = elementEnd(bytes, at, end);
             int first = skipBlanks(bytes, at, comma);
-            int last = trimBlanks(bytes, first, comma);
+            int last = HttpChars.trimEnd(bytes, first, comma);
             if (!isCoding(bytes, first, last)) {
                 return Violation.TRANSFER_ENCODING_INVALID;
             }
@@ -183,14 +183,6 @@ final class FramingFields {
         int at = from;
         while (at < end && HttpChars.isBlank(bytes[at])) {
             at++;
-        }
-        return at;
-    }
-
-    private static int trimBlanks(byte[] bytes, int from, int end) {
-        int at = end;
-        while (at > from && HttpChars.isBlank(bytes[at - 1])) {
-            at--;
         }
         return at;
     }

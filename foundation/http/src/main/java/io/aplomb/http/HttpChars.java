@@ -194,4 +194,13 @@ final class HttpChars {
         }
         return c == '?' ? TARGET_QUERY : c == '#' ? TARGET_FRAGMENT : TARGET_OK;
     }
+
+    /** Returns the end of a range without its trailing spaces and tabs. */
+    static int trimEnd(byte[] bytes, int from, int end) {
+        int at = end;
+        while (at > from && isBlank(bytes[at - 1])) {
+            at--;
+        }
+        return at;
+    }
 }

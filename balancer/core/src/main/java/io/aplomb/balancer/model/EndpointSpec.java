@@ -9,6 +9,20 @@ public sealed interface EndpointSpec {
     /** Returns the address in configuration syntax, as also shown in logs and statistics. */
     String text();
 
+    /** Returns the port, or 0 if there is none. */
+    default int port() {
+        return 0;
+    }
+
+    /** Returns a copy with another port, or this endpoint if its kind has no port. */
+    default EndpointSpec withPort(int port) {
+        return switch (this) {
+            case Inet inet -> new Inet(inet.address(), port);
+            case Host host -> new Host(host.name(), port);
+            case Unix _, AbstractUnix _, Descriptor _ -> this;
+        };
+    }
+
     /**
      * An IP address and port.
      *

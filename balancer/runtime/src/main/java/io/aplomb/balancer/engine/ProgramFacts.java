@@ -3,15 +3,14 @@ package io.aplomb.balancer.engine;
 import io.aplomb.balancer.expr.facts.ProcessFacts;
 import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.model.ProxyConfig;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
+import io.aplomb.host.process.LocalHost;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Process information exposed to the expressions of one configuration on one event loop. */
 final class ProgramFacts implements ProcessFacts {
 
-    private static final String HOST_NAME = readHostName();
+    private static final String HOST_NAME = LocalHost.name();
 
     private final ProxyConfig config;
     private final int thread;
@@ -21,14 +20,6 @@ final class ProgramFacts implements ProcessFacts {
         this.config = config;
         this.thread = thread;
         this.stopping = stopping;
-    }
-
-    static String readHostName() {
-        try {
-            return InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException e) {
-            return "localhost";
-        }
     }
 
     @Override

@@ -71,6 +71,7 @@ import io.aplomb.balancer.upstream.health.ServerHealth;
 import io.aplomb.base.Check;
 import io.aplomb.base.Clock;
 import io.aplomb.base.net.IpAddress;
+import io.aplomb.host.process.LocalHost;
 import io.aplomb.http.HttpHead;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -145,7 +146,7 @@ final class ServerServices
         this.clock = clock;
         this.renewals =
                 new CertificateRenewals(() -> Instant.ofEpochMilli(clock.wallMs()), underDaemon);
-        this.hostName = ProgramFacts.readHostName();
+        this.hostName = LocalHost.name();
         this.serverEvents = new ServerEventEmitter(options.events());
         this.requestEvents = new RequestEventEmitter(options.events());
         this.logs = new LogDispatcher(identity(config));

@@ -16,9 +16,8 @@ import io.aplomb.balancer.service.cli.ProxyProgram.Severity;
 import io.aplomb.balancer.tls.StartupFiles;
 import io.aplomb.base.Diagnostic;
 import io.aplomb.base.SourcePosition;
+import io.aplomb.host.process.LocalHost;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,7 +68,7 @@ record Configuration(
 
     private static Configuration compile(
             Setup setup, DataPlane.Kind kind, List<ConfigSource> sources) {
-        String host = hostName();
+        String host = LocalHost.name();
         DiskFiles files = new DiskFiles(setup.directory());
         LoadOptions options =
                 new LoadOptions(
@@ -161,13 +160,5 @@ record Configuration(
                     case NOTICE -> Severity.NOTICE;
                 };
         return new Notice(severity, diagnostic.render());
-    }
-
-    private static String hostName() {
-        try {
-            return InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException unresolved) {
-            return "localhost";
-        }
     }
 }

@@ -586,10 +586,6 @@ public final class ServerRuntime implements Candidate, ServerFacts {
 
     @Override
     public int port() {
-        return switch (endpoint) {
-            case EndpointSpec.Inet inet -> inet.port();
-            case EndpointSpec.Host host -> host.port();
-            case EndpointSpec.Unix _, EndpointSpec.AbstractUnix _, EndpointSpec.Descriptor _ -> 0;
-        };
+        return endpoint.port();
     }
 }

@@ -2,8 +2,7 @@ package io.aplomb.cache.vcl;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.aplomb.base.hash.Digest;
 import org.jspecify.annotations.Nullable;
 
 /** Operations on VCL strings, which are byte strings held as ISO-8859-1. */
@@ -45,10 +44,6 @@ public final class Strings {
     }
 
     public static byte[] sha256(String text) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(text.getBytes(ISO_8859_1));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        return Digest.SHA_256.of(text.getBytes(ISO_8859_1));
     }
 }

@@ -1,9 +1,6 @@
 package io.aplomb.cluster.pcs;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import io.aplomb.base.BundledText;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -88,20 +85,11 @@ final class ClusterProperties {
     }
 
     private static Map<String, Property> read() {
-        try (InputStream in = ClusterProperties.class.getResourceAsStream(FILE)) {
-            if (in == null) {
-                throw new IllegalStateException("no " + FILE);
-            }
-            Map<String, Property> all = new TreeMap<>();
-            new String(in.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(line -> !line.startsWith("#"))
-                    .map(ClusterProperties::property)
-                    .forEach(property -> all.put(property.name(), property));
-            return all;
-        } catch (IOException e) {
-            throw new UncheckedIOException(FILE, e);
-        }
+        Map<String, Property> all = new TreeMap<>();
+        BundledText.rows(ClusterProperties.class, FILE)
+                .map(ClusterProperties::property)
+                .forEach(property -> all.put(property.name(), property));
+        return all;
     }
 
     private static Property property(String line) {

@@ -1,16 +1,13 @@
 package io.aplomb.cluster.schedule;
 
 import io.aplomb.base.MarkupText;
+import io.aplomb.base.hash.Digest;
 import io.aplomb.base.time.Intervals;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.rules.NameValues;
 import io.aplomb.cluster.rules.RuleInput;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -174,13 +171,7 @@ final class Digests {
                                         .append(escaped(value))
                                         .append('"'));
         text.append("/>\n");
-        try {
-            MessageDigest md5 = MessageDigest.getInstance("MD5");
-            return HexFormat.of()
-                    .formatHex(md5.digest(text.toString().getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+        return Digest.MD5.hex(text.toString());
     }
 
     private static String escaped(String value) {

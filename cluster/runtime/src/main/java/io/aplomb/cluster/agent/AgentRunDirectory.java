@@ -1,12 +1,9 @@
 package io.aplomb.cluster.agent;
 
+import io.aplomb.host.file.FileTrees;
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Directory for agents' state files and PID files. If it is on disk, it is emptied once per boot to
@@ -37,35 +34,9 @@ public final class AgentRunDirectory {
         if (Files.exists(mark) && Files.readString(mark).strip().equals(bootId)) {
             return;
         }
-        Path _ = Files.walkFileTree(directory, new DeletingVisitor(directory));
+        for (Path each : FileTrees.children(directory)) {
+            FileTrees.delete(each);
+        }
         Path _ = Files.writeString(mark, bootId + "\n");
-    }
-
-    /** Visitor that deletes a directory's contents without following symbolic links. */
-    private static final class DeletingVisitor extends SimpleFileVisitor<Path> {
-        private final Path root;
-
-        DeletingVisitor(Path root) {
-            this.root = root;
-        }
-
-        @Override
-        public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
-                throws IOException {
-            Files.delete(file);
-            return FileVisitResult.CONTINUE;
-        }
-
-        @Override
-        public FileVisitResult postVisitDirectory(Path directory, @Nullable IOException failed)
-                throws IOException {
-            if (failed != null) {
-                throw failed;
-            }
-            if (!directory.equals(root)) {
-                Files.delete(directory);
-            }
-            return FileVisitResult.CONTINUE;
-        }
     }
 }

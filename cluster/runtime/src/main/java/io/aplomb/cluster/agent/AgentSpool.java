@@ -1,5 +1,6 @@
 package io.aplomb.cluster.agent;
 
+import io.aplomb.base.BundledText;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.file.AtomicFile.Mode;
 import io.aplomb.host.file.AtomicFile.Option;
@@ -98,13 +99,7 @@ public final class AgentSpool implements Closeable {
 
     private static void install(AgentPaths paths, Path program) throws IOException {
         Files.createDirectories(paths.tools());
-        String shim;
-        try (var text = AgentSpool.class.getResourceAsStream(SHIM)) {
-            if (text == null) {
-                throw new IllegalStateException(SHIM + " is missing");
-            }
-            shim = new String(text.readAllBytes(), StandardCharsets.UTF_8);
-        }
+        String shim = BundledText.of(AgentSpool.class, SHIM);
         String script =
                 shim.replace("@SPOOL@", quoted(paths.spool()))
                         .replace("@PROGRAM@", quoted(program));

@@ -1,9 +1,7 @@
 package io.aplomb.cluster.agent;
 
+import io.aplomb.base.BundledText;
 import io.aplomb.cluster.agent.AgentLibrary.Metadata;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
@@ -43,14 +41,6 @@ final class BuiltInAgents {
             return Metadata.none(
                     "there is no agent aplomb:" + type + "; available agents: " + names());
         }
-        String file = type + ".xml";
-        try (var text = owner.getResourceAsStream(file)) {
-            if (text == null) {
-                throw new IllegalStateException(file + " is missing");
-            }
-            return Metadata.of(new String(text.readAllBytes(), StandardCharsets.UTF_8));
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
+        return Metadata.of(BundledText.of(owner, type + ".xml"));
     }
 }

@@ -1,12 +1,12 @@
 package io.aplomb.cluster.agent;
 
+import io.aplomb.base.hash.Digest;
 import io.aplomb.host.file.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import org.slf4j.Logger;
@@ -33,15 +33,10 @@ public final class ProcessMark {
 
     /** Returns the mark for a name on a node, as 32 hexadecimal digits. */
     public static String of(AgentPaths paths, String name) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            digest.update(key(paths.run().resolve("aplomb-process.key")));
-            byte[] hash =
-                    digest.digest((paths.state() + "\0" + name).getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(hash, 0, MARK_BYTES);
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+        MessageDigest digest = Digest.SHA_256.create();
+        digest.update(key(paths.run().resolve("aplomb-process.key")));
+        byte[] hash = digest.digest((paths.state() + "\0" + name).getBytes(StandardCharsets.UTF_8));
+        return HexFormat.of().formatHex(hash, 0, MARK_BYTES);
     }
 
     private static byte[] key(Path file) {

@@ -1,5 +1,6 @@
 package io.aplomb.cluster.agent;
 
+import io.aplomb.base.ShellTokenizer;
 import io.aplomb.cluster.secret.SecretExpansion;
 import io.aplomb.host.account.SystemAccount;
 import io.aplomb.linux.IdMap;
@@ -102,7 +103,7 @@ record ProcessParameters(
     /** Parses a list of NAME=value entries. */
     static Map<String, String> environment(String text) throws InvalidParameterException {
         Map<String, String> environment = new LinkedHashMap<>();
-        for (String entry : CommandLineSplitter.split(text)) {
+        for (String entry : ShellTokenizer.of(text)) {
             int equal = entry.indexOf('=');
             if (equal <= 0) {
                 throw new InvalidParameterException("environment: " + entry + " is not NAME=value");
@@ -126,7 +127,7 @@ record ProcessParameters(
     /** Returns the ports that the program must not bind. */
     static List<Integer> deniedPorts(AgentCall call) throws InvalidParameterException {
         List<Integer> ports = new ArrayList<>();
-        for (String each : CommandLineSplitter.split(call.parameter("denied_ports", ""))) {
+        for (String each : ShellTokenizer.of(call.parameter("denied_ports", ""))) {
             ports.add(port("denied_ports", each));
         }
         return ports;

@@ -1,5 +1,6 @@
 package io.aplomb.cluster.agent;
 
+import io.aplomb.base.ShellTokenizer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +59,7 @@ record TomcatParameters(
         options.add("-Daplomb.address=" + listener.address());
         options.add("-Daplomb.port=" + listener.port());
         options.add("-DjvmRoute=" + call.parameter("route", call.resource()));
-        options.addAll(CommandLineSplitter.split(call.parameter("java_opts", "")));
+        options.addAll(ShellTokenizer.of(call.parameter("java_opts", "")));
         return new TomcatParameters(
                 home,
                 path(call, "base").orElse(defaultBase),

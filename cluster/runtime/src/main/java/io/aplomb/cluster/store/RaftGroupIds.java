@@ -1,9 +1,7 @@
 package io.aplomb.cluster.store;
 
+import io.aplomb.base.hash.Digest;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.OptionalLong;
 import java.util.UUID;
 
@@ -21,7 +19,7 @@ final class RaftGroupIds {
         if (generation < 1 || generation > LOW_HALF) {
             throw new IllegalArgumentException("invalid generation: " + generation);
         }
-        ByteBuffer digest = ByteBuffer.wrap(sha256(clusterId));
+        ByteBuffer digest = ByteBuffer.wrap(Digest.SHA_256.of(clusterId));
         return new UUID(digest.getLong(), (digest.getLong() & ~LOW_HALF) | generation);
     }
 
@@ -34,14 +32,5 @@ final class RaftGroupIds {
         return generation >= 1 && id(clusterId, generation).equals(group)
                 ? OptionalLong.of(generation)
                 : OptionalLong.empty();
-    }
-
-    private static byte[] sha256(String text) {
-        try {
-            return MessageDigest.getInstance("SHA-256")
-                    .digest(text.getBytes(StandardCharsets.UTF_8));
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
-        }
     }
 }

@@ -3,6 +3,7 @@ package io.aplomb.cluster.store;
 import io.aplomb.cluster.store.ratis.GroupFiles;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.file.AtomicFile.Mode;
+import io.aplomb.host.file.FileTrees;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
@@ -13,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
@@ -137,7 +137,7 @@ final class StoreDirectory {
     /** Creates the directory for a generation and, as the last step, writes the identity file. */
     void create(Marker marker, Optional<Seed> seed) throws IOException {
         StoreIdentity identity = marker.identity();
-        deleteTree(group(identity)); // left by an interrupted attempt
+        FileTrees.delete(group(identity)); // left by an interrupted attempt
         Files.createDirectories(log(identity));
         Files.createDirectories(snapshots(identity));
         GroupFiles files = files(identity);
@@ -182,7 +182,7 @@ final class StoreDirectory {
             return;
         }
         Path old = root.resolve("old");
-        deleteTree(old);
+        FileTrees.delete(old);
         Files.createDirectories(old);
         for (Path other : others) {
             Files.move(other, old.resolve(other.getFileName()));
@@ -211,21 +211,7 @@ final class StoreDirectory {
     void clear() throws IOException {
         Files.deleteIfExists(root.resolve(IDENTITY));
         AtomicFile.syncDirectory(root);
-        deleteTree(raft());
-    }
-
-    /** Deletes a directory and its contents, if it exists. */
-    static void deleteTree(Path root) throws IOException {
-        if (!Files.exists(root)) {
-            return;
-        }
-        List<Path> deepestFirst;
-        try (var paths = Files.walk(root)) {
-            deepestFirst = paths.sorted(Comparator.reverseOrder()).toList();
-        }
-        for (Path path : deepestFirst) {
-            Files.deleteIfExists(path);
-        }
+        FileTrees.delete(raft());
     }
 
     private static String text(Marker marker) {

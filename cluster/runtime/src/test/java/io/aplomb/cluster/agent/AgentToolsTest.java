@@ -2,6 +2,7 @@ package io.aplomb.cluster.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.base.ShellTokenizer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -12,7 +13,7 @@ class AgentToolsTest {
     private final AgentTools tools = new AgentTools(cluster);
 
     private ToolResult execute(String line) {
-        List<String> arguments = CommandLineSplitter.split(line);
+        List<String> arguments = ShellTokenizer.of(line);
         return tools.execute(arguments.getFirst(), "db:1", arguments.subList(1, arguments.size()));
     }
 

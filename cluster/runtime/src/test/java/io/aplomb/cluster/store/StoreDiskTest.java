@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.aplomb.cluster.store.ratis.SegmentFile;
+import io.aplomb.host.file.FileTrees;
 import io.aplomb.testkit.SystemTest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -98,7 +99,7 @@ class StoreDiskTest {
         try (StoreCluster cluster = StoreCluster.of(root, 1)) {
             StoreNode node = cluster.leader();
             node.close();
-            StoreDirectory.deleteTree(node.directory().resolve("raft"));
+            FileTrees.delete(node.directory().resolve("raft"));
             Files.createDirectories(node.directory().resolve("raft"));
             assertThatThrownBy(node::open)
                     .isInstanceOf(StoreDamagedException.class)

@@ -1,10 +1,9 @@
 package io.aplomb.databases.mysql;
 
+import io.aplomb.base.hash.Digest;
 import io.aplomb.databases.server.Environment;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /** The names and the password of the accounts for replication. */
@@ -42,14 +41,6 @@ final class Accounts {
 
     /** Returns the SHA-256 of a text in hexadecimal. */
     static String hash(String text) {
-        return HexFormat.of().formatHex(digest("SHA-256", text.getBytes(StandardCharsets.UTF_8)));
-    }
-
-    static byte[] digest(String algorithm, byte[] bytes) {
-        try {
-            return MessageDigest.getInstance(algorithm).digest(bytes);
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+        return HexFormat.of().formatHex(Digest.SHA_256.of(text.getBytes(StandardCharsets.UTF_8)));
     }
 }

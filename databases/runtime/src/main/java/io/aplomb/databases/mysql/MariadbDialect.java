@@ -1,5 +1,6 @@
 package io.aplomb.databases.mysql;
 
+import io.aplomb.base.hash.Digest;
 import io.aplomb.databases.model.Position;
 import io.aplomb.databases.mysql.DataDirectory.Marker;
 import io.aplomb.databases.mysql.LogScanner.Transaction;
@@ -76,10 +77,7 @@ record MariadbDialect(Installation installation, DataDirectory data) implements 
 
     @Override
     public String identifiedBy(String password) {
-        byte[] hash =
-                Accounts.digest(
-                        "SHA-1",
-                        Accounts.digest("SHA-1", password.getBytes(StandardCharsets.UTF_8)));
+        byte[] hash = Digest.SHA_1.of(Digest.SHA_1.of(password.getBytes(StandardCharsets.UTF_8)));
         return "IDENTIFIED BY PASSWORD '*" + HexFormat.of().withUpperCase().formatHex(hash) + "'";
     }
 

@@ -1,6 +1,7 @@
 package io.aplomb.host.notify;
 
 import io.aplomb.api.notify.Notification;
+import io.aplomb.host.process.LocalHost;
 import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.Authenticator;
 import jakarta.mail.Message;
@@ -11,8 +12,6 @@ import jakarta.mail.Session;
 import jakarta.mail.Transport;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
@@ -78,15 +77,6 @@ public final class MailSender {
         } catch (MessagingException failure) {
             throw new UndeliveredException(
                     reason(failure), failure instanceof AuthenticationFailedException);
-        }
-    }
-
-    /** Returns this machine's host name. */
-    public static String hostName() {
-        try {
-            return InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException e) {
-            return "localhost";
         }
     }
 
@@ -175,7 +165,7 @@ public final class MailSender {
         properties.put("mail.smtp.host", server.host());
         properties.put("mail.smtp.port", Integer.toString(server.port()));
         properties.put(
-                "mail.smtp.localhost", destination.option("helo").orElseGet(MailSender::hostName));
+                "mail.smtp.localhost", destination.option("helo").orElseGet(LocalHost::name));
         properties.put("mail.smtp.connectiontimeout", timeout);
         properties.put("mail.smtp.timeout", timeout);
         properties.put("mail.smtp.writetimeout", timeout);

@@ -1,13 +1,10 @@
 package io.aplomb.monitoring.mon;
 
+import io.aplomb.base.BundledText;
 import io.aplomb.base.Check;
 import io.aplomb.base.Suggestions;
 import io.aplomb.base.config.Status;
 import io.aplomb.monitoring.mon.Directive.Scope;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,16 +18,7 @@ final class DirectiveTable {
     private DirectiveTable() {}
 
     private static List<Directive> read() {
-        try (InputStream in = DirectiveTable.class.getResourceAsStream(RESOURCE)) {
-            String text =
-                    new String(Check.present(in, RESOURCE).readAllBytes(), StandardCharsets.UTF_8);
-            return text.lines()
-                    .filter(line -> !line.startsWith("#"))
-                    .map(DirectiveTable::row)
-                    .toList();
-        } catch (IOException broken) {
-            throw new UncheckedIOException(broken);
-        }
+        return BundledText.rows(DirectiveTable.class, RESOURCE).map(DirectiveTable::row).toList();
     }
 
     private static Directive row(String line) {

@@ -1,5 +1,6 @@
 package io.aplomb.monitoring.report;
 
+import io.aplomb.base.TextTable;
 import io.aplomb.base.text.Messages;
 import io.aplomb.monitoring.availability.AvailabilityClass;
 import io.aplomb.monitoring.availability.AvailabilityMetrics;
@@ -52,9 +53,9 @@ final class AvailabilityText {
         report.layers().forEach(row -> layers.add(cells(row.name(), row)));
         return messages.format("period", time(report.fromMs()), time(report.toMs()))
                 + "\n\n"
-                + table(rows)
+                + TextTable.of(rows)
                 + "\n"
-                + table(layers);
+                + TextTable.of(layers);
     }
 
     private String time(long ms) {
@@ -113,7 +114,7 @@ final class AvailabilityText {
                             messages.format(
                                     "classes.rounded", decimal(each.roundedMinutesPerYear()))));
         }
-        return table(rows) + "\n" + messages.get("classes.base") + "\n";
+        return TextTable.of(rows) + "\n" + messages.get("classes.base") + "\n";
     }
 
     /** Formats a percentage, rounding down so that a service with an outage never shows 100 %. */
@@ -155,23 +156,5 @@ final class AvailabilityText {
     private static String twoUnits(long ms, long unitMs, String unit, long smallMs, String small) {
         long rest = ms % unitMs / smallMs;
         return ms / unitMs + " " + unit + (rest == 0 ? "" : " " + rest + " " + small);
-    }
-
-    private static String table(List<List<String>> rows) {
-        int[] widths = new int[rows.getFirst().size()];
-        for (List<String> row : rows) {
-            for (int i = 0; i < widths.length; i++) {
-                widths[i] = Math.max(widths[i], row.get(i).length());
-            }
-        }
-        StringBuilder text = new StringBuilder();
-        for (List<String> row : rows) {
-            StringBuilder line = new StringBuilder();
-            for (int i = 0; i < widths.length; i++) {
-                line.append(row.get(i)).repeat(' ', widths[i] - row.get(i).length() + 2);
-            }
-            text.append(line.toString().stripTrailing()).append('\n');
-        }
-        return text.toString();
     }
 }

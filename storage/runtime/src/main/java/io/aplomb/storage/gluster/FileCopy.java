@@ -1,5 +1,6 @@
 package io.aplomb.storage.gluster;
 
+import io.aplomb.base.hash.Digest;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.file.PinnedFile;
 import io.aplomb.storage.program.FixedPath;
@@ -14,8 +15,6 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
@@ -71,12 +70,9 @@ public record FileCopy(
 
     private static String checksum(Path file) throws IOException {
         try (DigestInputStream in =
-                new DigestInputStream(
-                        Files.newInputStream(file), MessageDigest.getInstance("SHA-256"))) {
+                new DigestInputStream(Files.newInputStream(file), Digest.SHA_256.create())) {
             long _ = in.transferTo(OutputStream.nullOutputStream());
             return HexFormat.of().formatHex(in.getMessageDigest().digest());
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
         }
     }
 

@@ -2,13 +2,13 @@ package io.aplomb.storage.restic;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.aplomb.base.hash.Digest;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -93,7 +93,7 @@ record S3Objects(String url, String accessKey, String secretKey) {
             String time = TIME.format(Instant.now());
             Map<String, String> headers = new TreeMap<>(extra);
             headers.put("x-amz-date", time);
-            headers.put("x-amz-content-sha256", sha256(""));
+            headers.put("x-amz-content-sha256", Digest.SHA_256.hex(""));
             HttpRequest.Builder request =
                     HttpRequest.newBuilder(uri)
                             .timeout(LIMIT)
@@ -104,7 +104,8 @@ record S3Objects(String url, String accessKey, String secretKey) {
             headers.forEach((name, value) -> lines.append(name + ":" + value + "\n"));
             String names = String.join(";", headers.keySet());
             String canonical =
-                    String.join("\n", method, uri.getPath(), "", lines, names, sha256(""));
+                    String.join(
+                            "\n", method, uri.getPath(), "", lines, names, Digest.SHA_256.hex(""));
             List<String> scope = List.of(time.substring(0, 8), region, "s3", "aws4_request");
             byte[] key = ("AWS4" + secretKey).getBytes(UTF_8);
             for (String part : scope) {
@@ -112,7 +113,14 @@ record S3Objects(String url, String accessKey, String secretKey) {
             }
             String path = String.join("/", scope);
             byte[] signature =
-                    hmac(key, String.join("\n", "AWS4-HMAC-SHA256", time, path, sha256(canonical)));
+                    hmac(
+                            key,
+                            String.join(
+                                    "\n",
+                                    "AWS4-HMAC-SHA256",
+                                    time,
+                                    path,
+                                    Digest.SHA_256.hex(canonical)));
             return request.header(
                             "Authorization",
                             "AWS4-HMAC-SHA256 Credential=%s/%s, SignedHeaders=%s, Signature=%s"
@@ -125,11 +133,6 @@ record S3Objects(String url, String accessKey, String secretKey) {
         } catch (GeneralSecurityException missing) {
             throw new IOException("cannot sign a request: " + missing.getMessage(), missing);
         }
-    }
-
-    private static String sha256(String text) throws GeneralSecurityException {
-        return HexFormat.of()
-                .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)));
     }
 
     private static byte[] hmac(byte[] key, String text) throws GeneralSecurityException {

@@ -2,6 +2,7 @@ package io.aplomb.storage.rsync;
 
 import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.cluster.agent.Mounts;
+import io.aplomb.host.file.FileTrees;
 import io.aplomb.host.process.ProcessRunner;
 import io.aplomb.storage.program.MountScripts;
 import java.io.IOException;

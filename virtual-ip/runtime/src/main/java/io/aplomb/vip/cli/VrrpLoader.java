@@ -4,6 +4,7 @@ import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.base.Diagnostic;
 import io.aplomb.base.Severity;
 import io.aplomb.base.SourcePosition;
+import io.aplomb.host.process.LocalHost;
 import io.aplomb.vip.keepalived.LoadOptions;
 import io.aplomb.vip.keepalived.compile.KeepalivedConfig;
 import io.aplomb.vip.keepalived.compile.LoadResult;
@@ -13,8 +14,6 @@ import io.aplomb.vip.node.PreflightCheck;
 import io.aplomb.vip.node.VrrpAdvice;
 import io.aplomb.vip.virtualserver.Layer4Plan;
 import io.aplomb.vip.vrrp.advice.Advice;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -87,7 +86,7 @@ final class VrrpLoader {
     }
 
     private Loaded load(KeepalivedDisk disk) {
-        LoadOptions defaults = LoadOptions.forHost(hostName(), new SecureRandom().nextLong());
+        LoadOptions defaults = LoadOptions.forHost(LocalHost.name(), new SecureRandom().nextLong());
         LoadOptions options =
                 new LoadOptions(
                         arguments.configId().orElse(defaults.configId()),
@@ -137,13 +136,5 @@ final class VrrpLoader {
                 new Diagnostic(
                         advice.severity(), position.get(), advice.router() + ": " + text, null);
         return new Finding(advice.severity(), diagnostic.render());
-    }
-
-    private static String hostName() {
-        try {
-            return InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException e) {
-            return "localhost";
-        }
     }
 }

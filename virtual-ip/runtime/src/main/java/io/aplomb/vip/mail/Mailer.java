@@ -6,6 +6,7 @@ import io.aplomb.host.notify.MailMessage;
 import io.aplomb.host.notify.MailSender;
 import io.aplomb.host.notify.RetryPolicy;
 import io.aplomb.host.notify.UndeliveredException;
+import io.aplomb.host.process.LocalHost;
 import io.aplomb.vip.model.GlobalDefinitions;
 import io.aplomb.vip.model.GlobalDefinitions.Mail;
 import java.io.Closeable;
@@ -99,8 +100,7 @@ public final class Mailer implements Closeable {
         Map<String, String> options = new HashMap<>();
         options.put("server", server);
         options.put("port", Integer.toString(mail.serverPort()));
-        options.put(
-                "from", mail.from() == null ? "keepalived@" + MailSender.hostName() : mail.from());
+        options.put("from", mail.from() == null ? "keepalived@" + LocalHost.name() : mail.from());
         options.put("helo", Objects.requireNonNullElse(mail.heloName(), ""));
         long timeoutMs = TimeUnit.NANOSECONDS.toMillis(mail.connectTimeoutNs());
         Destination destination = new Destination(AlertTransports.MAIL, "", options, timeoutMs);

@@ -1,11 +1,10 @@
 package io.aplomb.vip.virtualserver;
 
 import io.aplomb.base.Bytes;
+import io.aplomb.base.hash.Digest;
 import io.aplomb.vip.model.Checker.Page;
 import io.aplomb.vip.model.Checker.StatusRange;
 import io.aplomb.vip.virtualserver.RealServerCheck.Result;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Optional;
 
@@ -35,11 +34,7 @@ record PageResponse(int status, Bytes body) {
     }
 
     private String md5() {
-        try {
-            byte[] digest = MessageDigest.getInstance("MD5").digest(body.toArray());
-            return HexFormat.of().formatHex(digest);
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("MD5 is not available", impossible);
-        }
+        byte[] digest = Digest.MD5.of(body.toArray());
+        return HexFormat.of().formatHex(digest);
     }
 }

@@ -163,18 +163,8 @@ final class Addresses {
             throw line.error(token, "the range has more than %d ports".formatted(MAX_RANGE_PORTS));
         }
         for (int port = first; port <= address.lastPort(); port++) {
-            endpoints.add(withPort(address.endpoint(), port));
+            endpoints.add(address.endpoint().withPort(port));
         }
-    }
-
-    static EndpointSpec withPort(EndpointSpec endpoint, int port) {
-        return switch (endpoint) {
-            case EndpointSpec.Inet inet -> new EndpointSpec.Inet(inet.address(), port);
-            case EndpointSpec.Host host -> new EndpointSpec.Host(host.name(), port);
-            case EndpointSpec.Unix unix -> unix;
-            case EndpointSpec.AbstractUnix name -> name;
-            case EndpointSpec.Descriptor descriptor -> descriptor;
-        };
     }
 
     private static Address usable(Line line, ConfigToken token, Address address)

@@ -134,7 +134,7 @@ final class LogLines {
         }
         EndpointSpec endpoint =
                 address.ports() == Address.Ports.NONE
-                        ? Addresses.withPort(address.endpoint(), SYSLOG_PORT)
+                        ? address.endpoint().withPort(SYSLOG_PORT)
                         : address.endpoint();
         return new Destination.Socket(
                 ChrootPaths.logger(load, endpoint),

@@ -228,7 +228,7 @@ final class LogSectionReader {
                             EndpointSpec.Descriptor _ ->
                             false;
                 };
-        return none ? Addresses.withPort(endpoint, SYSLOG_PORT) : endpoint;
+        return none ? endpoint.withPort(SYSLOG_PORT) : endpoint;
     }
 
     private void registerForward() {

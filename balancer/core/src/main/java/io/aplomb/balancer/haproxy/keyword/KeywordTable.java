@@ -1,6 +1,7 @@
 package io.aplomb.balancer.haproxy.keyword;
 
 import io.aplomb.balancer.haproxy.syntax.SectionKind;
+import io.aplomb.base.BundledText;
 import io.aplomb.base.Check;
 import io.aplomb.base.KeywordRows;
 import io.aplomb.base.Suggestions;
@@ -35,7 +36,8 @@ public final class KeywordTable {
     }
 
     private static final class Standard {
-        private static final KeywordTable TABLE = parse(KeywordRows.resource(KeywordTable.class));
+        private static final KeywordTable TABLE =
+                parse(BundledText.of(KeywordTable.class, "keywords.tsv"));
     }
 
     /** Returns the built-in table. */

@@ -259,7 +259,7 @@ public final class AddressParser {
         int lowest = rules.contains(Rule.PORT_MANDATORY) ? 1 : 0;
         int low = port(ends.getFirst(), lowest);
         if (ends.size() == 1) {
-            return new Address(at(base, low), Ports.ONE, low, 0, transport, family);
+            return new Address(base.withPort(low), Ports.ONE, low, 0, transport, family);
         }
         int high = port(ends.get(1), lowest);
         if (!rules.contains(Rule.PORT_RANGE)) {
@@ -268,7 +268,7 @@ public final class AddressParser {
         if (high < low) {
             throw new InvalidValueException("invalid port range '" + text + "'");
         }
-        return new Address(at(base, low), Ports.RANGE, high, 0, transport, family);
+        return new Address(base.withPort(low), Ports.RANGE, high, 0, transport, family);
     }
 
     private int port(String text, int lowest) throws InvalidValueException {
@@ -289,15 +289,5 @@ public final class AddressParser {
                     "invalid port '" + text + "' in '" + whole + "'", "ports: 1 to 65535");
         }
         return (int) port;
-    }
-
-    private static EndpointSpec at(EndpointSpec base, int port) {
-        return switch (base) {
-            case EndpointSpec.Inet inet -> new EndpointSpec.Inet(inet.address(), port);
-            case EndpointSpec.Host host -> new EndpointSpec.Host(host.name(), port);
-            case EndpointSpec.Unix unix -> unix;
-            case EndpointSpec.AbstractUnix name -> name;
-            case EndpointSpec.Descriptor descriptor -> descriptor;
-        };
     }
 }

@@ -1,11 +1,8 @@
 package io.aplomb.balancer.nginx.keyword;
 
+import io.aplomb.base.BundledText;
 import io.aplomb.base.Check;
 import io.aplomb.base.config.Status;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** Table of the known nginx directives. */
@@ -33,16 +30,7 @@ final class DirectiveTable {
     }
 
     private static List<DirectiveSpec> read() {
-        try (InputStream in = DirectiveTable.class.getResourceAsStream(RESOURCE)) {
-            String text =
-                    new String(Check.present(in, RESOURCE).readAllBytes(), StandardCharsets.UTF_8);
-            return text.lines()
-                    .filter(line -> !line.startsWith("#"))
-                    .map(DirectiveTable::row)
-                    .toList();
-        } catch (IOException broken) {
-            throw new UncheckedIOException(broken);
-        }
+        return BundledText.rows(DirectiveTable.class, RESOURCE).map(DirectiveTable::row).toList();
     }
 
     /** Parses a row. The argument count has the form {@code 1}, {@code 1-2} or {@code 1+}. */

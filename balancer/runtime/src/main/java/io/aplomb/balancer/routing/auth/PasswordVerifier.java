@@ -3,8 +3,8 @@ package io.aplomb.balancer.routing.auth;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.aplomb.balancer.expr.value.ByteStrings;
+import io.aplomb.base.hash.Digest;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Map;
@@ -69,14 +69,10 @@ final class PasswordVerifier {
     }
 
     private String digest(String password, String stored) {
-        try {
-            MessageDigest sha = MessageDigest.getInstance("SHA-256");
-            sha.update(key);
-            sha.update(stored.getBytes(UTF_8));
-            sha.update((byte) 0);
-            return HexFormat.of().formatHex(sha.digest(password.getBytes(UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JVM supports SHA-256", e);
-        }
+        MessageDigest sha = Digest.SHA_256.create();
+        sha.update(key);
+        sha.update(stored.getBytes(UTF_8));
+        sha.update((byte) 0);
+        return HexFormat.of().formatHex(sha.digest(password.getBytes(UTF_8)));
     }
 }

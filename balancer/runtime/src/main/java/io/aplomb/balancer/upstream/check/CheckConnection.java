@@ -192,7 +192,7 @@ final class CheckConnection implements AutoCloseable {
      */
     void startTls(Setup setup, CheckTls settings, @Nullable String serverName, List<String> alpn)
             throws CheckFailure {
-        LazySocket late = new LazySocket(CheckPlan.ownPort(target), () -> runSetup(setup));
+        LazySocket late = new LazySocket(target.port(), () -> runSetup(setup));
         try {
             SSLSocket tls = settings.over(late, hostOf(target), serverName);
             SSLParameters parameters = tls.getSSLParameters();

@@ -85,29 +85,12 @@ record CheckPlan(
     static EndpointSpec endpointFor(
             ServerRuntime server, @Nullable EndpointSpec address, int port) {
         EndpointSpec endpoint = address == null ? server.endpoint() : address;
-        return withPort(endpoint, port > 0 ? port : portOf(endpoint, server));
-    }
-
-    private static EndpointSpec withPort(EndpointSpec endpoint, int port) {
-        return switch (endpoint) {
-            case EndpointSpec.Inet inet -> new EndpointSpec.Inet(inet.address(), port);
-            case EndpointSpec.Host host -> new EndpointSpec.Host(host.name(), port);
-            case EndpointSpec.Unix _, EndpointSpec.AbstractUnix _, EndpointSpec.Descriptor _ ->
-                    endpoint;
-        };
+        return endpoint.withPort(port > 0 ? port : portOf(endpoint, server));
     }
 
     private static int portOf(EndpointSpec endpoint, ServerRuntime server) {
-        int own = ownPort(endpoint);
+        int own = endpoint.port();
         return own > 0 ? own : server.port();
-    }
-
-    static int ownPort(EndpointSpec endpoint) {
-        return switch (endpoint) {
-            case EndpointSpec.Inet inet -> inet.port();
-            case EndpointSpec.Host host -> host.port();
-            case EndpointSpec.Unix _, EndpointSpec.AbstractUnix _, EndpointSpec.Descriptor _ -> 0;
-        };
     }
 
     /** Returns the target with the address or port that a {@code connect} step overrides. */
@@ -115,7 +98,7 @@ record CheckPlan(
         EndpointSpec overridden =
                 address == null
                         ? target
-                        : withPort(address, ownPort(ownPort(address) > 0 ? address : target));
-        return port > 0 ? withPort(overridden, port) : overridden;
+                        : address.withPort(address.port() > 0 ? address.port() : target.port());
+        return port > 0 ? overridden.withPort(port) : overridden;
     }
 }

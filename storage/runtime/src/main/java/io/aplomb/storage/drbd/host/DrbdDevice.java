@@ -1,16 +1,13 @@
 package io.aplomb.storage.drbd.host;
 
+import io.aplomb.base.BundledText;
 import io.aplomb.host.process.ProcessRunner;
 import io.aplomb.storage.drbd.DeviceState;
 import io.aplomb.storage.program.Program;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,19 +18,10 @@ import java.util.stream.Stream;
  * @param path the block device that the actions of the script apply to
  */
 public record DrbdDevice(String name, String path) {
-    private static final String SCRIPT = resource("volume.sh");
+    private static final String SCRIPT = BundledText.of(DrbdDevice.class, "volume.sh");
 
     /** DRBD refuses a second connection, so the commands that connect must not overlap. */
     private static final Object CONNECTING = new Object();
-
-    static String resource(String file) {
-        try (InputStream in =
-                Objects.requireNonNull(DrbdDevice.class.getResourceAsStream(file), file)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
-    }
 
     /** Asks the kernel for the state. */
     public DeviceState state() throws IOException, InterruptedException {

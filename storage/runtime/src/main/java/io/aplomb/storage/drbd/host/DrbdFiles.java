@@ -1,5 +1,6 @@
 package io.aplomb.storage.drbd.host;
 
+import io.aplomb.base.BundledText;
 import io.aplomb.base.Diagnostics;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.storage.drbd.config.ResourceFile;
@@ -89,7 +90,7 @@ public record DrbdFiles(String name) {
     /** Installs the handler, unless it is current. Without it, DRBD would suspend I/O for ever. */
     static void installHandler() throws IOException {
         Path handler = Path.of(ResourceFile.HANDLER);
-        String script = DrbdDevice.resource("handler.sh");
+        String script = BundledText.of(DrbdFiles.class, "handler.sh");
         if (!Files.isExecutable(handler) || !read(handler).equals(script)) {
             replace(handler, script, AtomicFile.Mode.EXECUTABLE);
         }

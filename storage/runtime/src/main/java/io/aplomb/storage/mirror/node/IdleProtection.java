@@ -5,7 +5,7 @@ import io.aplomb.cluster.agent.AgentRunDirectory;
 import io.aplomb.cluster.agent.Mounts;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.host.file.AtomicFile;
-import io.aplomb.storage.rsync.FileTrees;
+import io.aplomb.host.file.FileTrees;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.aplomb.storage.mirror.node;
 
+import io.aplomb.host.file.FileTrees;
 import io.aplomb.host.process.ProcessRunner;
 import io.aplomb.storage.mirror.Run;
-import io.aplomb.storage.rsync.FileTrees;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;

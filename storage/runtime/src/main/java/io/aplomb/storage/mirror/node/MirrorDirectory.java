@@ -1,11 +1,11 @@
 package io.aplomb.storage.mirror.node;
 
 import io.aplomb.host.file.AtomicFile;
+import io.aplomb.host.file.FileTrees;
 import io.aplomb.host.file.PinnedFile;
 import io.aplomb.host.rpc.Json;
 import io.aplomb.storage.mirror.Mark;
 import io.aplomb.storage.mirror.Run;
-import io.aplomb.storage.rsync.FileTrees;
 import io.aplomb.storage.rsync.RsyncClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.cluster.agent.AgentPaths;
+import io.aplomb.host.file.FileTrees;
 import io.aplomb.storage.mirror.End;
 import io.aplomb.storage.mirror.Mark;
 import io.aplomb.storage.mirror.Mirror;
 import io.aplomb.storage.mirror.MirrorSettings;
 import io.aplomb.storage.mirror.Run;
 import io.aplomb.storage.rsync.Changes;
-import io.aplomb.storage.rsync.FileTrees;
 import io.aplomb.storage.rsync.RsyncClient;
 import io.aplomb.storage.rsync.RsyncReport;
 import io.aplomb.storage.rsync.RsyncServer;

@@ -1,5 +1,6 @@
 package io.aplomb.vip.keepalived.keyword;
 
+import io.aplomb.base.BundledText;
 import io.aplomb.base.Check;
 import io.aplomb.base.KeywordRows;
 import io.aplomb.base.Suggestions;
@@ -24,7 +25,8 @@ public final class KeywordTable {
     }
 
     private static final class Standard {
-        private static final KeywordTable TABLE = parse(KeywordRows.resource(KeywordTable.class));
+        private static final KeywordTable TABLE =
+                parse(BundledText.of(KeywordTable.class, "keywords.tsv"));
     }
 
     /** Returns the built-in table. */

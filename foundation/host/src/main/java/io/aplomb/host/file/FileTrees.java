@@ -1,4 +1,4 @@
-package io.aplomb.storage.rsync;
+package io.aplomb.host.file;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,7 +14,8 @@ public final class FileTrees {
 
     private FileTrees() {}
 
-    static boolean isDirectory(Path path) {
+    /** Returns whether a path is a directory, and not a link to one. */
+    public static boolean isDirectory(Path path) {
         return Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS);
     }
 

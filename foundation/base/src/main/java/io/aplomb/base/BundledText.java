@@ -1,0 +1,26 @@
+package io.aplomb.base;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
+
+/** The text files in the jar. Thread-safe. */
+public final class BundledText {
+    private BundledText() {}
+
+    /** Returns a resource in the package of a class, decoded as UTF-8. Its absence is a bug. */
+    public static String of(Class<?> owner, String name) {
+        try (InputStream in = owner.getResourceAsStream(name)) {
+            return new String(Check.present(in, name).readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException broken) {
+            throw new UncheckedIOException(broken);
+        }
+    }
+
+    /** Returns the lines of such a resource, without those that begin with {@code #}. */
+    public static Stream<String> rows(Class<?> owner, String name) {
+        return of(owner, name).lines().filter(line -> !line.startsWith("#"));
+    }
+}
