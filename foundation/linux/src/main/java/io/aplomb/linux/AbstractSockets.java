@@ -73,15 +73,9 @@ public final class AbstractSockets {
     }
 
     private static int socket() throws SystemCallException {
-        try (Arena arena = Arena.ofConfined()) {
-            MemorySegment state = callState(arena);
-            int type = SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC;
-            return check("socket", (int) SOCKET.invokeExact(state, AF_UNIX, type, 0), state);
-        } catch (SystemCallException e) {
-            throw e;
-        } catch (Throwable thrown) {
-            throw impossible(thrown);
-        }
+        int type = SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC;
+        return Libc.callOnce(
+                "socket", (_, state) -> (int) SOCKET.invokeExact(state, AF_UNIX, type, 0));
     }
 
     private static void call(String function, MethodHandle handle, int fd, String name)

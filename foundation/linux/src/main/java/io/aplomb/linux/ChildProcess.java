@@ -223,7 +223,7 @@ public final class ChildProcess implements Closeable {
                     } catch (SystemCallException _) {
                         // The child has already been reaped.
                     } finally {
-                        close(pipe.writeFd());
+                        Descriptors.release(pipe.writeFd());
                     }
                 };
         Thread _ = Thread.ofPlatform().daemon().name("child-exit").start(await);
@@ -419,16 +419,8 @@ public final class ChildProcess implements Closeable {
     private static void closeAll(int... descriptors) {
         for (int fd : descriptors) {
             if (fd != NO_FD) {
-                close(fd);
+                Descriptors.release(fd);
             }
-        }
-    }
-
-    private static void close(int fd) {
-        try {
-            Descriptors.close(fd);
-        } catch (SystemCallException _) {
-            // close(2) releases the descriptor even if it reports an error.
         }
     }
 }

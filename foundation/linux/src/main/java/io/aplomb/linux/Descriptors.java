@@ -91,14 +91,7 @@ public final class Descriptors {
 
     /** Duplicates {@code fd} to the lowest free descriptor, which stays open across exec. */
     public static int dup(int fd) throws SystemCallException {
-        try (Arena arena = Arena.ofConfined()) {
-            MemorySegment state = callState(arena);
-            return check("dup", (int) DUP.invokeExact(state, fd), state);
-        } catch (SystemCallException e) {
-            throw e;
-        } catch (Throwable thrown) {
-            throw impossible(thrown);
-        }
+        return Libc.callOnce("dup", (_, state) -> (int) DUP.invokeExact(state, fd));
     }
 
     /** Duplicates {@code fd} to a close-on-exec descriptor numbered {@code lowest} or above. */
@@ -111,14 +104,7 @@ public final class Descriptors {
      * across exec.
      */
     public static void dup2(int fd, int target) throws SystemCallException {
-        try (Arena arena = Arena.ofConfined()) {
-            MemorySegment state = callState(arena);
-            int _ = check("dup2", (int) DUP2.invokeExact(state, fd, target), state);
-        } catch (SystemCallException e) {
-            throw e;
-        } catch (Throwable thrown) {
-            throw impossible(thrown);
-        }
+        int _ = Libc.callOnce("dup2", (_, state) -> (int) DUP2.invokeExact(state, fd, target));
     }
 
     /**
@@ -126,14 +112,7 @@ public final class Descriptors {
      * (close(2)).
      */
     public static void close(int fd) throws SystemCallException {
-        try (Arena arena = Arena.ofConfined()) {
-            MemorySegment state = callState(arena);
-            int _ = check("close", (int) CLOSE.invokeExact(state, fd), state);
-        } catch (SystemCallException e) {
-            throw e;
-        } catch (Throwable thrown) {
-            throw impossible(thrown);
-        }
+        int _ = Libc.callOnce("close", (_, state) -> (int) CLOSE.invokeExact(state, fd));
     }
 
     /**
@@ -203,6 +182,15 @@ public final class Descriptors {
         }
     }
 
+    /** Like {@link #close}, but ignores an error. */
+    public static void release(int fd) {
+        try {
+            close(fd);
+        } catch (SystemCallException _) {
+            // close(2) releases the descriptor even if it reports an error.
+        }
+    }
+
     /** Returns whether the close-on-exec flag of {@code fd} is set. */
     public static boolean closesOnExec(int fd) throws SystemCallException {
         return (fcntl(fd, F_GETFD, 0) & FD_CLOEXEC) != 0;
@@ -231,14 +219,7 @@ public final class Descriptors {
      * @param backlog maximum number of connections waiting to be accepted
      */
     public static void listen(int fd, int backlog) throws SystemCallException {
-        try (Arena arena = Arena.ofConfined()) {
-            MemorySegment state = callState(arena);
-            int _ = check("listen", (int) LISTEN.invokeExact(state, fd, backlog), state);
-        } catch (SystemCallException e) {
-            throw e;
-        } catch (Throwable thrown) {
-            throw impossible(thrown);
-        }
+        int _ = Libc.callOnce("listen", (_, state) -> (int) LISTEN.invokeExact(state, fd, backlog));
     }
 
     /**
@@ -390,26 +371,17 @@ public final class Descriptors {
 
     /** Opens an existing file read-write and close-on-exec. */
     public static int openReadWrite(String path) throws SystemCallException {
-        try (Arena arena = Arena.ofConfined()) {
-            MemorySegment state = callState(arena);
-            int fd = (int) OPEN.invokeExact(state, arena.allocateFrom(path), O_RDWR | O_CLOEXEC, 0);
-            return check("open", fd, state);
-        } catch (SystemCallException e) {
-            throw e;
-        } catch (Throwable thrown) {
-            throw impossible(thrown);
-        }
+        return Libc.callOnce(
+                "open",
+                (arena, state) ->
+                        (int)
+                                OPEN.invokeExact(
+                                        state, arena.allocateFrom(path), O_RDWR | O_CLOEXEC, 0));
     }
 
     private static int fcntl(int fd, int command, int argument) throws SystemCallException {
-        try (Arena arena = Arena.ofConfined()) {
-            MemorySegment state = callState(arena);
-            return check("fcntl", (int) FCNTL.invokeExact(state, fd, command, argument), state);
-        } catch (SystemCallException e) {
-            throw e;
-        } catch (Throwable thrown) {
-            throw impossible(thrown);
-        }
+        return Libc.callOnce(
+                "fcntl", (_, state) -> (int) FCNTL.invokeExact(state, fd, command, argument));
     }
 
     private static int socketOption(int fd, int option) throws SystemCallException {

@@ -162,11 +162,6 @@ public final class DirectoryEvents implements Closeable {
 
     @Override
     public void close() {
-        try {
-            Descriptors.close(fd);
-        } catch (SystemCallException ignored) {
-            // close(2) releases the descriptor even if it reports an error.
-            return;
-        }
+        Descriptors.release(fd);
     }
 }

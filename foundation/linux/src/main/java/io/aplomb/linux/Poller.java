@@ -126,11 +126,6 @@ public final class Poller implements Closeable {
 
     @Override
     public void close() {
-        try {
-            Descriptors.close(wakeFd);
-        } catch (SystemCallException ignored) {
-            // close(2) releases the descriptor even if it reports an error.
-            return;
-        }
+        Descriptors.release(wakeFd);
     }
 }

@@ -61,11 +61,6 @@ public final class ProcessDescriptor implements Closeable {
 
     @Override
     public void close() {
-        try {
-            Descriptors.close(fd);
-        } catch (SystemCallException ignored) {
-            // close(2) releases the descriptor even if it reports an error.
-            return;
-        }
+        Descriptors.release(fd);
     }
 }

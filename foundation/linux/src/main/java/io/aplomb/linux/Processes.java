@@ -409,14 +409,7 @@ public final class Processes {
 
     /** Sets the UID for all threads of this process, as glibc's setuid does. */
     public static void setuid(int uid) throws SystemCallException {
-        try (Arena arena = Arena.ofConfined()) {
-            MemorySegment state = callState(arena);
-            int _ = check("setuid", (int) SETUID.invokeExact(state, uid), state);
-        } catch (SystemCallException e) {
-            throw e;
-        } catch (Throwable thrown) {
-            throw impossible(thrown);
-        }
+        int _ = Libc.callOnce("setuid", (_, state) -> (int) SETUID.invokeExact(state, uid));
     }
 
     /** Sets the GID for all threads, first dropping supplementary groups if permitted. */
@@ -437,19 +430,15 @@ public final class Processes {
 
     /** Makes {@code directory} the root and the working directory of this process. */
     public static void chroot(String directory) throws SystemCallException {
-        try (Arena arena = Arena.ofConfined()) {
-            MemorySegment state = callState(arena);
-            int _ =
-                    check(
-                            "chroot",
-                            (int) CHROOT.invokeExact(state, arena.allocateFrom(directory)),
-                            state);
-            int _ = check("chdir", (int) CHDIR.invokeExact(state, arena.allocateFrom("/")), state);
-        } catch (SystemCallException e) {
-            throw e;
-        } catch (Throwable thrown) {
-            throw impossible(thrown);
-        }
+        int _ =
+                Libc.callOnce(
+                        "chroot",
+                        (arena, state) ->
+                                (int) CHROOT.invokeExact(state, arena.allocateFrom(directory)));
+        int _ =
+                Libc.callOnce(
+                        "chdir",
+                        (arena, state) -> (int) CHDIR.invokeExact(state, arena.allocateFrom("/")));
     }
 
     private static List<String> zeroTerminated(Path file) throws IOException {

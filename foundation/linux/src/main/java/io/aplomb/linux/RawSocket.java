@@ -13,6 +13,8 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.StructLayout;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Optional;
 
 /** Non-blocking, close-on-exec socket of any family, type and protocol. Not thread-safe. */
@@ -144,18 +146,8 @@ public final class RawSocket implements Closeable {
 
     /** Sets a socket option to an int value (setsockopt(2)). */
     public void option(int level, int option, int value) throws SystemCallException {
-        int _ =
-                Libc.call(
-                        "setsockopt",
-                        (callArena, state) ->
-                                (int)
-                                        SETSOCKOPT.invokeExact(
-                                                state,
-                                                fd,
-                                                level,
-                                                option,
-                                                callArena.allocateFrom(JAVA_INT, value),
-                                                Integer.BYTES));
+        ByteBuffer bytes = ByteBuffer.allocate(Integer.BYTES).order(ByteOrder.nativeOrder());
+        option(level, option, bytes.putInt(value).array());
     }
 
     /** Sets a socket option to a struct value (setsockopt(2)). */
@@ -242,13 +234,7 @@ public final class RawSocket implements Closeable {
 
     @Override
     public void close() {
-        try {
-            Descriptors.close(fd);
-        } catch (SystemCallException ignored) {
-            // close(2) releases the descriptor even if it reports an error.
-            return;
-        } finally {
-            arena.close();
-        }
+        Descriptors.release(fd);
+        arena.close();
     }
 }

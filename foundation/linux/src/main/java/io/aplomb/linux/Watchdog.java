@@ -88,11 +88,6 @@ public final class Watchdog implements Closeable {
     /** Closes the device. The timer keeps running unless {@link #disarm} was called. */
     @Override
     public void close() {
-        try {
-            Descriptors.close(fd);
-        } catch (SystemCallException ignored) {
-            // close(2) releases the descriptor even if it reports an error.
-            return;
-        }
+        Descriptors.release(fd);
     }
 }

@@ -4,7 +4,6 @@ import io.aplomb.balancer.netty.NativeSocket;
 import io.aplomb.linux.DescriptorPassing;
 import io.aplomb.linux.Descriptors;
 import io.aplomb.linux.Poller;
-import io.aplomb.linux.SystemCallException;
 import io.netty.channel.Channel;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.unix.DomainSocketAddress;
@@ -19,8 +18,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Both ends of HAProxy's {@code _getsocks} protocol, which passes the listening sockets, with their
@@ -35,8 +32,6 @@ public final class SocketTransfer {
 
     /** The runtime socket command that requests the sockets. */
     public static final String COMMAND = "_getsocks";
-
-    private static final Logger LOG = LoggerFactory.getLogger(SocketTransfer.class);
 
     /** Descriptors per message; every HAProxy version accepts this many. */
     private static final int BATCH = 252;
@@ -189,12 +184,6 @@ public final class SocketTransfer {
 
     /** Closes descriptors. The sockets stay open for any other holder. */
     public static void closeAll(List<Integer> descriptors) {
-        for (int descriptor : descriptors) {
-            try {
-                Descriptors.close(descriptor);
-            } catch (SystemCallException e) {
-                LOG.debug("descriptor {}", descriptor, e);
-            }
-        }
+        descriptors.forEach(Descriptors::release);
     }
 }

@@ -251,11 +251,6 @@ final class StepRunner implements Closeable {
 
     @Override
     public void close() {
-        try {
-            Descriptors.close(nullFd);
-        } catch (SystemCallException gone) {
-            // The descriptor is released even if close(2) fails.
-            return;
-        }
+        Descriptors.release(nullFd);
     }
 }

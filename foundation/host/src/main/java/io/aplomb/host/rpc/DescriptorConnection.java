@@ -4,7 +4,6 @@ import io.aplomb.linux.DescriptorPassing;
 import io.aplomb.linux.Descriptors;
 import io.aplomb.linux.PlatformThread;
 import io.aplomb.linux.Processes;
-import io.aplomb.linux.SystemCallException;
 import io.aplomb.linux.UnixSockets;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -184,13 +183,7 @@ public final class DescriptorConnection implements RpcClient, AutoCloseable {
     }
 
     static void closeAll(List<Integer> descriptors) {
-        for (int descriptor : descriptors) {
-            try {
-                Descriptors.close(descriptor);
-            } catch (SystemCallException failed) {
-                LOG.debug("descriptor {}", descriptor, failed);
-            }
-        }
+        descriptors.forEach(Descriptors::release);
     }
 
     /**

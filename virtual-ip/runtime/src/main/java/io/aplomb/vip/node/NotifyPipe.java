@@ -71,11 +71,6 @@ public final class NotifyPipe implements Closeable {
 
     @Override
     public void close() {
-        try {
-            Descriptors.close(fd);
-        } catch (SystemCallException ignored) {
-            // close(2) releases the descriptor even if it reports an error.
-            return;
-        }
+        Descriptors.release(fd);
     }
 }
