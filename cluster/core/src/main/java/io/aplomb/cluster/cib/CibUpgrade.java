@@ -103,10 +103,7 @@ public final class CibUpgrade {
     }
 
     private static Element toThree(Element cib) {
-        return cib.withChanged(
-                child -> child.is("configuration"),
-                Element.of("configuration", Map.of()),
-                CibUpgrade::configuration);
+        return cib.withChanged("configuration", CibUpgrade::configuration);
     }
 
     private static Element configuration(Element configuration) {
@@ -130,8 +127,7 @@ public final class CibUpgrade {
         for (Map.Entry<String, List<Element>> section : moved.entrySet()) {
             changed =
                     changed.withChanged(
-                            child -> child.is(section.getKey()),
-                            Element.of(section.getKey(), Map.of()),
+                            section.getKey(),
                             defaults -> withDefaults(defaults, section.getValue()));
         }
         return changed;
@@ -159,7 +155,7 @@ public final class CibUpgrade {
                 (section, pairs) -> {
                     List<Element> children = new ArrayList<>();
                     for (Element rule : set.children("rule")) {
-                        children.add(Element.of("rule", Map.of("id-ref", rule.id())));
+                        children.add(Element.of("rule").with("id-ref", rule.id()));
                     }
                     children.addAll(pairs);
                     Map<String, String> attributes = new LinkedHashMap<>(set.attributes());
@@ -274,11 +270,7 @@ public final class CibUpgrade {
     }
 
     private static Element pair(String id, String name, String value) {
-        Map<String, String> attributes = new LinkedHashMap<>();
-        attributes.put("id", id);
-        attributes.put("name", name);
-        attributes.put("value", value);
-        return Element.of("nvpair", attributes);
+        return Element.of("nvpair").with("id", id).with("name", name).with("value", value);
     }
 
     private static Element without(Element set, Set<String> names, List<Element> taken) {

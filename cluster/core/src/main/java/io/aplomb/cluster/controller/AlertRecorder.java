@@ -214,7 +214,7 @@ final class AlertRecorder {
                 return node;
             }
         }
-        return Cibs.element("node_state");
+        return Element.of("node_state");
     }
 
     /** Derives the running resources from the operation history. */

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Functions that create and update the CIB of a running cluster. Pure. */
@@ -27,37 +28,34 @@ final class Cibs {
     /** Returns the CIB of a new cluster, as pcs creates it. */
     static Element empty(Membership membership) {
         Element properties =
-                element("cluster_property_set", "id", PROPERTIES)
+                Element.of("cluster_property_set")
+                        .with("id", PROPERTIES)
                         .withChild(property("have-watchdog", "false"))
                         .withChild(property(VERSION, APLOMB))
                         .withChild(property(INFRASTRUCTURE, APLOMB))
                         .withChild(property("cluster-name", membership.cluster()));
         Element configuration =
-                element("configuration")
-                        .withChild(element("crm_config").withChild(properties))
-                        .withChild(nodes(membership, element("nodes")))
-                        .withChild(element("resources"))
-                        .withChild(element("constraints"));
-        return element(
-                        "cib",
-                        "crm_feature_set",
-                        NodeStates.FEATURE_SET,
-                        "validate-with",
-                        "pacemaker-3.9",
-                        "epoch",
-                        "1",
-                        "num_updates",
-                        "0",
-                        "admin_epoch",
-                        "0",
-                        "have-quorum",
-                        "0")
+                Element.of("configuration")
+                        .withChild(Element.of("crm_config").withChild(properties))
+                        .withChild(nodes(membership, Element.of("nodes")))
+                        .withChild(Element.of("resources"))
+                        .withChild(Element.of("constraints"));
+        return Element.of("cib")
+                .with("crm_feature_set", NodeStates.FEATURE_SET)
+                .with("validate-with", "pacemaker-3.9")
+                .with("epoch", "1")
+                .with("num_updates", "0")
+                .with("admin_epoch", "0")
+                .with("have-quorum", "0")
                 .withChild(configuration)
-                .withChild(element("status"));
+                .withChild(Element.of("status"));
     }
 
     private static Element property(String name, String value) {
-        return element("nvpair", "id", PROPERTIES + '-' + name, "name", name, "value", value);
+        return Element.of("nvpair")
+                .with("id", PROPERTIES + '-' + name)
+                .with("name", name)
+                .with("value", value);
     }
 
     /** Returns the node list for a new membership, keeping the configuration of existing nodes. */
@@ -73,12 +71,9 @@ final class Cibs {
                             .findFirst()
                             .orElseGet(
                                     () ->
-                                            element(
-                                                    "node",
-                                                    "id",
-                                                    Integer.toString(member.number()),
-                                                    "uname",
-                                                    member.name())));
+                                            Element.of("node")
+                                                    .with("id", Integer.toString(member.number()))
+                                                    .with("uname", member.name())));
         }
         return known.withChildren(nodes);
     }
@@ -130,39 +125,24 @@ final class Cibs {
 
     /** Returns the CIB with a cluster-maintained property set. */
     static Element withProperty(Element cib, String name, String value) {
-        return cib.withChanged(
-                child -> child.is("configuration"),
-                element("configuration"),
-                configuration ->
-                        configuration.withChanged(
-                                child -> child.is("crm_config"),
-                                element("crm_config"),
-                                config ->
-                                        config.withChanged(
-                                                child -> child.is("cluster_property_set"),
-                                                element("cluster_property_set", "id", PROPERTIES),
-                                                set ->
-                                                        set.withChanged(
-                                                                pair ->
-                                                                        name.equals(
-                                                                                pair.attribute(
-                                                                                        "name")),
-                                                                property(name, value),
-                                                                pair ->
-                                                                        pair.with(
-                                                                                "value", value)))));
+        UnaryOperator<Element> change =
+                set ->
+                        set.withChanged(
+                                pair -> name.equals(pair.attribute("name")),
+                                property(name, value),
+                                pair -> pair.with("value", value));
+        Element empty = Element.of("cluster_property_set").with("id", PROPERTIES);
+        return cib.withSection("crm_config", config -> config.withChanged(empty, change));
     }
 
     /** Returns the node state with a transient attribute set, or removed if the value is null. */
     static Element withTransient(Element state, String name, @Nullable String value) {
         String set = "status-" + state.id();
         return state.withChanged(
-                child -> child.is("transient_attributes"),
-                element("transient_attributes", "id", state.id()),
+                Element.of("transient_attributes").with("id", state.id()),
                 transients ->
                         transients.withChanged(
-                                child -> child.is("instance_attributes"),
-                                element("instance_attributes", "id", set),
+                                Element.of("instance_attributes").with("id", set),
                                 pairs -> withPair(pairs, name, value)));
     }
 
@@ -173,7 +153,7 @@ final class Cibs {
         String id = set.id() + '-' + name.replaceAll("[^A-Za-z0-9_.-]", ".");
         return set.withChanged(
                 pair -> name.equals(pair.attribute("name")),
-                element("nvpair", "id", id, "name", name),
+                Element.of("nvpair").with("id", id).with("name", name),
                 pair -> pair.with("value", value));
     }
 
@@ -188,15 +168,6 @@ final class Cibs {
             }
         }
         return found;
-    }
-
-    /** Creates an element from alternating attribute names and values, keeping their order. */
-    static Element element(String name, String... attributes) {
-        Map<String, String> inOrder = new LinkedHashMap<>();
-        for (int i = 0; i < attributes.length; i += 2) {
-            inOrder.put(attributes[i], attributes[i + 1]);
-        }
-        return Element.of(name, inOrder);
     }
 
     /** Returns whether a value is one of Pacemaker's spellings of true. */

@@ -132,7 +132,7 @@ public record ClusterState(
                 return each;
             }
         }
-        return Cibs.element("node_state");
+        return Element.of("node_state");
     }
 
     /** Returns a transient attribute of a node, or null if it is unset. */

@@ -89,27 +89,21 @@ public final class FailoverWarmup {
 
     private Element configuration() {
         Element operations =
-                Cibs.element("operations")
+                Element.of("operations")
                         .withChild(
-                                Cibs.element(
-                                        "op", "id", "m", "name", "monitor", "interval", "10s"));
+                                Element.of("op")
+                                        .with("id", "m")
+                                        .with("name", "monitor")
+                                        .with("interval", "10s"));
         Element resource =
-                Cibs.element(
-                                "primitive",
-                                "id",
-                                "vip",
-                                "class",
-                                "ocf",
-                                "provider",
-                                "heartbeat",
-                                "type",
-                                "IPaddr2")
+                Element.of("primitive")
+                        .with("id", "vip")
+                        .with("class", "ocf")
+                        .with("provider", "heartbeat")
+                        .with("type", "IPaddr2")
                         .withChild(operations);
         return state.configuration()
-                .withChanged(
-                        child -> child.is("resources"),
-                        Cibs.element("resources"),
-                        section -> section.withChild(resource));
+                .withChanged("resources", section -> section.withChild(resource));
     }
 
     private void takeOver() {

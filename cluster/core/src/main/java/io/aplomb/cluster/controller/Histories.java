@@ -1,7 +1,5 @@
 package io.aplomb.cluster.controller;
 
-import static io.aplomb.cluster.controller.Cibs.element;
-
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.schedule.NodeStates;
 import java.util.Map;
@@ -57,7 +55,7 @@ final class Histories {
 
     /** Returns an empty history entry for the request's resource. */
     static Element emptyEntry(OperationRequest request) {
-        Element entry = element("lrm_resource", "id", request.resource());
+        Element entry = Element.of("lrm_resource").with("id", request.resource());
         entry = entry.with("class", request.agent().standard());
         String provider = request.agent().provider();
         entry = provider == null ? entry : entry.with("provider", provider);
@@ -121,44 +119,27 @@ final class Histories {
         String key = request.resource() + '_' + recorded + '_' + request.intervalMs();
         String transition = transitionKey(request);
         Element operation =
-                element(
-                        "lrm_rsc_op",
-                        "id",
-                        id,
-                        "operation_key",
-                        key,
-                        "operation",
-                        recorded,
-                        "crm-debug-origin",
-                        "aplomb",
-                        "crm_feature_set",
-                        NodeStates.FEATURE_SET,
-                        "transition-key",
-                        transition,
-                        "transition-magic",
-                        result.status().code() + ":" + result.rc() + ';' + transition,
-                        "exit-reason",
-                        result.exitReason(),
-                        "on_node",
-                        request.parameters().getOrDefault("CRM_meta_on_node", ""),
-                        "call-id",
-                        Long.toString(result.callId()),
-                        "rc-code",
-                        Integer.toString(result.rc()),
-                        "op-status",
-                        Integer.toString(result.status().code()),
-                        "interval",
-                        Long.toString(request.intervalMs()),
-                        "last-rc-change",
-                        Long.toString(result.changedAtS()),
-                        "last-run",
-                        Long.toString(result.ranAtS()),
-                        "exec-time",
-                        Long.toString(result.executedMs()),
-                        "queue-time",
-                        Long.toString(result.queuedMs()),
-                        "op-digest",
-                        request.digest());
+                Element.of("lrm_rsc_op")
+                        .with("id", id)
+                        .with("operation_key", key)
+                        .with("operation", recorded)
+                        .with("crm-debug-origin", "aplomb")
+                        .with("crm_feature_set", NodeStates.FEATURE_SET)
+                        .with("transition-key", transition)
+                        .with(
+                                "transition-magic",
+                                result.status().code() + ":" + result.rc() + ';' + transition)
+                        .with("exit-reason", result.exitReason())
+                        .with("on_node", request.parameters().getOrDefault("CRM_meta_on_node", ""))
+                        .with("call-id", Long.toString(result.callId()))
+                        .with("rc-code", Integer.toString(result.rc()))
+                        .with("op-status", Integer.toString(result.status().code()))
+                        .with("interval", Long.toString(request.intervalMs()))
+                        .with("last-rc-change", Long.toString(result.changedAtS()))
+                        .with("last-run", Long.toString(result.ranAtS()))
+                        .with("exec-time", Long.toString(result.executedMs()))
+                        .with("queue-time", Long.toString(result.queuedMs()))
+                        .with("op-digest", request.digest());
         for (String end : new String[] {"migrate_source", "migrate_target"}) {
             String node = request.parameters().get("CRM_meta_" + end);
             operation = node == null ? operation : operation.with(end, node);

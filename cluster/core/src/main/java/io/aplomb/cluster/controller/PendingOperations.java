@@ -1,7 +1,5 @@
 package io.aplomb.cluster.controller;
 
-import static io.aplomb.cluster.controller.Cibs.element;
-
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.schedule.NodeStates;
 import java.util.Set;
@@ -70,31 +68,18 @@ public final class PendingOperations {
     private static Element entry(PendingRequest pending) {
         OperationRequest request = pending.request();
         String transition = Histories.transitionKey(request);
-        return element(
-                "lrm_rsc_op",
-                "id",
-                request.key() + "_pending",
-                "operation_key",
-                request.key(),
-                "operation",
-                request.operation(),
-                "crm_feature_set",
-                NodeStates.FEATURE_SET,
-                "transition-key",
-                transition,
-                "transition-magic",
-                "-1:" + NO_RESULT + ';' + transition,
-                "on_node",
-                pending.node(),
-                "call-id",
-                "-1",
-                "rc-code",
-                NO_RESULT,
-                "op-status",
-                "-1",
-                "interval",
-                Long.toString(request.intervalMs()),
-                "last-rc-change",
-                Long.toString(pending.atMs() / 1000));
+        return Element.of("lrm_rsc_op")
+                .with("id", request.key() + "_pending")
+                .with("operation_key", request.key())
+                .with("operation", request.operation())
+                .with("crm_feature_set", NodeStates.FEATURE_SET)
+                .with("transition-key", transition)
+                .with("transition-magic", "-1:" + NO_RESULT + ';' + transition)
+                .with("on_node", pending.node())
+                .with("call-id", "-1")
+                .with("rc-code", NO_RESULT)
+                .with("op-status", "-1")
+                .with("interval", Long.toString(request.intervalMs()))
+                .with("last-rc-change", Long.toString(pending.atMs() / 1000));
     }
 }

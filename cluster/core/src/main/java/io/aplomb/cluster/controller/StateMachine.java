@@ -1,7 +1,5 @@
 package io.aplomb.cluster.controller;
 
-import static io.aplomb.cluster.controller.Cibs.element;
-
 import io.aplomb.cluster.document.Documents;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.model.SafetySettings;
@@ -142,11 +140,7 @@ public final class StateMachine {
         }
         Element cib =
                 Cibs.withNextEpoch(
-                        state.cib()
-                                .withChanged(
-                                        child -> child.is("configuration"),
-                                        replace.configuration(),
-                                        _ -> replace.configuration()));
+                        state.cib().withChanged("configuration", _ -> replace.configuration()));
         // An imported or hand-written configuration lacks the properties that the leader sets.
         ClusterState changed =
                 Sessions.withChangedTerms(state, state.with(Cibs.withLeaderProperties(cib)));
@@ -199,17 +193,9 @@ public final class StateMachine {
         Predicate<String> gone = name -> membership.find(name).isEmpty();
         Element cib =
                 state.cib()
+                        .withSection("nodes", nodes -> Cibs.nodes(membership, nodes))
                         .withChanged(
-                                child -> child.is("configuration"),
-                                element("configuration"),
-                                configuration ->
-                                        configuration.withChanged(
-                                                child -> child.is("nodes"),
-                                                element("nodes"),
-                                                nodes -> Cibs.nodes(membership, nodes)))
-                        .withChanged(
-                                child -> child.is("status"),
-                                element("status"),
+                                "status",
                                 status ->
                                         status.withoutChildren(
                                                 child ->

@@ -95,12 +95,7 @@ record SuggestedChange(
 
     private static Element inside(
             Element cib, String section, String list, UnaryOperator<Element> change) {
-        return cib.withChanged(
-                each -> each.is(section),
-                Element.of(section, Map.of()),
-                found ->
-                        found.withChanged(
-                                each -> each.is(list), Element.of(list, Map.of()), change));
+        return cib.withChanged(section, found -> found.withChanged(list, change));
     }
 
     private static Element withMeta(Element in, String resource, String name, String value) {
@@ -111,8 +106,7 @@ record SuggestedChange(
                             Map.of("id", resource + "-" + name, "name", name, "value", value));
             Element without = withoutPair(in, name);
             return without.withChanged(
-                    each -> each.is("meta_attributes"),
-                    Element.of("meta_attributes", Map.of("id", resource + "-meta")),
+                    Element.of("meta_attributes").with("id", resource + "-meta"),
                     set -> set.withChild(pair));
         }
         return in.withChildren(
@@ -140,8 +134,7 @@ record SuggestedChange(
                                         section.is("status")
                                                 ? onNode(section, node, change)
                                                 : section.withChanged(
-                                                        each -> each.is("nodes"),
-                                                        Element.of("nodes", Map.of()),
+                                                        "nodes",
                                                         list -> onNode(list, node, change)))
                         .toList());
     }

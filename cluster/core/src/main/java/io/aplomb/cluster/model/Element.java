@@ -33,6 +33,11 @@ public record Element(
         return new Element(name, attributes, List.of(), 0);
     }
 
+    /** Creates an empty element. */
+    public static Element of(String name) {
+        return of(name, Map.of());
+    }
+
     /** Returns the value of an attribute, or null if it is absent. */
     public @Nullable String attribute(String attribute) {
         return attributes.get(attribute);
@@ -140,5 +145,23 @@ public record Element(
         }
         changed.add(change.apply(otherwise));
         return withChildren(changed);
+    }
+
+    /**
+     * Changes the first child that has the name of {@code otherwise}, or else appends that,
+     * changed.
+     */
+    public Element withChanged(Element otherwise, UnaryOperator<Element> change) {
+        return withChanged(child -> child.is(otherwise.name), otherwise, change);
+    }
+
+    /** Changes the first child with a name, which is created if it is absent. */
+    public Element withChanged(String child, UnaryOperator<Element> change) {
+        return withChanged(of(child), change);
+    }
+
+    /** Changes a section of the configuration of this CIB, which is created if it is absent. */
+    public Element withSection(String section, UnaryOperator<Element> change) {
+        return withChanged("configuration", all -> all.withChanged(section, change));
     }
 }

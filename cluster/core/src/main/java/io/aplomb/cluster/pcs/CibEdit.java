@@ -4,7 +4,6 @@ import io.aplomb.cluster.model.Element;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -52,23 +51,14 @@ final class CibEdit {
 
     /** Changes a section, appending it if it is absent. */
     void changeSection(String name, UnaryOperator<Element> change) {
-        root =
-                root.withChanged(
-                        child -> child.is(CONFIGURATION),
-                        Element.of(CONFIGURATION, Map.of()),
-                        configuration ->
-                                configuration.withChanged(
-                                        child -> child.is(name),
-                                        Element.of(name, Map.of()),
-                                        change));
+        root = root.withSection(name, change);
     }
 
     /** Removes a section. */
     void removeSection(String name) {
         root =
                 root.withChanged(
-                        child -> child.is(CONFIGURATION),
-                        Element.of(CONFIGURATION, Map.of()),
+                        CONFIGURATION,
                         configuration -> configuration.withoutChildren(child -> child.is(name)));
     }
 

@@ -88,13 +88,9 @@ public final class CibPush {
 
     private static Element withPart(Element cib, String scope, Element part) {
         if (scope.equals(CONFIGURATION)) {
-            return cib.withChanged(child -> child.is(CONFIGURATION), part, any -> part);
+            return cib.withChanged(CONFIGURATION, _ -> part);
         }
-        return cib.withChanged(
-                child -> child.is(CONFIGURATION),
-                Element.of(CONFIGURATION, Map.of()),
-                configuration ->
-                        configuration.withChanged(child -> child.is(scope), part, any -> part));
+        return cib.withSection(scope, _ -> part);
     }
 
     /** Compares the version numbers, in the same order as Pacemaker. */
@@ -189,7 +185,7 @@ public final class CibPush {
 
     /** Sorts children by the order of the keys; those with other keys come last. */
     private static List<Element> inOrder(List<Element> children, List<String> keys) {
-        Map<String, Element> rest = byKey(Element.of("", Map.of()).withChildren(children));
+        Map<String, Element> rest = byKey(Element.of("").withChildren(children));
         List<Element> ordered = new ArrayList<>();
         for (String key : keys) {
             Element child = rest.remove(key);

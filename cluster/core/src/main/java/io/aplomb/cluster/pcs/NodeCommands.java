@@ -87,7 +87,8 @@ final class NodeCommands implements CommandSet {
                     }
                     if (!found && !removing) {
                         Element added =
-                                Element.of("node", Map.of("id", node))
+                                Element.of("node")
+                                        .with("id", node)
                                         .with("type", "remote")
                                         .with("uname", node);
                         changed.add(with(added, kind, pairs, cib));
@@ -102,10 +103,7 @@ final class NodeCommands implements CommandSet {
 
     private static Element with(Element node, String kind, Map<String, String> pairs, CibEdit cib) {
         if (node.child(kind).isPresent()) {
-            return node.withChanged(
-                    child -> child.is(kind),
-                    Element.of(kind, Map.of()),
-                    set -> Pairs.updated(set, pairs, cib));
+            return node.withChanged(kind, set -> Pairs.updated(set, pairs, cib));
         }
         if (pairs.values().stream().allMatch(String::isEmpty)) {
             return node;

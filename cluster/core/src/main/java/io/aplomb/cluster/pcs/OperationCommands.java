@@ -62,10 +62,7 @@ final class OperationCommands {
         cib.change(
                 resource,
                 found ->
-                        found.withChanged(
-                                child -> child.is("operations"),
-                                Element.of("operations", Map.of()),
-                                list -> inserted(list, operation, before)));
+                        found.withChanged("operations", list -> inserted(list, operation, before)));
     }
 
     private static Element find(String resource, CibEdit cib) {
@@ -146,7 +143,7 @@ final class OperationCommands {
         if (level == null) {
             return operation;
         }
-        Element set = Element.of(Pairs.INSTANCE, Map.of("id", cib.newId("params-" + id)));
+        Element set = Element.of(Pairs.INSTANCE).with("id", cib.newId("params-" + id));
         Map<String, String> pair = new LinkedHashMap<>();
         pair.put("id", cib.newId(id + "-" + Operations.CHECK_LEVEL + "-" + level));
         pair.put("name", Operations.CHECK_LEVEL);

@@ -49,7 +49,7 @@ final class Pairs {
      * @param id the proposed id, which also prefixes the ids of the pairs
      */
     static Element newSet(String kind, String id, Map<String, String> pairs, CibEdit cib) {
-        Element set = Element.of(kind, Map.of("id", cib.newId(id)));
+        Element set = Element.of(kind).with("id", cib.newId(id));
         for (Map.Entry<String, String> pair : new TreeMap<>(pairs).entrySet()) {
             set = set.withChild(pair(set, pair.getKey(), pair.getValue(), cib));
         }
@@ -65,12 +65,9 @@ final class Pairs {
             return owner;
         }
         if (owner.child(kind).isPresent()) {
-            return owner.withChanged(
-                    child -> child.is(kind),
-                    Element.of(kind, Map.of()),
-                    set -> updated(set, pairs, cib));
+            return owner.withChanged(kind, set -> updated(set, pairs, cib));
         }
-        Element empty = Element.of(kind, Map.of("id", cib.newId(owner.id() + "-" + kind)));
+        Element empty = Element.of(kind).with("id", cib.newId(owner.id() + "-" + kind));
         Element set = updated(empty, pairs, cib);
         if (set.children().isEmpty()) {
             return owner;
@@ -96,11 +93,10 @@ final class Pairs {
             }
             complete =
                     owner.withChild(
-                            Element.of(kind, Map.of("id", cib.newId(owner.id() + "-" + kind))));
+                            Element.of(kind).with("id", cib.newId(owner.id() + "-" + kind)));
         }
         return complete.withChanged(
-                child -> child.is(kind),
-                Element.of(kind, Map.of()),
+                kind,
                 set -> {
                     Element changed = set;
                     for (Map.Entry<String, String> pair : pairs.entrySet()) {
@@ -137,10 +133,9 @@ final class Pairs {
 
     /** Creates a pair for a set. */
     static Element pair(Element set, String name, String value, CibEdit cib) {
-        Map<String, String> attributes = new LinkedHashMap<>();
-        attributes.put("id", cib.newId(set.id() + "-" + name));
-        attributes.put("name", name);
-        attributes.put("value", value);
-        return Element.of(NVPAIR, attributes);
+        return Element.of(NVPAIR)
+                .with("id", cib.newId(set.id() + "-" + name))
+                .with("name", name)
+                .with("value", value);
     }
 }

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Merges name-value sets ({@code instance_attributes}, {@code meta_attributes}, {@code
@@ -96,5 +97,16 @@ public final class NameValues {
                 values.putIfAbsent(name, value);
             }
         }
+    }
+
+    /**
+     * Returns the value of the first pair with a name in some sets, without regard to their rules.
+     */
+    public static Optional<String> first(List<Element> sets, String name) {
+        return sets.stream()
+                .flatMap(set -> set.children("nvpair").stream())
+                .filter(pair -> name.equals(pair.attribute("name")))
+                .map(pair -> pair.attribute("value", ""))
+                .findFirst();
     }
 }

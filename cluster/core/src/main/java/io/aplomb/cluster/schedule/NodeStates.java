@@ -19,8 +19,7 @@ public final class NodeStates {
         attributes.put("id", id);
         attributes.put("uname", name);
         return cib.withChanged(
-                child -> child.is("status"),
-                Element.of("status", Map.of()),
+                "status",
                 status ->
                         status.withChanged(
                                 child ->
@@ -46,12 +45,7 @@ public final class NodeStates {
     /** Returns the node state with its list of resource histories changed. */
     public static Element withHistories(Element state, UnaryOperator<Element> change) {
         return state.withChanged(
-                child -> child.is("lrm"),
-                Element.of("lrm", Map.of("id", state.id())),
-                lrm ->
-                        lrm.withChanged(
-                                child -> child.is("lrm_resources"),
-                                Element.of("lrm_resources", Map.of()),
-                                change));
+                Element.of("lrm").with("id", state.id()),
+                lrm -> lrm.withChanged("lrm_resources", change));
     }
 }

@@ -248,14 +248,11 @@ final class SimulatedStatus {
                                         "value",
                                         value)));
         return state.withChanged(
-                child -> child.is("transient_attributes"),
-                Element.of("transient_attributes", Map.of("id", state.id())),
+                Element.of("transient_attributes").with("id", state.id()),
                 transients ->
                         transients.withChanged(
-                                child -> child.is("instance_attributes"),
-                                Element.of(
-                                        "instance_attributes",
-                                        Map.of("id", "status-" + state.id())),
+                                Element.of("instance_attributes")
+                                        .with("id", "status-" + state.id()),
                                 set ->
                                         set.withChanged(
                                                 child -> name.equals(child.attribute("name")),

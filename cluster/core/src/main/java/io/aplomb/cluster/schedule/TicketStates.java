@@ -1,7 +1,6 @@
 package io.aplomb.cluster.schedule;
 
 import io.aplomb.cluster.model.Element;
-import java.util.Map;
 
 /** Edits of the ticket states in the status section of a CIB. Pure. */
 public final class TicketStates {
@@ -16,11 +15,9 @@ public final class TicketStates {
                         .childOrEmpty("tickets")
                         .withChanged(
                                 child -> child.id().equals(ticket),
-                                Element.of("ticket_state", Map.of("id", ticket)),
+                                Element.of("ticket_state").with("id", ticket),
                                 state -> state.with(attribute, value));
-        Element status =
-                cib.childOrEmpty("status")
-                        .withChanged(child -> child.is("tickets"), tickets, _ -> tickets);
-        return cib.withChanged(child -> child.is("status"), status, _ -> status);
+        Element status = cib.childOrEmpty("status").withChanged("tickets", _ -> tickets);
+        return cib.withChanged("status", _ -> status);
     }
 }

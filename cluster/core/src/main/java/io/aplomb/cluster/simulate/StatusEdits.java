@@ -26,16 +26,9 @@ final class StatusEdits {
     }
 
     private static Element withNode(Element cib, String node) {
-        return cib.withChanged(
-                child -> child.is("configuration"),
-                element("configuration"),
-                configuration ->
-                        configuration.withChanged(
-                                child -> child.is("nodes"),
-                                element("nodes"),
-                                nodes ->
-                                        nodes.withChild(
-                                                element("node", "id", node, "uname", node))));
+        return cib.withSection(
+                "nodes",
+                nodes -> nodes.withChild(Element.of("node").with("id", node).with("uname", node)));
     }
 
     /** Marks a node as cleanly shut down and clears its status. */
@@ -84,12 +77,11 @@ final class StatusEdits {
                 node,
                 state ->
                         state.withChanged(
-                                child -> child.is("transient_attributes"),
-                                element("transient_attributes", "id", state.id()),
+                                Element.of("transient_attributes").with("id", state.id()),
                                 transients ->
                                         transients.withChanged(
-                                                child -> child.is("instance_attributes"),
-                                                element("instance_attributes", "id", state.id()),
+                                                Element.of("instance_attributes")
+                                                        .with("id", state.id()),
                                                 set -> withAttribute(set, name, value))));
     }
 
@@ -97,7 +89,7 @@ final class StatusEdits {
         String id = set.id() + '-' + name.replaceAll("[^A-Za-z0-9_.-]", ".");
         return set.withChanged(
                 child -> name.equals(child.attribute("name")),
-                element("nvpair", "id", id, "name", name, "value", "0"),
+                Element.of("nvpair").with("id", id).with("name", name).with("value", "0"),
                 pair ->
                         pair.with(
                                 "value",
@@ -117,27 +109,19 @@ final class StatusEdits {
 
     /** Sets a cluster property. */
     static Element property(Element cib, String name, String value) {
-        return cib.withChanged(
-                child -> child.is("configuration"),
-                element("configuration"),
-                configuration ->
-                        configuration.withChanged(
-                                child -> child.is("crm_config"),
-                                element("crm_config"),
-                                properties ->
-                                        properties.withChanged(
-                                                child -> child.is("cluster_property_set"),
-                                                element(
-                                                        "cluster_property_set",
-                                                        "id",
-                                                        "cib-bootstrap-options"),
-                                                set -> withProperty(set, name, value))));
+        return cib.withSection(
+                "crm_config",
+                properties ->
+                        properties.withChanged(
+                                Element.of("cluster_property_set")
+                                        .with("id", "cib-bootstrap-options"),
+                                set -> withProperty(set, name, value)));
     }
 
     private static Element withProperty(Element set, String name, String value) {
         return set.withChanged(
                 child -> name.equals(child.attribute("name")),
-                element("nvpair", "id", set.id() + '-' + name, "name", name),
+                Element.of("nvpair").with("id", set.id() + '-' + name).with("name", name),
                 pair -> pair.with("value", value));
     }
 
@@ -147,7 +131,7 @@ final class StatusEdits {
      * @param agent supplies the agent's class, provider and type
      */
     static Element history(Element cib, InjectedResult result, Element agent, long nowS) {
-        Element fresh = element("lrm_resource", "id", result.resource());
+        Element fresh = Element.of("lrm_resource").with("id", result.resource());
         for (String part : new String[] {"class", "provider", "type"}) {
             String value = agent.attribute(part);
             fresh = value == null ? fresh : fresh.with(part, value);
@@ -219,14 +203,5 @@ final class StatusEdits {
         } catch (NumberFormatException _) {
             return 0;
         }
-    }
-
-    /** Creates an element from alternating attribute names and values, keeping their order. */
-    private static Element element(String name, String... attributes) {
-        Map<String, String> inOrder = new LinkedHashMap<>();
-        for (int i = 0; i < attributes.length; i += 2) {
-            inOrder.put(attributes[i], attributes[i + 1]);
-        }
-        return Element.of(name, inOrder);
     }
 }

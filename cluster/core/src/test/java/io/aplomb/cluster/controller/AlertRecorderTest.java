@@ -1,6 +1,5 @@
 package io.aplomb.cluster.controller;
 
-import static io.aplomb.cluster.controller.Cibs.element;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -37,20 +36,22 @@ class AlertRecorderTest {
     private void configure(Element... sections) {
         Element configuration = state.configuration();
         for (Element section : sections) {
-            configuration =
-                    configuration.withChanged(
-                            child -> child.is(section.name()), section, _ -> section);
+            configuration = configuration.withChanged(section.name(), _ -> section);
         }
         apply(new Command.ReplaceConfiguration(configuration, null, "me", "words", 1000));
     }
 
     private static Element alerts() {
-        return element("alerts").withChild(element("alert", "id", "a", "path", "/script"));
+        return Element.of("alerts")
+                .withChild(Element.of("alert").with("id", "a").with("path", "/script"));
     }
 
     private static Element primitive(String id) {
-        return element(
-                "primitive", "id", id, "class", "ocf", "provider", "pacemaker", "type", "Dummy");
+        return Element.of("primitive")
+                .with("id", id)
+                .with("class", "ocf")
+                .with("provider", "pacemaker")
+                .with("type", "Dummy");
     }
 
     private void up(String node, String incarnation) {
@@ -138,7 +139,7 @@ class AlertRecorderTest {
     void resources_onlyOnLostNode_areMissing() {
         configure(
                 alerts(),
-                element("resources")
+                Element.of("resources")
                         .withChild(primitive("vip"))
                         .withChild(primitive("web"))
                         .withChild(primitive("everywhere"))
@@ -163,7 +164,7 @@ class AlertRecorderTest {
 
     @Test
     void results_areRecordedOnce() {
-        configure(alerts(), element("resources").withChild(primitive("vip")));
+        configure(alerts(), Element.of("resources").withChild(primitive("vip")));
         up("n1", "i1");
         OperationResult start = result("vip", "start", 0, 0);
         record("n1", start);
@@ -178,7 +179,7 @@ class AlertRecorderTest {
 
     @Test
     void failure_startsIncident_thatIncludesFailCounts() {
-        configure(alerts(), element("resources").withChild(primitive("vip")));
+        configure(alerts(), Element.of("resources").withChild(primitive("vip")));
         up("n1", "i1");
         record("n1", result("vip", "monitor", 10_000, 7));
         long cause =
@@ -194,7 +195,7 @@ class AlertRecorderTest {
 
     @Test
     void request_withoutResult_isRecordedAsTimeout() {
-        configure(alerts(), element("resources").withChild(primitive("vip")));
+        configure(alerts(), Element.of("resources").withChild(primitive("vip")));
         up("n1", "i1");
         OperationRequest request = result("vip", "start", 0, 0).request();
         apply(new Command.BecomeLeader("n1", 1));
@@ -269,7 +270,7 @@ class AlertRecorderTest {
         apply(new Command.NodeDown("n1", 1, false, "gone", 2500));
         assertThat(state.alertLog().open()).hasSize(1);
 
-        configure(element("alerts"));
+        configure(Element.of("alerts"));
 
         assertThat(state.alertLog().hasRecipients()).isFalse();
         assertThat(state.alertLog().pending()).isEmpty();
@@ -290,52 +291,48 @@ class AlertRecorderTest {
     @Test
     void dependencies_comeFromGroupsOrderingsAndColocations() {
         configure(
-                element("resources")
+                Element.of("resources")
                         .withChild(
-                                element("group", "id", "g")
+                                Element.of("group")
+                                        .with("id", "g")
                                         .withChild(primitive("vip"))
                                         .withChild(primitive("web")))
                         .withChild(primitive("db"))
-                        .withChild(element("clone", "id", "fs-clone").withChild(primitive("fs")))
+                        .withChild(
+                                Element.of("clone")
+                                        .with("id", "fs-clone")
+                                        .withChild(primitive("fs")))
                         .withChild(primitive("batch")),
-                element("constraints")
-                        .withChild(element("rsc_order", "id", "o", "first", "db", "then", "g"))
+                Element.of("constraints")
                         .withChild(
-                                element(
-                                        "rsc_order",
-                                        "id",
-                                        "o2",
-                                        "first",
-                                        "web",
-                                        "then",
-                                        "batch",
-                                        "kind",
-                                        "Optional"))
+                                Element.of("rsc_order")
+                                        .with("id", "o")
+                                        .with("first", "db")
+                                        .with("then", "g"))
                         .withChild(
-                                element("rsc_order", "id", "o3")
+                                Element.of("rsc_order")
+                                        .with("id", "o2")
+                                        .with("first", "web")
+                                        .with("then", "batch")
+                                        .with("kind", "Optional"))
+                        .withChild(
+                                Element.of("rsc_order")
+                                        .with("id", "o3")
                                         .withChild(
-                                                element("resource_set", "id", "s")
+                                                Element.of("resource_set")
+                                                        .with("id", "s")
                                                         .withChild(
-                                                                element(
-                                                                        "resource_ref",
-                                                                        "id",
-                                                                        "fs-clone"))
+                                                                Element.of("resource_ref")
+                                                                        .with("id", "fs-clone"))
                                                         .withChild(
-                                                                element(
-                                                                        "resource_ref",
-                                                                        "id",
-                                                                        "db"))))
+                                                                Element.of("resource_ref")
+                                                                        .with("id", "db"))))
                         .withChild(
-                                element(
-                                        "rsc_colocation",
-                                        "id",
-                                        "c",
-                                        "rsc",
-                                        "batch",
-                                        "with-rsc",
-                                        "vip",
-                                        "score",
-                                        "INFINITY")));
+                                Element.of("rsc_colocation")
+                                        .with("id", "c")
+                                        .with("rsc", "batch")
+                                        .with("with-rsc", "vip")
+                                        .with("score", "INFINITY")));
         ReplicatedCorrelationContext context = new ReplicatedCorrelationContext(state);
 
         assertThat(context.dependencies("web")).containsExactlyInAnyOrder("vip", "db", "fs");
@@ -346,9 +343,9 @@ class AlertRecorderTest {
     }
 
     private static Element set(String id, String... names) {
-        Element set = element("resource_set", "id", id);
+        Element set = Element.of("resource_set").with("id", id);
         for (String name : names) {
-            set = set.withChild(element("resource_ref", "id", name));
+            set = set.withChild(Element.of("resource_ref").with("id", name));
         }
         return set;
     }
@@ -356,18 +353,22 @@ class AlertRecorderTest {
     @Test
     void dependencies_ofColocationSets_matchScheduler() {
         configure(
-                element("resources")
+                Element.of("resources")
                         .withChild(primitive("a"))
                         .withChild(primitive("b"))
                         .withChild(primitive("c"))
                         .withChild(primitive("d")),
-                element("constraints")
+                Element.of("constraints")
                         .withChild(
-                                element("rsc_colocation", "id", "c1", "score", "INFINITY")
+                                Element.of("rsc_colocation")
+                                        .with("id", "c1")
+                                        .with("score", "INFINITY")
                                         .withChild(set("s1", "a", "b"))
                                         .withChild(set("s2", "c").with("sequential", "false")))
                         .withChild(
-                                element("rsc_colocation", "id", "c2", "score", "100")
+                                Element.of("rsc_colocation")
+                                        .with("id", "c2")
+                                        .with("score", "100")
                                         .withChild(set("s3", "d", "a"))));
         ReplicatedCorrelationContext context = new ReplicatedCorrelationContext(state);
 
@@ -380,21 +381,19 @@ class AlertRecorderTest {
     @Test
     void shouldRun_isTrueIfConfiguredAndNotStopped() {
         Element stopped =
-                element("meta_attributes", "id", "m")
+                Element.of("meta_attributes")
+                        .with("id", "m")
                         .withChild(
-                                element(
-                                        "nvpair",
-                                        "id",
-                                        "m-t",
-                                        "name",
-                                        "target-role",
-                                        "value",
-                                        "Stopped"));
+                                Element.of("nvpair")
+                                        .with("id", "m-t")
+                                        .with("name", "target-role")
+                                        .with("value", "Stopped"));
         configure(
-                element("resources")
+                Element.of("resources")
                         .withChild(primitive("vip"))
                         .withChild(
-                                element("group", "id", "g")
+                                Element.of("group")
+                                        .with("id", "g")
                                         .withChild(stopped)
                                         .withChild(primitive("web"))));
         ReplicatedCorrelationContext context = new ReplicatedCorrelationContext(state);

@@ -340,17 +340,16 @@ class ClusterScenarioTest {
                     SimulatedNode owner = cluster.owner(VIP);
                     SimulatedNode excluded = other(cluster, owner);
                     Element ban =
-                            Cibs.element("rsc_location", "id", "ban", "rsc", VIP)
+                            Element.of("rsc_location")
+                                    .with("id", "ban")
+                                    .with("rsc", VIP)
                                     .with("node", excluded.name())
                                     .with("score", "-INFINITY")
                                     .with("resource-discovery", "never");
                     cluster.configure(
                             cluster.state()
                                     .configuration()
-                                    .withChanged(
-                                            child -> child.is("constraints"),
-                                            Cibs.element("constraints"),
-                                            all -> all.withChild(ban)));
+                                    .withChanged("constraints", all -> all.withChild(ban)));
                     cluster.store().commit(new Command.CleanUp(VIP, excluded.name(), null, true));
                     Unmanaging.MAINTENANCE_MODE.apply(cluster, owner);
                     cluster.setProperty("maintenance-mode", "false");
@@ -445,9 +444,10 @@ class ClusterScenarioTest {
                 String kind,
                 String name,
                 String value) {
-            Element pair = Cibs.element("nvpair", "id", "pair", "name", name, "value", value);
-            Element set = Cibs.element(kind, "id", "set").withChild(pair);
-            Element none = Cibs.element("none");
+            Element pair =
+                    Element.of("nvpair").with("id", "pair").with("name", name).with("value", value);
+            Element set = Element.of(kind).with("id", "set").withChild(pair);
+            Element none = Element.of("none");
             cluster.configure(
                     cluster.state()
                             .configuration()

@@ -242,10 +242,8 @@ class ControllerTest {
         commit(up("n3"));
         leads();
         Element nothing =
-                Cibs.element("resources").withChild(Cibs.element("clone", "id", "nothing-clone"));
-        Element configuration =
-                state.configuration()
-                        .withChanged(each -> each.is("resources"), nothing, _ -> nothing);
+                Element.of("resources").withChild(Element.of("clone").with("id", "nothing-clone"));
+        Element configuration = state.configuration().withChanged("resources", _ -> nothing);
 
         commit(new Command.ReplaceConfiguration(configuration, null, "test", "", 0));
         advanceTime(30_000);

@@ -180,15 +180,7 @@ class FencingCoordinatorTest {
     private static ClusterState withDevice(ClusterState state) {
         Element device = Element.of("primitive", Map.of("id", "ipmi", "class", "stonith"));
         return state.with(
-                state.cib()
-                        .withChanged(
-                                child -> child.is("configuration"),
-                                Cibs.element("configuration"),
-                                configuration ->
-                                        configuration.withChanged(
-                                                child -> child.is("resources"),
-                                                Cibs.element("resources"),
-                                                resources -> resources.withChild(device))));
+                state.cib().withSection("resources", resources -> resources.withChild(device)));
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.aplomb.cluster.controller;
 
-import static io.aplomb.cluster.controller.Cibs.element;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.cluster.model.Element;
@@ -38,22 +37,15 @@ class PendingOperationsTest {
 
     private void prepare() {
         Element vip =
-                element(
-                        "primitive",
-                        "id",
-                        "vip",
-                        "class",
-                        "ocf",
-                        "provider",
-                        "pacemaker",
-                        "type",
-                        "Dummy");
-        Element resources = element("resources").withChild(vip);
+                Element.of("primitive")
+                        .with("id", "vip")
+                        .with("class", "ocf")
+                        .with("provider", "pacemaker")
+                        .with("type", "Dummy");
+        Element resources = Element.of("resources").withChild(vip);
         apply(
                 new Command.ReplaceConfiguration(
-                        state.configuration()
-                                .withChanged(
-                                        child -> child.is("resources"), resources, _ -> resources),
+                        state.configuration().withChanged("resources", _ -> resources),
                         null,
                         "me",
                         "words",

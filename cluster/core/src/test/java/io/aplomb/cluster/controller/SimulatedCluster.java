@@ -401,7 +401,8 @@ final class SimulatedCluster {
             all.add(primitive("vip" + i, "ocf", "IPaddr2"));
         }
         all.add(
-                Cibs.element("clone", "id", CLONED + "-clone")
+                Element.of("clone")
+                        .with("id", CLONED + "-clone")
                         .withChild(primitive(CLONED, "ocf", "Dummy")));
         Element cib = state.cib();
         if (shape.device()) {
@@ -412,18 +413,21 @@ final class SimulatedCluster {
             cib = Cibs.withProperty(cib, TimingProfile.PROPERTY, shape.timing().value());
         }
         return cib.childOrEmpty("configuration")
-                .withChanged(
-                        child -> child.is("resources"),
-                        Cibs.element("resources"),
-                        section -> section.withChildren(all));
+                .withChanged("resources", section -> section.withChildren(all));
     }
 
     private static Element primitive(String id, String standard, String type) {
         Element monitor =
-                Cibs.element("op", "id", id + "-monitor", "name", "monitor", "interval", "1s");
+                Element.of("op")
+                        .with("id", id + "-monitor")
+                        .with("name", "monitor")
+                        .with("interval", "1s");
         Element primitive =
-                Cibs.element("primitive", "id", id, "class", standard, "type", type)
-                        .withChild(Cibs.element("operations").withChild(monitor));
+                Element.of("primitive")
+                        .with("id", id)
+                        .with("class", standard)
+                        .with("type", type)
+                        .withChild(Element.of("operations").withChild(monitor));
         return standard.equals("ocf") ? primitive.with("provider", "heartbeat") : primitive;
     }
 }

@@ -56,15 +56,15 @@ class TicketScenarioTest {
         SimulatedCluster cluster = SimulatedCluster.started(1, Shape.of(3).withDevice(true));
         set(cluster, "granted", "true");
         Element constraint =
-                Cibs.element(
-                        "rsc_ticket", "id", "c", "rsc", VIP, "ticket", "t", "loss-policy", policy);
+                Element.of("rsc_ticket")
+                        .with("id", "c")
+                        .with("rsc", VIP)
+                        .with("ticket", "t")
+                        .with("loss-policy", policy);
         cluster.configure(
                 cluster.state()
                         .configuration()
-                        .withChanged(
-                                child -> child.is("constraints"),
-                                Cibs.element("constraints"),
-                                all -> all.withChild(constraint)));
+                        .withChanged("constraints", all -> all.withChild(constraint)));
         cluster.awaitRest();
         return cluster;
     }

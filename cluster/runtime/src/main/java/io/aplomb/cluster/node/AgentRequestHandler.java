@@ -8,6 +8,7 @@ import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.controller.Reply;
 import io.aplomb.cluster.model.Element;
+import io.aplomb.cluster.rules.NameValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -97,13 +98,19 @@ final class AgentRequestHandler implements AgentServices {
             case TRANSIENT ->
                     nodeState(state, nodeName)
                             .flatMap(one -> one.child("transient_attributes"))
-                            .flatMap(all -> pair(all.children("instance_attributes"), name));
+                            .flatMap(
+                                    all ->
+                                            NameValues.first(
+                                                    all.children("instance_attributes"), name));
             case PERMANENT ->
                     configured(state, nodeName)
-                            .flatMap(one -> pair(one.children("instance_attributes"), name));
+                            .flatMap(
+                                    one ->
+                                            NameValues.first(
+                                                    one.children("instance_attributes"), name));
             case UTILIZATION ->
                     configured(state, nodeName)
-                            .flatMap(one -> pair(one.children("utilization"), name));
+                            .flatMap(one -> NameValues.first(one.children("utilization"), name));
         };
     }
 
@@ -117,14 +124,6 @@ final class AgentRequestHandler implements AgentServices {
         return state.configuration().childOrEmpty("nodes").children("node").stream()
                 .filter(one -> nodeName.equals(one.attribute("uname")))
                 .findFirst();
-    }
-
-    private static Optional<String> pair(List<Element> sets, String name) {
-        return sets.stream()
-                .flatMap(set -> set.children("nvpair").stream())
-                .filter(pair -> name.equals(pair.attribute("name")))
-                .findFirst()
-                .map(pair -> pair.attribute("value", ""));
     }
 
     @Override
@@ -244,11 +243,11 @@ final class AgentRequestHandler implements AgentServices {
     }
 
     private static Element inside(Element parent, String name, UnaryOperator<Element> change) {
-        return parent.withChanged(child -> child.is(name), Element.of(name, Map.of()), change);
+        return parent.withChanged(name, change);
     }
 
     private static Element element(String name, String id) {
-        return Element.of(name, Map.of("id", id));
+        return Element.of(name).with("id", id);
     }
 
     /**
@@ -259,7 +258,7 @@ final class AgentRequestHandler implements AgentServices {
             Element parent, String kind, String set, String name, @Nullable String value) {
         String in =
                 parent.children(kind).stream()
-                        .filter(one -> pair(List.of(one), name).isPresent())
+                        .filter(one -> NameValues.first(List.of(one), name).isPresent())
                         .findFirst()
                         .map(Element::id)
                         .orElse(value == null ? "" : set);
@@ -360,7 +359,7 @@ final class AgentRequestHandler implements AgentServices {
     @Override
     public Optional<String> parameter(String resource, String name) {
         return find(node.state().configuration().childOrEmpty("resources"), resource)
-                .flatMap(one -> pair(one.children("instance_attributes"), name));
+                .flatMap(one -> NameValues.first(one.children("instance_attributes"), name));
     }
 
     private static Optional<Element> find(Element within, String resource) {

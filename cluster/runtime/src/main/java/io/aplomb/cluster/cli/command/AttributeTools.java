@@ -5,8 +5,8 @@ import io.aplomb.cluster.cli.LiveCluster;
 import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.model.Element;
+import io.aplomb.cluster.rules.NameValues;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -239,11 +239,7 @@ public final class AttributeTools {
 
     /** Returns the value of a name-value pair in any set below an element. */
     private static Optional<String> value(Element owner, String name) {
-        return owner.children().stream()
-                .flatMap(set -> set.children("nvpair").stream())
-                .filter(pair -> name.equals(pair.attribute("name")))
-                .map(pair -> pair.attribute("value", ""))
-                .findFirst();
+        return NameValues.first(owner.children(), name);
     }
 
     private static int property(ToolCall call, GetoptOptions options, String name)
@@ -272,8 +268,7 @@ public final class AttributeTools {
      */
     public static Element withProperty(Element configuration, String name, Optional<String> value) {
         return configuration.withChanged(
-                child -> child.is("crm_config"),
-                Element.of("crm_config", Map.of()),
+                "crm_config",
                 section -> withPair(section, "cluster_property_set", OPTIONS, name, value));
     }
 
@@ -298,8 +293,7 @@ public final class AttributeTools {
                 CommandSummary.of("crm_attribute", call.arguments()),
                 configuration ->
                         configuration.withChanged(
-                                child -> child.is("nodes"),
-                                Element.of("nodes", Map.of()),
+                                "nodes",
                                 section ->
                                         section.withChanged(
                                                 each -> node.equals(each.attribute("uname")),
@@ -324,15 +318,14 @@ public final class AttributeTools {
     private static Element withPair(
             Element owner, String kind, String id, String name, Optional<String> value) {
         return owner.withChanged(
-                child -> child.is(kind),
-                Element.of(kind, Map.of("id", id)),
+                Element.of(kind).with("id", id),
                 set -> {
                     if (value.isEmpty()) {
                         return set.withoutChildren(pair -> name.equals(pair.attribute("name")));
                     }
                     return set.withChanged(
                             pair -> name.equals(pair.attribute("name")),
-                            Element.of("nvpair", Map.of())
+                            Element.of("nvpair")
                                     .with("id", set.id() + '-' + name)
                                     .with("name", name),
                             pair -> pair.with("value", value.get()));

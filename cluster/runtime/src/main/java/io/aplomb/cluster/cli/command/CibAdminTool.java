@@ -8,7 +8,6 @@ import io.aplomb.cluster.cli.FileCluster;
 import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.cluster.model.Element;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -120,9 +119,7 @@ final class CibAdminTool {
 
     /** Returns the only element that a query found, or a container for all of them. */
     static Element queryResult(List<Element> found) {
-        return found.size() == 1
-                ? found.getFirst()
-                : Element.of("xpath-query", Map.of()).withChildren(found);
+        return found.size() == 1 ? found.getFirst() : Element.of("xpath-query").withChildren(found);
     }
 
     private Element patch(Element cib, Element patch) throws CommandFailure {
@@ -179,12 +176,13 @@ final class CibAdminTool {
 
     private CommandFailure exists(Element added) {
         Element update =
-                Element.of("failed_update", Map.of("id", added.id()))
+                Element.of("failed_update")
+                        .with("id", added.id())
                         .with("object_type", added.name())
                         .with("operation", "cib_create")
                         .with("reason", "File exists")
                         .withChild(added);
-        call.print(CibWriter.write(Element.of("failed", Map.of()).withChild(update)));
+        call.print(CibWriter.write(Element.of("failed").withChild(update)));
         return PacemakerExit.EXISTS.failure("Call failed: File exists");
     }
 
@@ -269,7 +267,7 @@ final class CibAdminTool {
         return cib.withChanged(
                 child -> child.is("configuration"),
                 configuration,
-                each -> each.withChild(Element.of(name, Map.of())));
+                each -> each.withChild(Element.of(name)));
     }
 
     private List<ElementPath> selected(Element cib) throws CommandFailure {

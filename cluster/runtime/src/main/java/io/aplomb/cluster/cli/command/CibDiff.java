@@ -4,7 +4,6 @@ import io.aplomb.cluster.cib.CibWriter;
 import io.aplomb.cluster.model.Element;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -43,11 +42,11 @@ final class CibDiff {
         }
         if (versioned) {
             all.addFirst(
-                    element("version")
-                            .withChild(withVersionOf(original, element("source")))
-                            .withChild(withVersionOf(changed, element("target"))));
+                    Element.of("version")
+                            .withChild(withVersionOf(original, Element.of("source")))
+                            .withChild(withVersionOf(changed, Element.of("target"))));
         }
-        return Optional.of(element("diff").with("format", "2").withChildren(all));
+        return Optional.of(Element.of("diff").with("format", "2").withChildren(all));
     }
 
     /** Returns {@code target} with the version attributes that {@code source} has. */
@@ -126,16 +125,16 @@ final class CibDiff {
                 .filter(name -> changed.attribute(name) == null)
                 .forEach(name -> list.add(attributeChange(name, "unset")));
         return change("modify", path)
-                .withChild(element("change-list").withChildren(list))
-                .withChild(element("change-result").withChild(changed.withChildren(List.of())));
+                .withChild(Element.of("change-list").withChildren(list))
+                .withChild(Element.of("change-result").withChild(changed.withChildren(List.of())));
     }
 
     private static Element attributeChange(String name, String operation) {
-        return element("change-attr").with("name", name).with("operation", operation);
+        return Element.of("change-attr").with("name", name).with("operation", operation);
     }
 
     private static Element change(String operation, String path) {
-        return element("change").with("operation", operation).with("path", path);
+        return Element.of("change").with("operation", operation).with("path", path);
     }
 
     private static boolean hasDuplicates(List<String> steps) {
@@ -144,9 +143,5 @@ final class CibDiff {
 
     private static String step(Element element) {
         return element.name() + (element.id().isEmpty() ? "" : "[@id='" + element.id() + "']");
-    }
-
-    private static Element element(String name) {
-        return Element.of(name, Map.of());
     }
 }

@@ -268,11 +268,8 @@ final class ClusterRequestExecutor {
         Element wanted = FileCluster.read(call.caller(), restore.file());
         Element nodes = baseCib.childOrEmpty("configuration").childOrEmpty("nodes");
         Element configuration =
-                wanted.childOrEmpty("configuration")
-                        .withChanged(child -> child.is("nodes"), nodes, _ -> nodes);
-        Element changed =
-                baseCib.withChanged(
-                        child -> child.is("configuration"), configuration, _ -> configuration);
+                wanted.childOrEmpty("configuration").withChanged("nodes", _ -> nodes);
+        Element changed = baseCib.withChanged("configuration", _ -> configuration);
         return call.cluster().store(baseCib, changed, PcsTool.comment(call))
                         == ClusterAccess.StoreResult.OUTDATED
                 ? Optional.empty()

@@ -70,13 +70,13 @@ final class ConfigurationCommandRunner {
             List<Element> elements = new ArrayList<>();
             for (ConfigurationVersion version : newestFirst) {
                 elements.add(
-                        Element.of("version", Map.of())
+                        Element.of("version")
                                 .with("number", version.version())
                                 .with("time", Instant.ofEpochMilli(version.atMs()).toString())
                                 .with("author", version.author())
                                 .with("comment", version.comment()));
             }
-            call.print(ElementJson.of(Element.of("history", Map.of()).withChildren(elements)));
+            call.print(ElementJson.of(Element.of("history").withChildren(elements)));
             return 0;
         }
         StringBuilder text = new StringBuilder();
@@ -215,8 +215,8 @@ final class ConfigurationCommandRunner {
                 mergeNodes(
                         current.childOrEmpty("configuration").childOrEmpty("nodes"),
                         configuration.childOrEmpty("nodes"));
-        Element kept = configuration.withChanged(child -> child.is("nodes"), nodes, _ -> nodes);
-        Element changed = current.withChanged(child -> child.is("configuration"), kept, _ -> kept);
+        Element kept = configuration.withChanged("nodes", _ -> nodes);
+        Element changed = current.withChanged("configuration", _ -> kept);
         check(changed);
         String difference =
                 TextDifference.of(

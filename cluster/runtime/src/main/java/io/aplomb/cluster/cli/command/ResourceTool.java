@@ -7,6 +7,7 @@ import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.model.PropertyDurations;
+import io.aplomb.cluster.rules.NameValues;
 import io.aplomb.cluster.schedule.ClusterStatus;
 import io.aplomb.cluster.schedule.StatusReport;
 import java.time.InstantSource;
@@ -122,11 +123,7 @@ final class ResourceTool {
         if (options.has("get-parameter")) {
             String name = options.value("get-parameter").orElse("");
             call.print(
-                    found.children("instance_attributes").stream()
-                                    .flatMap(set -> set.children("nvpair").stream())
-                                    .filter(pair -> name.equals(pair.attribute("name")))
-                                    .map(pair -> pair.attribute("value", ""))
-                                    .findFirst()
+                    NameValues.first(found.children("instance_attributes"), name)
                                     .orElseThrow(() -> missing(name))
                             + "\n");
         } else {

@@ -4,6 +4,7 @@ import io.aplomb.api.route.Route;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.model.Element;
+import io.aplomb.cluster.rules.NameValues;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -62,11 +63,7 @@ public record VolumeResources(ClusterState state) {
     }
 
     private static Optional<String> value(Element owner, String name) {
-        return owner.children("instance_attributes").stream()
-                .flatMap(set -> set.children("nvpair").stream())
-                .filter(each -> name.equals(each.attribute("name")))
-                .map(each -> each.attribute("value", ""))
-                .findFirst();
+        return NameValues.first(owner.children("instance_attributes"), name);
     }
 
     /** Returns the nodes to which the constraint of a resource's creation limits its clone. */
