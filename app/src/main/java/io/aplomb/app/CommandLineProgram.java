@@ -59,7 +59,6 @@ import picocli.CommandLine;
 import picocli.CommandLine.IHelpSectionRenderer;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
@@ -77,7 +76,6 @@ import picocli.CommandLine.ParseResult;
  */
 final class CommandLineProgram {
     private static final int OK = 0;
-    private static final int FAILED = 1;
     static final String PROXY = "proxy";
     static final String CACHE = "cache";
     static final String VRRP = "vrrp";
@@ -173,28 +171,45 @@ final class CommandLineProgram {
         actions.putAll(ownActions(root));
         for (String name : PlatformSpec.NAMES) {
             actions.put(name, command -> new LabPlatforms(System.getenv(), out, err).run(command));
-            root.addSubcommand(name, withExitCodeOne(withHelp(PlatformSpec.of(name))));
+            root.addSubcommand(name, CliOptions.withExitCodeOne(withHelp(PlatformSpec.of(name))));
         }
         foreign.keySet()
-                .forEach(name -> root.addSubcommand(name, withExitCodeOne(foreignSpec(name))));
-        root.addSubcommand(DaemonRun.NAME, withExitCodeOne(withHelp(DaemonRun.spec())));
-        root.addSubcommand(LinksCommand.NAME, withExitCodeOne(withHelp(LinksCommand.spec())));
-        root.addSubcommand(ExplainCommand.NAME, withExitCodeOne(withHelp(ExplainCommand.spec())));
-        root.addSubcommand(TimelineCommand.NAME, withExitCodeOne(withHelp(TimelineCommand.spec())));
+                .forEach(
+                        name ->
+                                root.addSubcommand(
+                                        name, CliOptions.withExitCodeOne(foreignSpec(name))));
+        root.addSubcommand(DaemonRun.NAME, CliOptions.withExitCodeOne(withHelp(DaemonRun.spec())));
         root.addSubcommand(
-                AvailabilityCommand.NAME, withExitCodeOne(withHelp(AvailabilityCommand.spec())));
-        root.addSubcommand(ConsoleCommand.NAME, withExitCodeOne(withHelp(ConsoleCommand.spec())));
-        root.addSubcommand(LogsCommand.NAME, withExitCodeOne(withHelp(LogsCommand.spec())));
-        root.addSubcommand(ReportCommand.NAME, withExitCodeOne(withHelp(ReportCommand.spec())));
-        root.addSubcommand(DoctorCommand.NAME, withExitCodeOne(withHelp(DoctorCommand.spec())));
-        root.addSubcommand(SystemCommand.NAME, withExitCodeOne(withHelp(SystemCommand.spec())));
-        root.addSubcommand(ProbeCommand.NAME, withExitCodeOne(withHelp(ProbeCommand.spec())));
-        root.addSubcommand(COMPLETION, withExitCodeOne(withHelp(completionCommand())));
+                LinksCommand.NAME, CliOptions.withExitCodeOne(withHelp(LinksCommand.spec())));
+        root.addSubcommand(
+                ExplainCommand.NAME, CliOptions.withExitCodeOne(withHelp(ExplainCommand.spec())));
+        root.addSubcommand(
+                TimelineCommand.NAME, CliOptions.withExitCodeOne(withHelp(TimelineCommand.spec())));
+        root.addSubcommand(
+                AvailabilityCommand.NAME,
+                CliOptions.withExitCodeOne(withHelp(AvailabilityCommand.spec())));
+        root.addSubcommand(
+                ConsoleCommand.NAME, CliOptions.withExitCodeOne(withHelp(ConsoleCommand.spec())));
+        root.addSubcommand(
+                LogsCommand.NAME, CliOptions.withExitCodeOne(withHelp(LogsCommand.spec())));
+        root.addSubcommand(
+                ReportCommand.NAME, CliOptions.withExitCodeOne(withHelp(ReportCommand.spec())));
+        root.addSubcommand(
+                DoctorCommand.NAME, CliOptions.withExitCodeOne(withHelp(DoctorCommand.spec())));
+        root.addSubcommand(
+                SystemCommand.NAME, CliOptions.withExitCodeOne(withHelp(SystemCommand.spec())));
+        root.addSubcommand(
+                ProbeCommand.NAME, CliOptions.withExitCodeOne(withHelp(ProbeCommand.spec())));
+        root.addSubcommand(COMPLETION, CliOptions.withExitCodeOne(withHelp(completionCommand())));
         root.addSubcommand(LabCommand.NAME, withHelp(LabCommand.spec()));
-        root.addSubcommand(LabCommand.SUPERVISOR, withExitCodeOne(LabCommand.supervisorSpec()));
-        root.addSubcommand(DemoCommand.NAME, withExitCodeOne(withHelp(DemoCommand.spec())));
-        root.addSubcommand(DemoCommand.SERVER, withExitCodeOne(DemoCommand.serverSpec()));
-        root.addSubcommand(DemoCommand.PLATFORM, withExitCodeOne(DemoCommand.platformSpec()));
+        root.addSubcommand(
+                LabCommand.SUPERVISOR, CliOptions.withExitCodeOne(LabCommand.supervisorSpec()));
+        root.addSubcommand(
+                DemoCommand.NAME, CliOptions.withExitCodeOne(withHelp(DemoCommand.spec())));
+        root.addSubcommand(
+                DemoCommand.SERVER, CliOptions.withExitCodeOne(DemoCommand.serverSpec()));
+        root.addSubcommand(
+                DemoCommand.PLATFORM, CliOptions.withExitCodeOne(DemoCommand.platformSpec()));
 
         CommandLine line = new CommandLine(root);
         line.setExecutionStrategy(result -> execute(result, actions));
@@ -346,7 +361,7 @@ final class CommandLineProgram {
         root.usageMessage()
                 .description("A high-availability platform in one program.")
                 .synopsisSubcommandLabel("COMMAND");
-        return withExitCodeOne(root);
+        return CliOptions.withExitCodeOne(root);
     }
 
     private static CommandSpec foreignSpec(String name) {
@@ -410,24 +425,12 @@ final class CommandLineProgram {
                         "Print the completion script of a shell, for: source <(aplomb completion"
                                 + " bash)");
         command.addPositional(
-                PositionalParamSpec.builder()
-                        .index("0")
-                        .arity("0..1")
-                        .type(Shell.class)
-                        .paramLabel("bash|zsh")
-                        .description("The shell (default: bash).")
-                        .build());
+                CliOptions.operand("bash|zsh", "0..1", Shell.class, "The shell (default: bash)."));
         return command;
     }
 
     private static CommandSpec withHelp(CommandSpec command) {
         return command.addOption(CliOptions.help());
-    }
-
-    private static CommandSpec withExitCodeOne(CommandSpec command) {
-        command.exitCodeOnInvalidInput(FAILED);
-        command.exitCodeOnExecutionException(FAILED);
-        return command;
     }
 
     private enum Shell {

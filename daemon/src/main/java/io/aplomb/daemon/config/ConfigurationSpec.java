@@ -1,5 +1,7 @@
 package io.aplomb.daemon.config;
 
+import static io.aplomb.host.text.CliOptions.subcommand;
+
 import io.aplomb.host.text.CliOptions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Model.PositionalParamSpec;
 
 /** The command-line syntax of {@code aplomb config} for files. */
 final class ConfigurationSpec {
@@ -27,8 +28,6 @@ final class ConfigurationSpec {
     static final String SEEN = "--seen";
     static final String FORCE = "--force";
     static final String WATCH = "--watch";
-
-    private static final int FAILED = 1;
 
     /** The options of both parts of the command whose value is the next argument. */
     private static final List<String> VALUED =
@@ -74,7 +73,9 @@ final class ConfigurationSpec {
     }
 
     static CommandSpec all() {
-        CommandSpec all = failing(CommandSpec.create().name("aplomb " + ConfigurationCommand.NAME));
+        CommandSpec all =
+                CliOptions.withExitCodeOne(
+                        CommandSpec.create().name("aplomb " + ConfigurationCommand.NAME));
         all.addOption(CliOptions.help());
         all.usageMessage()
                 .description(
@@ -82,20 +83,20 @@ final class ConfigurationSpec {
                 .footer(
                         "%nWithout NAME, show, history, diff and rollback concern the cluster's resources and properties, and so does apply with an XML file (--dry-run shows its effects). See also: aplomb pcs config --help")
                 .synopsisSubcommandLabel("COMMAND");
-        add(all, command(LIST, "List the files of all machines, with their state.", "0", ""));
+        add(all, subcommand(LIST, "List the files of all machines, with their state.", "0", ""));
         add(
                 all,
                 on(
-                        command(
+                        subcommand(
                                 SHOW,
                                 "Print the current text, or that of a version.",
                                 "0..2",
                                 "NAME [VERSION]")));
-        add(all, on(command(HISTORY, "List the versions, newest first.", "0..1", "NAME")));
+        add(all, on(subcommand(HISTORY, "List the versions, newest first.", "0..1", "NAME")));
         add(
                 all,
                 on(
-                        command(
+                        subcommand(
                                 DIFF,
                                 "Show the last change, the changes since a version, or those between two versions.",
                                 "0..3",
@@ -103,7 +104,7 @@ final class ConfigurationSpec {
         add(
                 all,
                 on(
-                        command(
+                        subcommand(
                                 CHECK,
                                 "Validate a file and show what it would change. - is standard input.",
                                 "1..2",
@@ -111,7 +112,7 @@ final class ConfigurationSpec {
         add(
                 all,
                 changing(
-                        command(
+                        subcommand(
                                 APPLY,
                                 "Roll a file out to the machines that have the same text as this one.",
                                 "1..2",
@@ -119,21 +120,21 @@ final class ConfigurationSpec {
         add(
                 all,
                 changing(
-                        command(
+                        subcommand(
                                 ROLLBACK,
                                 "Roll out the texts of the previous version, or of another.",
                                 "0..2",
                                 "NAME [VERSION]")));
         add(
                 all,
-                command(
+                subcommand(
                         OVERRIDE,
                         "Activate a file on this machine only, even without quorum.",
                         "1..2",
                         "FILE [NAME]"));
         add(
                 all,
-                command(
+                subcommand(
                         REVERT,
                         "Replace an edited or overridden file by the current version.",
                         "0..1",
@@ -143,23 +144,6 @@ final class ConfigurationSpec {
 
     private static void add(CommandSpec all, CommandSpec command) {
         all.addSubcommand(command.name(), command);
-    }
-
-    private static CommandSpec command(String name, String about, String arity, String label) {
-        CommandSpec command = failing(CommandSpec.create().name(name));
-        command.usageMessage().description(about);
-        command.addOption(CliOptions.help());
-        if (!label.isEmpty()) {
-            command.addPositional(
-                    PositionalParamSpec.builder()
-                            .index("0..*")
-                            .arity(arity)
-                            .type(List.class)
-                            .auxiliaryTypes(String.class)
-                            .paramLabel(label)
-                            .build());
-        }
-        return command;
     }
 
     private static CommandSpec on(CommandSpec command) {
@@ -201,11 +185,5 @@ final class ConfigurationSpec {
                 .paramLabel(label)
                 .description(about)
                 .build();
-    }
-
-    private static CommandSpec failing(CommandSpec command) {
-        command.exitCodeOnInvalidInput(FAILED);
-        command.exitCodeOnExecutionException(FAILED);
-        return command;
     }
 }

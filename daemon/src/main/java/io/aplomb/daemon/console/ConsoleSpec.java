@@ -5,7 +5,6 @@ import io.aplomb.host.text.CliOptions;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Model.PositionalParamSpec;
 
 /** The command-line syntax of {@code aplomb console}. */
 final class ConsoleSpec {
@@ -91,13 +90,11 @@ final class ConsoleSpec {
 
     private static CommandSpec named(CommandSpec command) {
         return command.addPositional(
-                PositionalParamSpec.builder()
-                        .index("0")
-                        .arity("1")
-                        .type(String.class)
-                        .paramLabel("NAME")
-                        .description("The token's name: letters, digits and . _ @ -")
-                        .build());
+                CliOptions.operand(
+                        "NAME",
+                        "1",
+                        String.class,
+                        "The token's name: letters, digits and . _ @ -"));
     }
 
     private static OptionSpec.Builder valued(String name, String label) {

@@ -1,12 +1,12 @@
 package io.aplomb.daemon.console;
 
+import io.aplomb.host.text.CliOptions;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
 
 /** The {@code aplomb logs} command, which prints the recent log lines of a machine's processes. */
@@ -48,13 +48,8 @@ public final class LogsCommand {
                         .description("Number of lines (default: 100).")
                         .build());
         command.addPositional(
-                PositionalParamSpec.builder()
-                        .index("0")
-                        .arity("0..1")
-                        .type(String.class)
-                        .paramLabel("MACHINE")
-                        .description("The machine (default: this one).")
-                        .build());
+                CliOptions.operand(
+                        "MACHINE", "0..1", String.class, "The machine (default: this one)."));
         return command;
     }
 

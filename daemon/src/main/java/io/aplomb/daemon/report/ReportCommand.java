@@ -3,6 +3,7 @@ package io.aplomb.daemon.report;
 import io.aplomb.console.backend.Platform;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.process.ProgramVersion;
+import io.aplomb.host.text.CliOptions;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -19,7 +20,6 @@ import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
 
 /** The {@code aplomb report} command, which writes a ZIP archive for a request for support. */
@@ -59,13 +59,11 @@ public final class ReportCommand {
                         "Collects the logs, status and configuration of all machines in a ZIP"
                                 + " archive, with passwords, tokens and private keys removed.");
         command.addPositional(
-                PositionalParamSpec.builder()
-                        .index("0")
-                        .arity("0..1")
-                        .type(String.class)
-                        .paramLabel("FILE")
-                        .description("The archive (default: aplomb-report-DATE-TIME.zip).")
-                        .build());
+                CliOptions.operand(
+                        "FILE",
+                        "0..1",
+                        String.class,
+                        "The archive (default: aplomb-report-DATE-TIME.zip)."));
         return command;
     }
 

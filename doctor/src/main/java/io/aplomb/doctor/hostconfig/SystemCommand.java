@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
 
 /** The command {@code aplomb system diff|apply|undo [--on MACHINE]... [--all]}. */
@@ -69,13 +68,7 @@ public final class SystemCommand {
                                 + " shows the changes, 'apply' makes them, 'undo' reverts the last"
                                 + " apply.");
         command.addPositional(
-                PositionalParamSpec.builder()
-                        .index("0")
-                        .arity("1")
-                        .type(Verb.class)
-                        .paramLabel("diff|apply|undo")
-                        .description("What to do.")
-                        .build());
+                CliOptions.operand("diff|apply|undo", "1", Verb.class, "What to do."));
         command.addOption(
                 OptionSpec.builder(ON)
                         .type(List.class)

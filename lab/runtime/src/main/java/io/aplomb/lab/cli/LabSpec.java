@@ -1,14 +1,13 @@
 package io.aplomb.lab.cli;
 
+import static io.aplomb.host.text.CliOptions.subcommand;
+
 import io.aplomb.host.text.CliOptions;
-import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Model.PositionalParamSpec;
 
 /** The command-line syntax of {@code aplomb lab}. */
 final class LabSpec {
-    static final String ALL_POSITIONS = "0..*";
     static final String LAB = "--lab";
     static final String NAME = "--name";
     static final String LOOPBACK = "--loopback";
@@ -18,22 +17,20 @@ final class LabSpec {
     static final String NETWORK = "--network";
     static final String DELAY = "--delay";
 
-    private static final int FAILED = 1;
-
     private LabSpec() {}
 
     static CommandSpec lab() {
-        CommandSpec lab = failing(CommandSpec.create().name(LabCommand.NAME));
+        CommandSpec lab = CliOptions.withExitCodeOne(CommandSpec.create().name(LabCommand.NAME));
         lab.usageMessage()
                 .description(
                         "Simulate several machines on this one and inject failures; see docs/getting-started/lab.md.")
                 .synopsisSubcommandLabel("COMMAND");
         add(lab, up());
-        add(lab, command("down", "Stop a lab and everything that runs in it.", "0..1", "LAB"));
-        CommandSpec status = command("status", "Show the status of a lab.", "0..1", "LAB");
+        add(lab, subcommand("down", "Stop a lab and everything that runs in it.", "0..1", "LAB"));
+        CommandSpec status = subcommand("status", "Show the status of a lab.", "0..1", "LAB");
         add(lab, status.addOption(CliOptions.flag(JSON, "As JSON.")));
         CommandSpec exec =
-                command(
+                subcommand(
                         "exec",
                         "Run a program on a machine, at this terminal; a shell when none is named.",
                         "1..*",
@@ -41,7 +38,7 @@ final class LabSpec {
         exec.parser().stopAtPositional(true);
         add(lab, exec.addOption(labOption()));
         CommandSpec logs =
-                command(
+                subcommand(
                         "logs",
                         "Print the output of a machine's services.",
                         "1",
@@ -59,14 +56,14 @@ final class LabSpec {
         add(lab, slow());
         add(
                 lab,
-                command("heal", "Reconnect all cables and remove all network faults.", "0", "")
+                subcommand("heal", "Reconnect all cables and remove all network faults.", "0", "")
                         .addOption(labOption()));
         return lab;
     }
 
     private static CommandSpec slow() {
         CommandSpec slow =
-                command("slow", "Delay every frame to and from a machine.", "1", "MACHINE");
+                subcommand("slow", "Delay every frame to and from a machine.", "1", "MACHINE");
         slow.addOption(
                 CliOptions.text(
                         DELAY, "100ms|2s", "The delay in each direction (default: 100ms)."));
@@ -75,7 +72,7 @@ final class LabSpec {
 
     private static CommandSpec up() {
         CommandSpec up =
-                command(
+                subcommand(
                         "up",
                         "Start a lab, from a topology or a platform file, and wait until it is ready.",
                         "1",
@@ -91,7 +88,7 @@ final class LabSpec {
 
     private static CommandSpec cut() {
         CommandSpec cut =
-                command(
+                subcommand(
                         "cut",
                         "Pull the cables of a machine, or cut it off from another one.",
                         "1..2",
@@ -104,37 +101,14 @@ final class LabSpec {
     }
 
     private static void target(CommandSpec lab, String name, String about) {
-        add(lab, command(name, about, "1", "MACHINE[/SERVICE]").addOption(labOption()));
+        add(lab, subcommand(name, about, "1", "MACHINE[/SERVICE]").addOption(labOption()));
     }
 
     private static void add(CommandSpec lab, CommandSpec command) {
         lab.addSubcommand(command.name(), command);
     }
 
-    private static CommandSpec command(String name, String about, String arity, String label) {
-        CommandSpec command = failing(CommandSpec.create().name(name));
-        command.usageMessage().description(about);
-        command.addOption(CliOptions.help());
-        if (!label.isEmpty()) {
-            command.addPositional(
-                    PositionalParamSpec.builder()
-                            .index(ALL_POSITIONS)
-                            .arity(arity)
-                            .type(List.class)
-                            .auxiliaryTypes(String.class)
-                            .paramLabel(label)
-                            .build());
-        }
-        return command;
-    }
-
     private static OptionSpec labOption() {
         return CliOptions.text(LAB, "LAB", "The lab to use, if several are up.");
-    }
-
-    private static CommandSpec failing(CommandSpec command) {
-        command.exitCodeOnInvalidInput(FAILED);
-        command.exitCodeOnExecutionException(FAILED);
-        return command;
     }
 }

@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
 
 /**
@@ -62,13 +61,11 @@ public final class ProbeCommand {
                                 + " long the service is unavailable. 'aplomb timeline' includes the"
                                 + " results.");
         command.addPositional(
-                PositionalParamSpec.builder()
-                        .index("0")
-                        .arity("1")
-                        .type(String.class)
-                        .paramLabel("URL|HOST:PORT")
-                        .description("Success is a status below 500, or an established connection.")
-                        .build());
+                CliOptions.operand(
+                        "URL|HOST:PORT",
+                        "1",
+                        String.class,
+                        "Success is a status below 500, or an established connection."));
         command.addOption(time(EVERY, "The interval between attempts (default: 10ms)."));
         command.addOption(time(TIMEOUT, "Slower responses count as failures (default: 900ms)."));
         command.addOption(time(DURATION, "Stop after this time (default: on INT or TERM)."));
