@@ -334,7 +334,7 @@ final class CommandLineProgram {
     private int completion(CommandSpec root, ParseResult command) {
         // One script serves both shells: zsh reads it by bashcompinit, which the script loads
         // itself.
-        Shell _ = command.matchedPositionalValue(0, Shell.BASH);
+        command.matchedPositionalValue(0, Shell.BASH);
         out.print(AutoComplete.bash("aplomb", new CommandLine(root)));
         out.flush();
         return OK;

@@ -205,14 +205,12 @@ final class ClusterDaemon implements AutoCloseable {
     private void attach(ClusterNode node) {
         capabilities.forEach(each -> each.nodeStarted(node, context));
         AtomicBoolean caughtUp = new AtomicBoolean();
-        var _ =
-                node.subscribeState(
-                        _ -> {
-                            if (!caughtUp.getAndSet(true)
-                                    && lifecycle.node().equals(Optional.of(node))) {
-                                capabilities.forEach(each -> each.caughtUp(node));
-                            }
-                        });
+        node.subscribeState(
+                _ -> {
+                    if (!caughtUp.getAndSet(true) && lifecycle.node().equals(Optional.of(node))) {
+                        capabilities.forEach(each -> each.caughtUp(node));
+                    }
+                });
     }
 
     Peers peers() {
@@ -246,7 +244,7 @@ final class ClusterDaemon implements AutoCloseable {
 
     /** Leaves the cluster gracefully. The sockets stay open. */
     void leave() {
-        boolean _ = lifecycle.stop(LEAVE_TIMEOUT);
+        lifecycle.stop(LEAVE_TIMEOUT);
     }
 
     private int execute(Caller caller) throws InterruptedException {

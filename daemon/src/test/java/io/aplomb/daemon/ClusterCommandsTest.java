@@ -9,7 +9,6 @@ import io.aplomb.cluster.cli.command.ClusterPrograms;
 import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.controller.LeaseTerms;
 import io.aplomb.cluster.controller.Membership;
-import io.aplomb.cluster.controller.Reply;
 import io.aplomb.cluster.controller.VersionRange;
 import io.aplomb.cluster.join.EnrolReply;
 import io.aplomb.cluster.join.EnrolRequest;
@@ -130,7 +129,7 @@ class ClusterCommandsTest {
     @Test
     void withoutNode_theErrorShowsHowToStartIt() throws Exception {
         try (ClusterDaemon daemon = daemon()) {
-            boolean _ = daemon.lifecycle().stop(java.time.Duration.ZERO);
+            daemon.lifecycle().stop(java.time.Duration.ZERO);
             assertThat(pcs("resource", "meta", "vip", "x=1")).isEqualTo(1);
             assertThat(text(err)).contains("not currently running", "aplomb cluster start");
         }
@@ -411,7 +410,7 @@ class ClusterCommandsTest {
 
     @Test
     void fullStatus_showsTheClusterVersion_andWhatEachNodeSupports() throws Exception {
-        Reply _ = node.submit(new Command.AnnounceVersions("node1", new VersionRange(1, 2))).get();
+        node.submit(new Command.AnnounceVersions("node1", new VersionRange(1, 2))).get();
         try (ClusterDaemon _ = daemon()) {
             assertThat(pcs("status", "--full")).isZero();
             assertThat(text(out))
@@ -577,15 +576,14 @@ class ClusterCommandsTest {
                 new DaemonService() {
                     @Override
                     public void addHandlers(Operations operations, DaemonContext daemon) {
-                        var _ =
-                                operations.on(
-                                        greet,
-                                        name -> {
-                                            if (name.isEmpty()) {
-                                                throw CallFailedException.notFound("no name");
-                                            }
-                                            return "hello " + name;
-                                        });
+                        operations.on(
+                                greet,
+                                name -> {
+                                    if (name.isEmpty()) {
+                                        throw CallFailedException.notFound("no name");
+                                    }
+                                    return "hello " + name;
+                                });
                     }
 
                     @Override

@@ -36,7 +36,7 @@ final class RemoteDiagnostics {
             for (int i = 0; i < names.size(); i++) {
                 responses.add(await(names.get(i), pending.get(i), deadlineNs));
             }
-            List<Runnable> _ = threads.shutdownNow();
+            threads.shutdownNow();
         }
         return responses;
     }

@@ -46,7 +46,7 @@ public final class PrivateFiles {
      */
     public static FileChannel lock(Path file) throws IOException {
         FileChannel channel = FileChannel.open(ensureFile(file), StandardOpenOption.WRITE);
-        var _ = channel.lock();
+        channel.lock();
         return channel;
     }
 

@@ -178,7 +178,7 @@ final class AccessOperations {
                     "Without '" + name + "' there would be no administrator.",
                     "Create another administrator token first.");
         }
-        var _ = services.tokens().remove(name); // A concurrent request may already have removed it.
+        services.tokens().remove(name); // A concurrent request may already have removed it.
         return JsonResponses.reply(new Done(true));
     }
 }

@@ -165,7 +165,7 @@ final class Auditor {
     }
 
     private void record(Author author, String what, String outcome) throws IOException {
-        var _ = audit.record(author, clock.wallMs(), what, outcome);
+        audit.record(author, clock.wallMs(), what, outcome);
     }
 
     private static Author author(Request request, Optional<Caller> caller) {

@@ -147,6 +147,6 @@ public final class WebServer implements Closeable {
     public void close() {
         server.stop();
         connections.close();
-        var _ = timer.shutdownNow();
+        timer.shutdownNow();
     }
 }

@@ -69,7 +69,7 @@ final class Viewer {
     /** Ends the stream. */
     void end() {
         closed = true;
-        var _ = waiting.offer(heartbeat); // Wake the connection's thread.
+        waiting.offer(heartbeat); // Wake the connection's thread.
     }
 
     /**

@@ -92,7 +92,7 @@ final class Viewers {
                 if (leftNs <= 0) {
                     break;
                 }
-                var _ = changed.awaitNanos(leftNs);
+                changed.awaitNanos(leftNs);
             }
             due = false;
             return !closed;

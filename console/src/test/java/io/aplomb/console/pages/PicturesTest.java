@@ -91,7 +91,7 @@ class PicturesTest {
         browser.screenshot(shot);
         String wanted = System.getenv().getOrDefault("APLOMB_PICTURES", "console/target/pictures");
         Path target = ProjectDirectory.root().resolve(wanted).resolve(name + ".png").normalize();
-        var _ = Files.createDirectories(target.getParent());
+        Files.createDirectories(target.getParent());
         write(toPalette(ImageIO.read(new ByteArrayInputStream(Files.readAllBytes(shot)))), target);
         assertThat(Files.size(target)).as(name).isLessThan(MAX_BYTES);
     }
@@ -104,7 +104,7 @@ class PicturesTest {
                 image.getRGB(0, 0, image.getWidth(), image.getHeight(), null, 0, image.getWidth());
         Map<Integer, Integer> counts = new HashMap<>();
         for (int pixel : pixels) {
-            var _ = counts.merge(pixel, 1, Integer::sum);
+            counts.merge(pixel, 1, Integer::sum);
         }
         int[] palette =
                 counts.entrySet().stream()
@@ -155,6 +155,6 @@ class PicturesTest {
         } finally {
             writer.dispose();
         }
-        var _ = Files.write(target, bytes.toByteArray());
+        Files.write(target, bytes.toByteArray());
     }
 }

@@ -47,22 +47,18 @@ record CacheRpc(Peers.Connection connection) {
 
     static void addHandlers(
             Operations operations, InvalidationLog log, Collection<LocalCache> caches) {
-        var _ =
-                operations
-                        .on(
-                                LOG,
-                                entries -> {
-                                    log.receive(List.of(entries));
-                                    return log.positions();
-                                })
-                        .on(
-                                HOTTEST,
-                                configuration ->
-                                        localHottest(caches, configuration)
-                                                .toArray(HotObject[]::new))
-                        .on(
-                                COPY,
-                                request -> localCopies(caches, request).toArray(ObjectCopy[]::new));
+        operations
+                .on(
+                        LOG,
+                        entries -> {
+                            log.receive(List.of(entries));
+                            return log.positions();
+                        })
+                .on(
+                        HOTTEST,
+                        configuration ->
+                                localHottest(caches, configuration).toArray(HotObject[]::new))
+                .on(COPY, request -> localCopies(caches, request).toArray(ObjectCopy[]::new));
     }
 
     private static List<HotObject> localHottest(Collection<LocalCache> caches, String configuration)

@@ -102,7 +102,7 @@ final class Enrolment {
                             .formatted(host.name(), status.cluster()),
                     "  run aplomb cluster destroy there, or use --force");
         }
-        EnrolReply _ = call(host.name(), host.addresses(), new EnrolRequest.Destroy());
+        call(host.name(), host.addresses(), new EnrolRequest.Destroy());
     }
 
     private EnrolReply.Status status(String host, List<String> addresses) throws CommandFailure {
@@ -125,7 +125,7 @@ final class Enrolment {
     }
 
     void send(Member member, EnrolRequest request) throws CommandFailure {
-        EnrolReply _ = call(member.name(), member.addresses(), request);
+        call(member.name(), member.addresses(), request);
     }
 
     void prepare(
@@ -145,15 +145,14 @@ final class Enrolment {
                         CertificateRequest.verified(generated.request()),
                         addresses(member),
                         clock.instant());
-        EnrolReply _ =
-                RemoteMachineClient.send(
-                        channel,
-                        new EnrolRequest.Prepare(
-                                certificate.getEncoded(),
-                                authority.certificate().getEncoded(),
-                                Optional.of(authority.encoded()),
-                                MembershipCodec.encode(membership),
-                                clusterVersion));
+        RemoteMachineClient.send(
+                channel,
+                new EnrolRequest.Prepare(
+                        certificate.getEncoded(),
+                        authority.certificate().getEncoded(),
+                        Optional.of(authority.encoded()),
+                        MembershipCodec.encode(membership),
+                        clusterVersion));
     }
 
     static NodeSubject subject(Member member, Membership membership) {

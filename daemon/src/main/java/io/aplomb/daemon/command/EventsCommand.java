@@ -38,7 +38,7 @@ public final class EventsCommand implements Tool {
 
     @Override
     public int run(ToolCall call) throws CommandFailure {
-        Arguments _ = Arguments.of(call.arguments(), Set.of(), Set.of());
+        Arguments.of(call.arguments(), Set.of(), Set.of());
         try {
             call.print(EventHistory.lines(environment));
         } catch (IOException unreadable) {

@@ -64,7 +64,7 @@ public final class MachineCommands {
     }
 
     private int token(ToolCall call) throws CommandFailure {
-        Arguments _ = Arguments.of(call.arguments(), Set.of(), Set.of());
+        Arguments.of(call.arguments(), Set.of(), Set.of());
         try {
             call.print(tokens.create(TOKEN_LIFETIME) + "\n");
         } catch (IOException failed) {

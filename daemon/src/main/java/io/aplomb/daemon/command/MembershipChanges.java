@@ -10,7 +10,6 @@ import io.aplomb.cluster.controller.MemberRoles;
 import io.aplomb.cluster.controller.Membership;
 import io.aplomb.cluster.controller.Reply;
 import io.aplomb.cluster.join.EnrolChannel;
-import io.aplomb.cluster.join.EnrolReply;
 import io.aplomb.cluster.join.EnrolRequest;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.SessionEnd;
@@ -165,10 +164,10 @@ public final class MembershipChanges {
             Membership extended = Networks.reachable(withMember(now, member));
             enrolment.prepare(
                     channel, member, extended, authority(), node.state().clusterVersion().number());
-            EnrolReply _ = RemoteMachineClient.send(channel, new EnrolRequest.Start());
+            RemoteMachineClient.send(channel, new EnrolRequest.Start());
             if (LiveCluster.await(node.changeMembership(now, extended))
                     instanceof Reply.Refused refused) {
-                EnrolReply _ = RemoteMachineClient.send(channel, new EnrolRequest.Destroy());
+                RemoteMachineClient.send(channel, new EnrolRequest.Destroy());
                 throw CommandFailure.because(refused.reason());
             }
             enrolment.introduce(extended, List.of(member.name()));
@@ -184,7 +183,7 @@ public final class MembershipChanges {
     public Optional<String> refusal(EnrolRequest.Join join) {
         try {
             Membership membership = control.running().state().membership();
-            ClusterAuthority _ = authority();
+            authority();
             int networks = membership.members().getFirst().addresses().size();
             if (!NodeSubject.isName(join.node())) {
                 return Optional.of("'%s' is not a valid node name".formatted(join.node()));
@@ -229,23 +228,20 @@ public final class MembershipChanges {
     public void admit(EnrolRequest.Join join, EnrolChannel channel)
             throws CommandFailure, InterruptedException {
         List<String> addresses = Networks.resolved(join.addresses());
-        Member _ =
-                admit(
-                        channel,
-                        now ->
-                                new Member(
-                                        join.node(),
-                                        now.find(join.node())
-                                                .map(Member::number)
-                                                .orElse(nextNumber(now)),
-                                        UUID.randomUUID().toString(),
-                                        now.find(join.node())
-                                                .filter(Member::votes)
-                                                .map(Member::kind)
-                                                .orElse(MemberRoles.forNewNode(now.voters())),
-                                        addresses,
-                                        join.linkPort(),
-                                        join.storePort()));
+        admit(
+                channel,
+                now ->
+                        new Member(
+                                join.node(),
+                                now.find(join.node()).map(Member::number).orElse(nextNumber(now)),
+                                UUID.randomUUID().toString(),
+                                now.find(join.node())
+                                        .filter(Member::votes)
+                                        .map(Member::kind)
+                                        .orElse(MemberRoles.forNewNode(now.voters())),
+                                addresses,
+                                join.linkPort(),
+                                join.storePort()));
     }
 
     private ClusterAuthority authority() throws CommandFailure {
@@ -326,8 +322,7 @@ public final class MembershipChanges {
                             "Warning: %s could not be reached; run aplomb cluster destroy there"
                                     .formatted(name)));
         }
-        EnrolReply _ =
-                machine.handle(new EnrolRequest.Introduce(Map.of(), List.of(name)), machine.name());
+        machine.handle(new EnrolRequest.Introduce(Map.of(), List.of(name)), machine.name());
         enrolment.introduce(reduced, List.of(name));
         call.print(name + ": removed from the cluster\n");
         call.warn(

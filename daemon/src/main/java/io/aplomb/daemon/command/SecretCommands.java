@@ -78,7 +78,7 @@ final class SecretCommands {
     }
 
     private static int list(ToolCall call) throws CommandFailure, InterruptedException {
-        Arguments _ = Arguments.of(call.arguments(), Set.of(), Set.of());
+        Arguments.of(call.arguments(), Set.of(), Set.of());
         ClusterState now = call.cluster().committedState();
         Catalog catalog = catalog(call);
         List<List<String>> rows = new ArrayList<>();
@@ -120,7 +120,7 @@ final class SecretCommands {
 
     /** Returns the backups, including every change that was committed before the call. */
     private static Catalog catalog(ToolCall call) throws CommandFailure, InterruptedException {
-        ClusterState _ = call.cluster().committedState();
+        call.cluster().committedState();
         return new CatalogStore(call.cluster().node()).catalog();
     }
 

@@ -2,7 +2,6 @@ package io.aplomb.daemon.config;
 
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.LiveCluster;
-import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.controller.Reply;
@@ -50,7 +49,7 @@ record ClusterDocumentStore(ClusterNode node) implements DocumentStore {
 
     @Override
     public Documents latest() throws IOException {
-        ClusterState _ = await(node::currentState);
+        await(node::currentState);
         return known();
     }
 

@@ -117,10 +117,9 @@ public final class ClusterDocuments implements AutoCloseable {
 
     /** Adds the handlers of {@link ConfigRpc}, in place of those for a machine without a daemon. */
     public void addHandlers(Operations operations) {
-        var _ =
-                ConfigRpc.addHandlers(
-                        operations,
-                        () -> new LocalDocuments(name, files, this::store, InstantSource.system()));
+        ConfigRpc.addHandlers(
+                operations,
+                () -> new LocalDocuments(name, files, this::store, InstantSource.system()));
     }
 
     /**
@@ -189,7 +188,7 @@ public final class ClusterDocuments implements AutoCloseable {
     }
 
     private void reconcile() throws IOException, InterruptedException {
-        boolean _ = changed.tryAcquire(SCAN_MS, TimeUnit.MILLISECONDS);
+        changed.tryAcquire(SCAN_MS, TimeUnit.MILLISECONDS);
         changed.drainPermits();
         DocumentStore running = running();
         if (running != null) {

@@ -83,7 +83,7 @@ public final class ConfigDocuments {
      */
     Selection select(Optional<String> name, String file, List<String> on) throws IOException {
         for (String named : on) {
-            MachineDocuments _ = machine(named);
+            machine(named);
         }
         List<DocumentName> found = new ArrayList<>();
         List<String> responding = new ArrayList<>();
@@ -115,7 +115,7 @@ public final class ConfigDocuments {
         for (String named : on) {
             MachineDocuments machine = machine(named);
             try {
-                boolean _ = machine.add(wanted);
+                machine.add(wanted);
             } catch (IOException unavailable) {
                 // A machine that has the file already may be offline, and catches up later.
                 warnings.accept("%s: %s".formatted(named, unavailable.getMessage()));

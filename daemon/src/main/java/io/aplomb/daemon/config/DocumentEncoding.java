@@ -25,7 +25,7 @@ final class DocumentEncoding {
 
     private static Charset charset(byte[] bytes) {
         try {
-            var _ = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
+            StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
             return StandardCharsets.UTF_8;
         } catch (CharacterCodingException other) {
             return StandardCharsets.ISO_8859_1;

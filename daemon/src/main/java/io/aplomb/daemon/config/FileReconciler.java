@@ -257,7 +257,7 @@ final class FileReconciler {
             if (file.processes().isEmpty()) {
                 installations.install(file, required);
             } else {
-                String _ = file.check(required);
+                file.check(required);
                 installAndWatch(file, required, old, watchMs(document));
             }
             LOG.info("{} has caught up with version {}", file.path(), version);

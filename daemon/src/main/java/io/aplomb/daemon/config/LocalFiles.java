@@ -200,7 +200,7 @@ final class LocalFiles {
 
     /** Does what is due for every file. The failure of one does not affect the others. */
     void reconcile(DocumentStore store) throws IOException {
-        boolean _ = locked(() -> reconcileAll(store));
+        locked(() -> reconcileAll(store));
     }
 
     private boolean reconcileAll(DocumentStore store) throws IOException {

@@ -42,7 +42,7 @@ public final class ProxyTables implements ServerTables {
         }
         Path written = file == null ? Files.createTempFile("aplomb-layer4-", ".cfg") : file;
         file = written;
-        Path _ = Files.writeString(written, wanted);
+        Files.writeString(written, wanted);
         Running proxy = running;
         if (proxy == null) {
             running = start(written);
@@ -97,7 +97,7 @@ public final class ProxyTables implements ServerTables {
         running = null;
         text = "";
         if (file != null) {
-            boolean _ = Files.deleteIfExists(file);
+            Files.deleteIfExists(file);
         }
         file = null;
     }

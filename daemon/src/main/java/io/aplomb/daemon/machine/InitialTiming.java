@@ -49,7 +49,7 @@ public final class InitialTiming {
     /** Sets the property in the background, retrying for as long as the node runs. */
     void applyWhenQuorate(ClusterNode node, BooleanSupplier running) {
         if (isPending()) {
-            Thread _ = Thread.ofVirtual().name("initial-timing").start(() -> apply(node, running));
+            Thread.ofVirtual().name("initial-timing").start(() -> apply(node, running));
         }
     }
 

@@ -98,7 +98,7 @@ public final class LocalMachine implements EnrolHandler {
                     yield new EnrolReply.Done();
                 }
                 case EnrolRequest.Stop _ -> {
-                    boolean _ = lifecycle.stop(LEAVE_TIMEOUT);
+                    lifecycle.stop(LEAVE_TIMEOUT);
                     yield new EnrolReply.Done();
                 }
                 case EnrolRequest.Enable enable -> {
@@ -118,7 +118,7 @@ public final class LocalMachine implements EnrolHandler {
                     others.remove(name);
                     KnownHosts known = new KnownHosts(state.path());
                     for (String each : replaced) {
-                        boolean _ = known.remove(each);
+                        known.remove(each);
                     }
                     known.addNew(others);
                     yield new EnrolReply.Done();
@@ -199,7 +199,7 @@ public final class LocalMachine implements EnrolHandler {
     }
 
     synchronized void destroy() throws IOException {
-        boolean _ = lifecycle.stop(LEAVE_TIMEOUT);
+        lifecycle.stop(LEAVE_TIMEOUT);
         lifecycle.enable(false);
         deleteClusterState();
     }

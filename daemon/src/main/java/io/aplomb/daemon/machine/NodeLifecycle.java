@@ -72,7 +72,7 @@ public final class NodeLifecycle {
         if (running == null) {
             ClusterNode started = nodes.start(state.path());
             running = started;
-            var _ = started.subscribeRoutes(routeListener);
+            started.subscribeRoutes(routeListener);
             nodeListeners.forEach(listener -> listener.accept(started));
             new InitialTiming(state).applyWhenQuorate(started, () -> started.equals(running));
             LOG.info("node {} is running", node().map(ClusterNode::self).orElse(""));

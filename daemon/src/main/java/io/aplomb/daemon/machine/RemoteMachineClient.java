@@ -203,7 +203,7 @@ public final class RemoteMachineClient {
             throws CommandFailure, IOException {
         EnrolChannel channel = connect(host, addresses);
         try {
-            EnrolReply _ = send(channel, new EnrolRequest.Stream(request));
+            send(channel, new EnrolRequest.Stream(request));
             return channel.socket();
         } catch (CommandFailure refused) {
             channel.close();

@@ -95,12 +95,11 @@ public final class NodeRpcRouter implements Transport, Peers, MachineStreams, Au
         this.capabilities = capabilities;
         this.machine = new LocalStatusCache(self, settings.environment());
         this.clock = clock;
-        var _ =
-                services.on(MachineReport.REQUEST, this::localReport)
-                        .on(NodeClient.FORWARD, this::relay)
-                        .on(
-                                NodeClient.RUN_PCS,
-                                command -> runPcsLocally(command.arguments(), command.author()));
+        services.on(MachineReport.REQUEST, this::localReport)
+                .on(NodeClient.FORWARD, this::relay)
+                .on(
+                        NodeClient.RUN_PCS,
+                        command -> runPcsLocally(command.arguments(), command.author()));
     }
 
     /**

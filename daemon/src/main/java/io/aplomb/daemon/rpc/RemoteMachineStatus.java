@@ -57,8 +57,7 @@ final class RemoteMachineStatus implements AutoCloseable {
             CompletableFuture<Void> done = new CompletableFuture<>();
             result = done;
             inFlight = done;
-            Thread _ =
-                    Thread.ofVirtual().name("ask-" + name).start(() -> refresh(withCluster, done));
+            Thread.ofVirtual().name("ask-" + name).start(() -> refresh(withCluster, done));
         }
         return responding || !queried ? result : CompletableFuture.completedFuture(null);
     }

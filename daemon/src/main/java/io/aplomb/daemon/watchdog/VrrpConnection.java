@@ -85,7 +85,7 @@ final class VrrpConnection implements Closeable {
         try {
             // A blocking call would wait forever once the backlog of a hung process is full.
             channel.configureBlocking(false);
-            boolean _ = channel.connect(UnixDomainSocketAddress.of(socket));
+            channel.connect(UnixDomainSocketAddress.of(socket));
             channel.configureBlocking(true);
         } catch (IOException refused) {
             channel.close();
@@ -98,7 +98,7 @@ final class VrrpConnection implements Closeable {
             return Optional.empty();
         }
         VrrpConnection connection = new VrrpConnection(pid, channel);
-        Thread _ = Thread.ofVirtual().name("vrrp-replies").start(connection::read);
+        Thread.ofVirtual().name("vrrp-replies").start(connection::read);
         return Optional.of(connection);
     }
 
@@ -150,7 +150,7 @@ final class VrrpConnection implements Closeable {
      */
     void stop(boolean retire) throws IOException {
         var stop = VrrpProto.Request.Stop.newBuilder().setRetire(retire);
-        Reply _ = call(VrrpProto.Request.newBuilder().setStop(stop), ACTION_TIMEOUT);
+        call(VrrpProto.Request.newBuilder().setStop(stop), ACTION_TIMEOUT);
     }
 
     /** Sends a request. A failure closes the connection, so that a late reply is not mistaken. */

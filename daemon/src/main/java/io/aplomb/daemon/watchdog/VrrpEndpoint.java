@@ -75,7 +75,7 @@ final class VrrpEndpoint implements HostedService {
     }
 
     private void start(String name, Runnable task) {
-        Thread _ = Thread.ofPlatform().group(threads).daemon().name(name).start(task);
+        Thread.ofPlatform().group(threads).daemon().name(name).start(task);
     }
 
     private void accept(Listener from) {

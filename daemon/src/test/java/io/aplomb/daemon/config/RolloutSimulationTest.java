@@ -92,7 +92,7 @@ class RolloutSimulationTest {
         for (Machine machine : machines.all) {
             machine.work();
         }
-        var _ = first.known();
+        first.known();
         first.online = false;
         first.work();
         assertThat(first.loaded).isEqualTo("new");
@@ -114,11 +114,10 @@ class RolloutSimulationTest {
     private static void begin(Machine machine, String text) throws IOException {
         ChangeRequest.Targets targets = new ChangeRequest.Targets(List.of(), List.of());
         ChangeRequest.Options options = new ChangeRequest.Options(0, false, 1_000);
-        String _ =
-                machine.remote()
-                        .begin(
-                                SimulatedMachines.NAME,
-                                new ChangeRequest(text, 0, targets, options, "anna", ""));
+        machine.remote()
+                .begin(
+                        SimulatedMachines.NAME,
+                        new ChangeRequest(text, 0, targets, options, "anna", ""));
     }
 
     private static void assertConverged(SimulatedMachines machines, String when)

@@ -35,7 +35,7 @@ class ClusterShutdownTest {
 
     @Test
     void stopResources_endsWhenTheOtherNodesAreLostAndThisOneCancels() {
-        EnrolReply _ = ClusterShutdown.stopResources(Optional.of(node));
+        ClusterShutdown.stopResources(Optional.of(node));
 
         node.apply(new Command.NodeDown("node2", 1, false, "silence", 0));
         ClusterShutdown.cancel(node);

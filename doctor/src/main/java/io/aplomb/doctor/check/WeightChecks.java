@@ -93,14 +93,13 @@ public final class WeightChecks {
 
     private static void add(Map<Integer, PeerPriorities> peers, int router, int priority) {
         if (priority > 0) {
-            PeerPriorities _ =
-                    peers.merge(
-                            router,
-                            new PeerPriorities(priority, priority),
-                            (a, b) ->
-                                    new PeerPriorities(
-                                            Math.min(a.lowest(), b.lowest()),
-                                            Math.max(a.highest(), b.highest())));
+            peers.merge(
+                    router,
+                    new PeerPriorities(priority, priority),
+                    (a, b) ->
+                            new PeerPriorities(
+                                    Math.min(a.lowest(), b.lowest()),
+                                    Math.max(a.highest(), b.highest())));
         }
     }
 }

@@ -205,7 +205,7 @@ final class LocalFacts {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             for (int i = 0; i < WRITES; i++) {
                 long startNs = System.nanoTime();
-                int _ = channel.write(ByteBuffer.allocate(WRITE_BYTES), (long) i * WRITE_BYTES);
+                channel.write(ByteBuffer.allocate(WRITE_BYTES), (long) i * WRITE_BYTES);
                 channel.force(false);
                 times[i] = (System.nanoTime() - startNs) / NS_PER_MS;
             }

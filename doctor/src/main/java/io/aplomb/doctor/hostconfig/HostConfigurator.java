@@ -62,7 +62,7 @@ public final class HostConfigurator {
 
     /** Adds the handler of the requests that {@link SystemCommand} sends from other machines. */
     public void addHandlers(Operations operations) {
-        var _ = operations.on(CONFIGURE, this::handle);
+        operations.on(CONFIGURE, this::handle);
     }
 
     /**

@@ -109,7 +109,7 @@ final class LocalHostItems implements HostItems {
             throw new IOException("this kernel has no setting " + name);
         }
         try {
-            Path _ = Files.writeString(file, value, StandardOpenOption.WRITE);
+            Files.writeString(file, value, StandardOpenOption.WRITE);
         } catch (IOException refused) {
             throw new IOException(
                     "the kernel refuses %s = %s: %s"
@@ -121,14 +121,14 @@ final class LocalHostItems implements HostItems {
     /** Replaces a file atomically and durably, keeping its mode and owner. */
     private static void file(Path file, @Nullable String text) throws IOException {
         if (text == null) {
-            boolean _ = Files.deleteIfExists(file);
+            Files.deleteIfExists(file);
             return;
         }
         Path directory = file.toAbsolutePath().getParent();
         if (directory == null) {
             throw new IOException(file + " names no file");
         }
-        Path _ = Files.createDirectories(directory);
+        Files.createDirectories(directory);
         byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
         try {
             AtomicFile.write(
@@ -143,13 +143,12 @@ final class LocalHostItems implements HostItems {
                 throw refused;
             }
             // The rename failed. In containers, /etc/hosts is a mount point and cannot be replaced.
-            Path _ =
-                    Files.write(
-                            file,
-                            bytes,
-                            StandardOpenOption.CREATE,
-                            StandardOpenOption.TRUNCATE_EXISTING,
-                            StandardOpenOption.SYNC);
+            Files.write(
+                    file,
+                    bytes,
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.TRUNCATE_EXISTING,
+                    StandardOpenOption.SYNC);
         }
     }
 

@@ -271,7 +271,7 @@ public final class Cookies {
         }
         if (compacted != null) {
             // If the head is full, the field stays as received, which has the same meaning.
-            boolean _ = head.setValueAt(field, compacted + text(head, copied, end));
+            head.setValueAt(field, compacted + text(head, copied, end));
         }
     }
 

@@ -87,11 +87,7 @@ public final class AbstractSockets {
             byte[] bytes = name.getBytes(StandardCharsets.UTF_8);
             int count = Math.min(bytes.length, SOCKADDR_BYTES - NAME_OFFSET);
             MemorySegment.copy(bytes, 0, address, JAVA_BYTE, NAME_OFFSET, count);
-            int _ =
-                    check(
-                            function,
-                            (int) handle.invokeExact(state, fd, address, SOCKADDR_BYTES),
-                            state);
+            check(function, (int) handle.invokeExact(state, fd, address, SOCKADDR_BYTES), state);
         } catch (SystemCallException e) {
             throw e;
         } catch (Throwable thrown) {

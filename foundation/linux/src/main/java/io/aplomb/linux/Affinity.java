@@ -28,11 +28,9 @@ public final class Affinity {
     public static Set<Integer> get() throws SystemCallException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment mask = arena.allocate(SET_BYTES, Long.BYTES);
-            int _ =
-                    Libc.call(
-                            "sched_getaffinity",
-                            (_, state) ->
-                                    (int) GET.invokeExact(state, CALLING_THREAD, SET_BYTES, mask));
+            Libc.call(
+                    "sched_getaffinity",
+                    (_, state) -> (int) GET.invokeExact(state, CALLING_THREAD, SET_BYTES, mask));
             return Set.copyOf(BitSet.valueOf(mask.toArray(JAVA_LONG)).stream().boxed().toList());
         }
     }
@@ -47,13 +45,10 @@ public final class Affinity {
         processors.forEach(bits::set);
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment mask = arena.allocateFrom(JAVA_LONG, bits.toLongArray());
-            int _ =
-                    Libc.call(
-                            "sched_setaffinity",
-                            (_, state) ->
-                                    (int)
-                                            SET.invokeExact(
-                                                    state, CALLING_THREAD, mask.byteSize(), mask));
+            Libc.call(
+                    "sched_setaffinity",
+                    (_, state) ->
+                            (int) SET.invokeExact(state, CALLING_THREAD, mask.byteSize(), mask));
         }
     }
 }

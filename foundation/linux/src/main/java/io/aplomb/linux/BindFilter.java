@@ -46,10 +46,7 @@ final class BindFilter {
             for (int hook : List.of(CGROUP_INET4_POST_BIND, CGROUP_INET6_POST_BIND)) {
                 int program = load(arena, instructions(ports), hook);
                 try {
-                    int _ =
-                            call(
-                                    PROG_ATTACH,
-                                    arena.allocateFrom(JAVA_INT, directory, program, hook));
+                    call(PROG_ATTACH, arena.allocateFrom(JAVA_INT, directory, program, hook));
                 } finally {
                     Descriptors.close(program);
                 }

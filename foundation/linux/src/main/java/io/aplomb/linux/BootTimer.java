@@ -56,11 +56,9 @@ public final class BootTimer implements Closeable {
     public static long nowNs() throws SystemCallException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment time = arena.allocate(JAVA_LONG, 2);
-            int _ =
-                    Libc.call(
-                            "clock_gettime",
-                            (_, state) ->
-                                    (int) CLOCK_GETTIME.invokeExact(state, CLOCK_BOOTTIME, time));
+            Libc.call(
+                    "clock_gettime",
+                    (_, state) -> (int) CLOCK_GETTIME.invokeExact(state, CLOCK_BOOTTIME, time));
             return time.getAtIndex(JAVA_LONG, 0) * NS_PER_S + time.getAtIndex(JAVA_LONG, 1);
         }
     }
@@ -83,27 +81,22 @@ public final class BootTimer implements Closeable {
         deadlineNs = atNs;
         // A value of zero would disarm the timer, so the earliest deadline is 1 ns after boot.
         long due = atNs == Long.MAX_VALUE ? 0 : Math.max(1, atNs);
-        int _ =
-                Libc.call(
-                        "timerfd_settime",
-                        (arena, state) -> {
-                            MemorySegment value = arena.allocate(JAVA_LONG, 4);
-                            value.setAtIndex(JAVA_LONG, 2, due / NS_PER_S);
-                            value.setAtIndex(JAVA_LONG, 3, due % NS_PER_S);
-                            return (int)
-                                    TIMERFD_SETTIME.invokeExact(
-                                            state,
-                                            fd,
-                                            TFD_TIMER_ABSTIME,
-                                            value,
-                                            MemorySegment.NULL);
-                        });
+        Libc.call(
+                "timerfd_settime",
+                (arena, state) -> {
+                    MemorySegment value = arena.allocate(JAVA_LONG, 4);
+                    value.setAtIndex(JAVA_LONG, 2, due / NS_PER_S);
+                    value.setAtIndex(JAVA_LONG, 3, due % NS_PER_S);
+                    return (int)
+                            TIMERFD_SETTIME.invokeExact(
+                                    state, fd, TFD_TIMER_ABSTIME, value, MemorySegment.NULL);
+                });
     }
 
     /** Consumes the expiration and leaves the timer disarmed. */
     public void acknowledge() throws SystemCallException {
         deadlineNs = Long.MAX_VALUE;
-        byte[] _ = Descriptors.read(fd, EXPIRATIONS_BYTES);
+        Descriptors.read(fd, EXPIRATIONS_BYTES);
     }
 
     @Override

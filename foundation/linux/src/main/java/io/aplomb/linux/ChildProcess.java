@@ -226,7 +226,7 @@ public final class ChildProcess implements Closeable {
                         Descriptors.release(pipe.writeFd());
                     }
                 };
-        Thread _ = Thread.ofPlatform().daemon().name("child-exit").start(await);
+        Thread.ofPlatform().daemon().name("child-exit").start(await);
         return pipe.readFd();
     }
 

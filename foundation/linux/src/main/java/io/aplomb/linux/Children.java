@@ -64,7 +64,7 @@ public final class Children {
     /** Starts a child and registers it until it is reaped. */
     static int start(Spawner start) throws SystemCallException {
         CompletableFuture<Void> registered = new CompletableFuture<>();
-        var _ = registered.completeOnTimeout(null, START_WAIT_S, TimeUnit.SECONDS);
+        registered.completeOnTimeout(null, START_WAIT_S, TimeUnit.SECONDS);
         STARTING.put(Thread.currentThread(), registered);
         try {
             int pid = start.start();
@@ -110,7 +110,7 @@ public final class Children {
 
     /** Blocks until the child exits, without reaping it (waitid(2)). */
     static void awaitExit(int pid) throws SystemCallException {
-        int _ = await(P_PID, pid);
+        await(P_PID, pid);
     }
 
     /**
@@ -133,13 +133,10 @@ public final class Children {
     private static int await(int idType, int pid) throws SystemCallException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment info = arena.allocate(SIGINFO_BYTES, Long.BYTES);
-            int _ =
-                    Libc.call(
-                            "waitid",
-                            (_, state) ->
-                                    (int)
-                                            WAITID.invokeExact(
-                                                    state, idType, pid, info, WEXITED | WNOWAIT));
+            Libc.call(
+                    "waitid",
+                    (_, state) ->
+                            (int) WAITID.invokeExact(state, idType, pid, info, WEXITED | WNOWAIT));
             return info.get(JAVA_INT, SIGINFO_PID);
         }
     }

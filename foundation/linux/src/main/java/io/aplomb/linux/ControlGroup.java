@@ -55,7 +55,7 @@ public record ControlGroup(Path path) {
      */
     public void create() throws IOException {
         removeAbandoned();
-        Path _ = Files.createDirectories(path);
+        Files.createDirectories(path);
     }
 
     private void removeAbandoned() throws IOException {
@@ -115,11 +115,11 @@ public record ControlGroup(Path path) {
 
     /** Removes the group if it is empty. */
     public void remove() {
-        boolean _ = path.toFile().delete();
+        path.toFile().delete();
     }
 
     private void write(String file, String value) throws IOException {
-        Path _ = Files.writeString(path.resolve(file), value, StandardOpenOption.WRITE);
+        Files.writeString(path.resolve(file), value, StandardOpenOption.WRITE);
     }
 
     private void requireGone(IOException failed) throws IOException {

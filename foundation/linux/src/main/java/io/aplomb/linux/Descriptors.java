@@ -104,7 +104,7 @@ public final class Descriptors {
      * across exec.
      */
     public static void dup2(int fd, int target) throws SystemCallException {
-        int _ = Libc.callOnce("dup2", (_, state) -> (int) DUP2.invokeExact(state, fd, target));
+        Libc.callOnce("dup2", (_, state) -> (int) DUP2.invokeExact(state, fd, target));
     }
 
     /**
@@ -112,7 +112,7 @@ public final class Descriptors {
      * (close(2)).
      */
     public static void close(int fd) throws SystemCallException {
-        int _ = Libc.callOnce("close", (_, state) -> (int) CLOSE.invokeExact(state, fd));
+        Libc.callOnce("close", (_, state) -> (int) CLOSE.invokeExact(state, fd));
     }
 
     /**
@@ -165,17 +165,15 @@ public final class Descriptors {
 
     /** Creates a FIFO (mkfifo(3)). Fails with EEXIST if the path exists. */
     public static void makePipe(String path, int mode) throws SystemCallException {
-        int _ =
-                Libc.call(
-                        "mkfifo " + path,
-                        (arena, state) ->
-                                (int) MKFIFO.invokeExact(state, arena.allocateFrom(path), mode));
+        Libc.call(
+                "mkfifo " + path,
+                (arena, state) -> (int) MKFIFO.invokeExact(state, arena.allocateFrom(path), mode));
     }
 
     /** Returns whether {@code fd} is an open descriptor of this process. */
     public static boolean isOpen(int fd) {
         try {
-            int _ = fcntl(fd, F_GETFD, 0);
+            fcntl(fd, F_GETFD, 0);
             return true;
         } catch (SystemCallException e) {
             return false;
@@ -199,13 +197,13 @@ public final class Descriptors {
     /** Sets or clears the close-on-exec flag of {@code fd}. */
     public static void closeOnExec(int fd, boolean close) throws SystemCallException {
         int flags = fcntl(fd, F_GETFD, 0);
-        int _ = fcntl(fd, F_SETFD, close ? flags | FD_CLOEXEC : flags & ~FD_CLOEXEC);
+        fcntl(fd, F_SETFD, close ? flags | FD_CLOEXEC : flags & ~FD_CLOEXEC);
     }
 
     /** Sets O_NONBLOCK on {@code fd}. This affects all processes that share the open file. */
     public static void makeNonBlocking(int fd) throws SystemCallException {
         int flags = fcntl(fd, F_GETFL, 0);
-        int _ = fcntl(fd, F_SETFL, flags | O_NONBLOCK);
+        fcntl(fd, F_SETFL, flags | O_NONBLOCK);
     }
 
     /** Returns whether {@code fd} is a listening stream socket (SO_ACCEPTCONN, socket(7)). */
@@ -219,7 +217,7 @@ public final class Descriptors {
      * @param backlog maximum number of connections waiting to be accepted
      */
     public static void listen(int fd, int backlog) throws SystemCallException {
-        int _ = Libc.callOnce("listen", (_, state) -> (int) LISTEN.invokeExact(state, fd, backlog));
+        Libc.callOnce("listen", (_, state) -> (int) LISTEN.invokeExact(state, fd, backlog));
     }
 
     /**
@@ -227,13 +225,13 @@ public final class Descriptors {
      * {@link #listen}.
      */
     public static void stopListening(int fd) throws SystemCallException {
-        int _ = Libc.call("shutdown", (_, state) -> (int) SHUTDOWN.invokeExact(state, fd, SHUT_RD));
+        Libc.call("shutdown", (_, state) -> (int) SHUTDOWN.invokeExact(state, fd, SHUT_RD));
     }
 
     /** Returns whether {@code fd} is a socket of any kind. */
     public static boolean isSocket(int fd) {
         try {
-            int _ = socketOption(fd, SO_TYPE);
+            socketOption(fd, SO_TYPE);
             return true;
         } catch (SystemCallException e) {
             return false;
@@ -262,11 +260,7 @@ public final class Descriptors {
             MemorySegment state = callState(arena);
             MemorySegment address = arena.allocate(SOCKADDR_STORAGE_BYTES, 8);
             MemorySegment length = arena.allocateFrom(JAVA_INT, SOCKADDR_STORAGE_BYTES);
-            int _ =
-                    check(
-                            "getsockname",
-                            (int) GETSOCKNAME.invokeExact(state, fd, address, length),
-                            state);
+            check("getsockname", (int) GETSOCKNAME.invokeExact(state, fd, address, length), state);
             return address.toArray(JAVA_BYTE);
         } catch (SystemCallException e) {
             throw e;
@@ -280,7 +274,7 @@ public final class Descriptors {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = callState(arena);
             MemorySegment ends = arena.allocate(JAVA_INT, 2);
-            int _ = check("pipe2", (int) PIPE2.invokeExact(state, ends, O_CLOEXEC), state);
+            check("pipe2", (int) PIPE2.invokeExact(state, ends, O_CLOEXEC), state);
             return new Pipe(ends.getAtIndex(JAVA_INT, 0), ends.getAtIndex(JAVA_INT, 1));
         } catch (SystemCallException e) {
             throw e;
@@ -390,7 +384,7 @@ public final class Descriptors {
             MemorySegment value = arena.allocate(JAVA_INT);
             MemorySegment length = arena.allocateFrom(JAVA_INT, Integer.BYTES);
             int result = (int) GETSOCKOPT.invokeExact(state, fd, SOL_SOCKET, option, value, length);
-            int _ = check("getsockopt", result, state);
+            check("getsockopt", result, state);
             return value.get(JAVA_INT, 0);
         } catch (SystemCallException e) {
             throw e;

@@ -28,37 +28,30 @@ public final class FileNodes {
 
     /** Creates a symbolic link whose target is not normalized (symlink(2)). */
     public static void makeLink(byte[] path, byte[] target) throws SystemCallException {
-        int _ =
-                Libc.call(
-                        "symlink",
-                        (arena, state) ->
-                                (int)
-                                        SYMLINK.invokeExact(
-                                                state, text(arena, target), text(arena, path)));
+        Libc.call(
+                "symlink",
+                (arena, state) ->
+                        (int) SYMLINK.invokeExact(state, text(arena, target), text(arena, path)));
     }
 
     /** Creates the file of a unix socket, on which nobody listens, with mode 0 (mknod(2)). */
     public static void makeSocket(byte[] path) throws SystemCallException {
-        int _ =
-                Libc.call(
-                        "mknod",
-                        (arena, state) ->
-                                (int) MKNOD.invokeExact(state, text(arena, path), S_IFSOCK, 0L));
+        Libc.call(
+                "mknod",
+                (arena, state) -> (int) MKNOD.invokeExact(state, text(arena, path), S_IFSOCK, 0L));
     }
 
     /** Removes the ACL that a directory passes on to new files, if it has one (acl(5)). */
     public static void removeDefaultAcl(byte[] path) throws SystemCallException {
         try {
-            int _ =
-                    Libc.call(
-                            "lremovexattr",
-                            (arena, state) ->
-                                    (int)
-                                            LREMOVEXATTR.invokeExact(
-                                                    state,
-                                                    text(arena, path),
-                                                    arena.allocateFrom(
-                                                            "system.posix_acl_default")));
+            Libc.call(
+                    "lremovexattr",
+                    (arena, state) ->
+                            (int)
+                                    LREMOVEXATTR.invokeExact(
+                                            state,
+                                            text(arena, path),
+                                            arena.allocateFrom("system.posix_acl_default")));
         } catch (SystemCallException failed) {
             if (failed.errno() != ENODATA && failed.errno() != EOPNOTSUPP) {
                 throw failed;

@@ -83,7 +83,7 @@ public final class Landlock {
                 for (Rule rule : rules) {
                     add(arena, ruleset, rule.path(), rule.access().rights & handled);
                 }
-                int _ = call(RESTRICT_SELF, ruleset, 0, 0);
+                call(RESTRICT_SELF, ruleset, 0, 0);
             } finally {
                 Descriptors.close(ruleset);
             }
@@ -103,7 +103,7 @@ public final class Landlock {
             MemorySegment rule = arena.allocate(JAVA_LONG, 2);
             rule.set(JAVA_LONG, 0, directory ? rights : rights & FILE_RIGHTS);
             rule.set(JAVA_INT, Long.BYTES, target);
-            int _ = call(ADD_RULE, ruleset, RULE_PATH_BENEATH, rule.address());
+            call(ADD_RULE, ruleset, RULE_PATH_BENEATH, rule.address());
         } finally {
             Descriptors.close(target);
         }

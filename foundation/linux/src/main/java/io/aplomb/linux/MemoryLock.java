@@ -26,12 +26,9 @@ public final class MemoryLock {
      *     CAP_IPC_LOCK is missing, or EINVAL before Linux 4.4
      */
     public static void onFault() throws SystemCallException {
-        int _ =
-                Libc.call(
-                        "mlockall",
-                        (_, state) ->
-                                (int)
-                                        MLOCKALL.invokeExact(
-                                                state, MCL_CURRENT | MCL_FUTURE | MCL_ONFAULT));
+        Libc.call(
+                "mlockall",
+                (_, state) ->
+                        (int) MLOCKALL.invokeExact(state, MCL_CURRENT | MCL_FUTURE | MCL_ONFAULT));
     }
 }

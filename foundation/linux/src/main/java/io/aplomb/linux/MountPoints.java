@@ -28,15 +28,12 @@ public final class MountPoints {
                 throw new IOException(mountPoint + " leads through a symbolic link");
             }
             String path = pinned.resolve(mountPoint.getFileName()).toString();
-            int _ =
-                    Libc.call(
-                            "umount " + mountPoint,
-                            (arena, state) ->
-                                    (int)
-                                            UMOUNT2.invokeExact(
-                                                    state,
-                                                    arena.allocateFrom(path),
-                                                    UMOUNT_NOFOLLOW));
+            Libc.call(
+                    "umount " + mountPoint,
+                    (arena, state) ->
+                            (int)
+                                    UMOUNT2.invokeExact(
+                                            state, arena.allocateFrom(path), UMOUNT_NOFOLLOW));
         } finally {
             Descriptors.close(parent);
         }

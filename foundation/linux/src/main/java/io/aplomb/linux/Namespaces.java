@@ -23,7 +23,7 @@ public final class Namespaces {
      * @throws SystemCallException with EPERM if CAP_SYS_ADMIN is missing
      */
     public static void unshareNetwork() throws SystemCallException {
-        int _ = Libc.call("unshare", (_, state) -> (int) UNSHARE.invokeExact(state, CLONE_NEWNET));
+        Libc.call("unshare", (_, state) -> (int) UNSHARE.invokeExact(state, CLONE_NEWNET));
     }
 
     /**
@@ -69,9 +69,6 @@ public final class Namespaces {
     }
 
     private static void enter(int network) throws SystemCallException {
-        int _ =
-                Libc.call(
-                        "setns",
-                        (_, state) -> (int) SETNS.invokeExact(state, network, CLONE_NEWNET));
+        Libc.call("setns", (_, state) -> (int) SETNS.invokeExact(state, network, CLONE_NEWNET));
     }
 }

@@ -71,7 +71,7 @@ public final class Poller implements Closeable {
                 return List.of();
             }
             if (result(polled, 0) != 0) {
-                byte[] _ = Descriptors.read(wakeFd, COUNTER_BYTES);
+                Descriptors.read(wakeFd, COUNTER_BYTES);
             }
             List<Integer> result = new ArrayList<>();
             for (int i = 1; i < count; i++) {

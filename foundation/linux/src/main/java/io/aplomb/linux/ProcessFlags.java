@@ -29,9 +29,6 @@ public final class ProcessFlags {
     }
 
     private static void switchOn(int flag) throws SystemCallException {
-        int _ =
-                Libc.call(
-                        "prctl",
-                        (_, state) -> (int) PRCTL.invokeExact(state, flag, 1L, 0L, 0L, 0L));
+        Libc.call("prctl", (_, state) -> (int) PRCTL.invokeExact(state, flag, 1L, 0L, 0L, 0L));
     }
 }

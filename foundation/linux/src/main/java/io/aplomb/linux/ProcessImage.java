@@ -31,25 +31,23 @@ public final class ProcessImage {
     public static SystemCallException replace(List<String> command) {
         try {
             // The JVM blocks signals in its threads that the new program needs to receive.
-            int _ =
-                    Libc.call(
-                            "sigprocmask",
-                            (arena, state) ->
-                                    (int)
-                                            SIGPROCMASK.invokeExact(
-                                                    state,
-                                                    SIG_SETMASK,
-                                                    arena.allocate(SIGNAL_SET_BYTES, 8),
-                                                    MemorySegment.NULL));
-            int _ =
-                    Libc.call(
-                            command.getFirst(),
-                            (arena, state) ->
-                                    (int)
-                                            EXECVP.invokeExact(
-                                                    state,
-                                                    arena.allocateFrom(command.getFirst()),
-                                                    vector(arena, command)));
+            Libc.call(
+                    "sigprocmask",
+                    (arena, state) ->
+                            (int)
+                                    SIGPROCMASK.invokeExact(
+                                            state,
+                                            SIG_SETMASK,
+                                            arena.allocate(SIGNAL_SET_BYTES, 8),
+                                            MemorySegment.NULL));
+            Libc.call(
+                    command.getFirst(),
+                    (arena, state) ->
+                            (int)
+                                    EXECVP.invokeExact(
+                                            state,
+                                            arena.allocateFrom(command.getFirst()),
+                                            vector(arena, command)));
             throw new AssertionError("execvp returned without an error");
         } catch (SystemCallException e) {
             return e;

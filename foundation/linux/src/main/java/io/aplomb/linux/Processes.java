@@ -334,7 +334,7 @@ public final class Processes {
      * ECHILD if it has already been reaped.
      */
     public static void await(int pid) throws SystemCallException {
-        int _ = awaitStatus(pid);
+        awaitStatus(pid);
     }
 
     /**
@@ -353,13 +353,12 @@ public final class Processes {
      * (PR_SET_CHILD_SUBREAPER in prctl(2)). The caller must then {@link #reap} them.
      */
     public static void adoptOrphans() throws SystemCallException {
-        int _ =
-                Libc.call(
-                        "prctl",
-                        (_, state) ->
-                                (int)
-                                        Subreaper.PRCTL.invokeExact(
-                                                state, PR_SET_CHILD_SUBREAPER, 1L, 0L, 0L, 0L));
+        Libc.call(
+                "prctl",
+                (_, state) ->
+                        (int)
+                                Subreaper.PRCTL.invokeExact(
+                                        state, PR_SET_CHILD_SUBREAPER, 1L, 0L, 0L, 0L));
     }
 
     /**
@@ -388,7 +387,7 @@ public final class Processes {
      */
     public static boolean signal(int target, int signal) throws SystemCallException {
         try {
-            int _ = Libc.call("kill", (_, state) -> (int) KILL.invokeExact(state, target, signal));
+            Libc.call("kill", (_, state) -> (int) KILL.invokeExact(state, target, signal));
             return true;
         } catch (SystemCallException e) {
             if (e.errno() == SystemCallException.ESRCH) {
@@ -409,7 +408,7 @@ public final class Processes {
 
     /** Sets the UID for all threads of this process, as glibc's setuid does. */
     public static void setuid(int uid) throws SystemCallException {
-        int _ = Libc.callOnce("setuid", (_, state) -> (int) SETUID.invokeExact(state, uid));
+        Libc.callOnce("setuid", (_, state) -> (int) SETUID.invokeExact(state, uid));
     }
 
     /** Sets the GID for all threads, first dropping supplementary groups if permitted. */
@@ -420,7 +419,7 @@ public final class Processes {
             if (dropped < 0 && errno(state) != SystemCallException.EPERM) {
                 throw new SystemCallException("setgroups", errno(state));
             }
-            int _ = check("setgid", (int) SETGID.invokeExact(state, gid), state);
+            check("setgid", (int) SETGID.invokeExact(state, gid), state);
         } catch (SystemCallException e) {
             throw e;
         } catch (Throwable thrown) {
@@ -430,15 +429,11 @@ public final class Processes {
 
     /** Makes {@code directory} the root and the working directory of this process. */
     public static void chroot(String directory) throws SystemCallException {
-        int _ =
-                Libc.callOnce(
-                        "chroot",
-                        (arena, state) ->
-                                (int) CHROOT.invokeExact(state, arena.allocateFrom(directory)));
-        int _ =
-                Libc.callOnce(
-                        "chdir",
-                        (arena, state) -> (int) CHDIR.invokeExact(state, arena.allocateFrom("/")));
+        Libc.callOnce(
+                "chroot",
+                (arena, state) -> (int) CHROOT.invokeExact(state, arena.allocateFrom(directory)));
+        Libc.callOnce(
+                "chdir", (arena, state) -> (int) CHDIR.invokeExact(state, arena.allocateFrom("/")));
     }
 
     private static List<String> zeroTerminated(Path file) throws IOException {

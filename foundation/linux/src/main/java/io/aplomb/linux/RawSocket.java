@@ -118,30 +118,28 @@ public final class RawSocket implements Closeable {
 
     /** Binds to a {@code sockaddr} of {@link SocketAddresses}. */
     public void bind(byte[] socketAddress) throws SystemCallException {
-        int _ =
-                Libc.call(
-                        "bind",
-                        (callArena, state) ->
-                                (int)
-                                        BIND.invokeExact(
-                                                state,
-                                                fd,
-                                                callArena.allocateFrom(JAVA_BYTE, socketAddress),
-                                                socketAddress.length));
+        Libc.call(
+                "bind",
+                (callArena, state) ->
+                        (int)
+                                BIND.invokeExact(
+                                        state,
+                                        fd,
+                                        callArena.allocateFrom(JAVA_BYTE, socketAddress),
+                                        socketAddress.length));
     }
 
     /** Sets the destination for data written to the descriptor (connect(2)). */
     public void connect(byte[] socketAddress) throws SystemCallException {
-        int _ =
-                Libc.call(
-                        "connect",
-                        (callArena, state) ->
-                                (int)
-                                        CONNECT.invokeExact(
-                                                state,
-                                                fd,
-                                                callArena.allocateFrom(JAVA_BYTE, socketAddress),
-                                                socketAddress.length));
+        Libc.call(
+                "connect",
+                (callArena, state) ->
+                        (int)
+                                CONNECT.invokeExact(
+                                        state,
+                                        fd,
+                                        callArena.allocateFrom(JAVA_BYTE, socketAddress),
+                                        socketAddress.length));
     }
 
     /** Sets a socket option to an int value (setsockopt(2)). */
@@ -152,55 +150,51 @@ public final class RawSocket implements Closeable {
 
     /** Sets a socket option to a struct value (setsockopt(2)). */
     public void option(int level, int option, byte[] value) throws SystemCallException {
-        int _ =
-                Libc.call(
-                        "setsockopt",
-                        (callArena, state) ->
-                                (int)
-                                        SETSOCKOPT.invokeExact(
-                                                state,
-                                                fd,
-                                                level,
-                                                option,
-                                                callArena.allocateFrom(JAVA_BYTE, value),
-                                                value.length));
+        Libc.call(
+                "setsockopt",
+                (callArena, state) ->
+                        (int)
+                                SETSOCKOPT.invokeExact(
+                                        state,
+                                        fd,
+                                        level,
+                                        option,
+                                        callArena.allocateFrom(JAVA_BYTE, value),
+                                        value.length));
     }
 
     /** Attaches a classic BPF filter for incoming packets (SO_ATTACH_FILTER, socket(7)). */
     public void filter(BpfProgram program) throws SystemCallException {
-        int _ =
-                Libc.call(
-                        "setsockopt",
-                        (callArena, state) -> {
-                            MemorySegment header = program.encode(callArena);
-                            return (int)
-                                    SETSOCKOPT.invokeExact(
-                                            state,
-                                            fd,
-                                            BpfProgram.SOL_SOCKET,
-                                            BpfProgram.SO_ATTACH_FILTER,
-                                            header,
-                                            (int) header.byteSize());
-                        });
+        Libc.call(
+                "setsockopt",
+                (callArena, state) -> {
+                    MemorySegment header = program.encode(callArena);
+                    return (int)
+                            SETSOCKOPT.invokeExact(
+                                    state,
+                                    fd,
+                                    BpfProgram.SOL_SOCKET,
+                                    BpfProgram.SO_ATTACH_FILTER,
+                                    header,
+                                    (int) header.byteSize());
+                });
     }
 
     /** Sends one datagram. */
     public void send(byte[] datagram, byte[] socketAddress) throws SystemCallException {
-        int _ =
-                Libc.call(
-                        "sendto",
-                        (callArena, state) ->
-                                (int)
-                                        (long)
-                                                SENDTO.invokeExact(
-                                                        state,
-                                                        fd,
-                                                        callArena.allocateFrom(JAVA_BYTE, datagram),
-                                                        (long) datagram.length,
-                                                        0,
-                                                        callArena.allocateFrom(
-                                                                JAVA_BYTE, socketAddress),
-                                                        socketAddress.length));
+        Libc.call(
+                "sendto",
+                (callArena, state) ->
+                        (int)
+                                (long)
+                                        SENDTO.invokeExact(
+                                                state,
+                                                fd,
+                                                callArena.allocateFrom(JAVA_BYTE, datagram),
+                                                (long) datagram.length,
+                                                0,
+                                                callArena.allocateFrom(JAVA_BYTE, socketAddress),
+                                                socketAddress.length));
     }
 
     /**

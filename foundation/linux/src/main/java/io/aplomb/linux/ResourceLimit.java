@@ -30,9 +30,7 @@ public enum ResourceLimit {
     public long hard() {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment both = arena.allocate(JAVA_LONG, 2);
-            int _ =
-                    Libc.call(
-                            "getrlimit", (_, state) -> (int) GET.invokeExact(state, number, both));
+            Libc.call("getrlimit", (_, state) -> (int) GET.invokeExact(state, number, both));
             return both.getAtIndex(JAVA_LONG, 1);
         } catch (SystemCallException e) {
             throw Libc.impossible(e);
@@ -46,14 +44,11 @@ public enum ResourceLimit {
      */
     public void set(long limit) throws SystemCallException {
         long hard = Long.compareUnsigned(limit, hard()) > 0 ? limit : hard();
-        int _ =
-                Libc.call(
-                        "setrlimit",
-                        (arena, state) ->
-                                (int)
-                                        SET.invokeExact(
-                                                state,
-                                                number,
-                                                arena.allocateFrom(JAVA_LONG, limit, hard)));
+        Libc.call(
+                "setrlimit",
+                (arena, state) ->
+                        (int)
+                                SET.invokeExact(
+                                        state, number, arena.allocateFrom(JAVA_LONG, limit, hard)));
     }
 }

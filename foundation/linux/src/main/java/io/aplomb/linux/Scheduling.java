@@ -73,15 +73,14 @@ public final class Scheduling {
     }
 
     private static void setPolicy(int thread, int policy, int priority) throws SystemCallException {
-        int _ =
-                Libc.call(
-                        "sched_setscheduler",
-                        (arena, state) ->
-                                (int)
-                                        SET_SCHEDULER.invokeExact(
-                                                state,
-                                                thread,
-                                                policy,
-                                                arena.allocateFrom(JAVA_INT, priority)));
+        Libc.call(
+                "sched_setscheduler",
+                (arena, state) ->
+                        (int)
+                                SET_SCHEDULER.invokeExact(
+                                        state,
+                                        thread,
+                                        policy,
+                                        arena.allocateFrom(JAVA_INT, priority)));
     }
 }

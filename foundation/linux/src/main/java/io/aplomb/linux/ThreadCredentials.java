@@ -46,10 +46,8 @@ public final class ThreadCredentials {
 
     private static void call(String name, long number, long first, long second)
             throws SystemCallException {
-        int _ =
-                Libc.call(
-                        name,
-                        (_, state) ->
-                                (int) SYSCALL.invokeExact(state, number, first, second, UNCHANGED));
+        Libc.call(
+                name,
+                (_, state) -> (int) SYSCALL.invokeExact(state, number, first, second, UNCHANGED));
     }
 }

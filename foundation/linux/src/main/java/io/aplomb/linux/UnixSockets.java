@@ -61,13 +61,10 @@ public final class UnixSockets {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment ends = arena.allocate(JAVA_INT, 2);
             int family = SocketAddresses.AF_UNIX;
-            int _ =
-                    Libc.call(
-                            "socketpair",
-                            (_, state) ->
-                                    (int)
-                                            SOCKETPAIR.invokeExact(
-                                                    state, family, STREAM_CLOEXEC, 0, ends));
+            Libc.call(
+                    "socketpair",
+                    (_, state) ->
+                            (int) SOCKETPAIR.invokeExact(state, family, STREAM_CLOEXEC, 0, ends));
             return List.of(ends.getAtIndex(JAVA_INT, 0), ends.getAtIndex(JAVA_INT, 1));
         }
     }
@@ -85,18 +82,17 @@ public final class UnixSockets {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment credentials = arena.allocate(CREDENTIALS_BYTES, Integer.BYTES);
             MemorySegment size = arena.allocateFrom(JAVA_INT, CREDENTIALS_BYTES);
-            int _ =
-                    Libc.call(
-                            "getsockopt",
-                            (_, state) ->
-                                    (int)
-                                            GETSOCKOPT.invokeExact(
-                                                    state,
-                                                    socket,
-                                                    SOL_SOCKET,
-                                                    SO_PEERCRED,
-                                                    credentials,
-                                                    size));
+            Libc.call(
+                    "getsockopt",
+                    (_, state) ->
+                            (int)
+                                    GETSOCKOPT.invokeExact(
+                                            state,
+                                            socket,
+                                            SOL_SOCKET,
+                                            SO_PEERCRED,
+                                            credentials,
+                                            size));
             return credentials.getAtIndex(JAVA_INT, 1);
         }
     }
@@ -128,16 +124,15 @@ public final class UnixSockets {
             byte[] address =
                     SocketAddresses.unix(
                             Path.of("/proc/self/fd/" + directory + "/" + path.getFileName()));
-            int _ =
-                    Libc.call(
-                            name + " " + path,
-                            (arena, state) ->
-                                    (int)
-                                            function.invokeExact(
-                                                    state,
-                                                    socket,
-                                                    arena.allocateFrom(JAVA_BYTE, address),
-                                                    address.length));
+            Libc.call(
+                    name + " " + path,
+                    (arena, state) ->
+                            (int)
+                                    function.invokeExact(
+                                            state,
+                                            socket,
+                                            arena.allocateFrom(JAVA_BYTE, address),
+                                            address.length));
         } finally {
             Descriptors.close(directory);
         }
@@ -146,17 +141,16 @@ public final class UnixSockets {
     private static void setTimeout(int socket, int option, Duration timeout)
             throws SystemCallException {
         long[] time = {timeout.toSeconds(), timeout.toMillisPart() * 1000L};
-        int _ =
-                Libc.call(
-                        "setsockopt",
-                        (arena, state) ->
-                                (int)
-                                        SETSOCKOPT.invokeExact(
-                                                state,
-                                                socket,
-                                                SOL_SOCKET,
-                                                option,
-                                                arena.allocateFrom(JAVA_LONG, time),
-                                                2 * Long.BYTES));
+        Libc.call(
+                "setsockopt",
+                (arena, state) ->
+                        (int)
+                                SETSOCKOPT.invokeExact(
+                                        state,
+                                        socket,
+                                        SOL_SOCKET,
+                                        option,
+                                        arena.allocateFrom(JAVA_LONG, time),
+                                        2 * Long.BYTES));
     }
 }

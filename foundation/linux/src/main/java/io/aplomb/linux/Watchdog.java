@@ -57,10 +57,7 @@ public final class Watchdog implements Closeable {
     private static OptionalInt ioctl(int fd, long request, int value) {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment number = arena.allocateFrom(JAVA_INT, value);
-            int _ =
-                    Libc.call(
-                            "ioctl",
-                            (_, state) -> (int) IOCTL.invokeExact(state, fd, request, number));
+            Libc.call("ioctl", (_, state) -> (int) IOCTL.invokeExact(state, fd, request, number));
             return OptionalInt.of(number.get(JAVA_INT, 0));
         } catch (SystemCallException unknown) {
             return OptionalInt.empty();

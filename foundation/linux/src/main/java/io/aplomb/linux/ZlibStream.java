@@ -95,7 +95,7 @@ public final class ZlibStream implements AutoCloseable {
 
     @Override
     public void close() {
-        int _ = call(functions.end(), stream);
+        call(functions.end(), stream);
         arena.close();
     }
 

@@ -56,7 +56,7 @@ class LandlockTest {
 
     private static boolean isAllowed(PlatformThread.Task<?> attempt) {
         try {
-            var _ = attempt.run();
+            attempt.run();
             return true;
         } catch (IOException denied) {
             return false;

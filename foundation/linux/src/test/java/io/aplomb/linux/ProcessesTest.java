@@ -36,9 +36,8 @@ class ProcessesTest {
         var input = Descriptors.pipe();
         var inheritable = Descriptors.pipe();
         Descriptors.closeOnExec(inheritable.writeFd(), false);
-        int _ =
-                Processes.spawnIsolated(
-                        "/bin/sh", List.of("sh", "-c", "read -r end"), List.of(), input.readFd());
+        Processes.spawnIsolated(
+                "/bin/sh", List.of("sh", "-c", "read -r end"), List.of(), input.readFd());
         Descriptors.close(inheritable.writeFd());
 
         // The child waits for its input. If it had inherited the pipe, this read would never

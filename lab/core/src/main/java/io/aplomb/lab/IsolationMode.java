@@ -64,7 +64,7 @@ public enum IsolationMode {
     /** Returns a message explaining why machines cannot have networks; empty if they can. */
     public static Optional<String> whyNoNetworks() {
         try {
-            var _ = find();
+            find();
             return Optional.empty();
         } catch (IOException refused) {
             return Optional.of(String.valueOf(refused.getMessage()));

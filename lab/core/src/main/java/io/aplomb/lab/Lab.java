@@ -145,9 +145,9 @@ public final class Lab implements AutoCloseable {
             }
         }
         Path links = Files.createDirectories(disk.resolve(APLOMB_LINKS));
-        var _ = Files.createSymbolicLink(links.resolve("aplomb"), settings.aplomb());
+        Files.createSymbolicLink(links.resolve("aplomb"), settings.aplomb());
         for (String name : plan.aplombAs()) {
-            var _ = Files.createSymbolicLink(links.resolve(name), settings.aplomb());
+            Files.createSymbolicLink(links.resolve(name), settings.aplomb());
         }
         LabMachine machine =
                 wiring.machine(plan, machines.size() + 1, disk, settings.layers(), addresses);
@@ -237,7 +237,7 @@ public final class Lab implements AutoCloseable {
             wiring.cables().slow(network, machine.number(), delay);
         }
         String slow = machine.name() + " is slow: ";
-        var _ = faults.removeIf(each -> each.text().startsWith(slow));
+        faults.removeIf(each -> each.text().startsWith(slow));
         recordFault("%severy frame takes %d ms longer, each way".formatted(slow, delay.toMillis()));
     }
 
@@ -253,7 +253,7 @@ public final class Lab implements AutoCloseable {
             wiring.cables().dropShare(network, machine.number(), percent);
         }
         String lossy = machine.name() + " loses frames: ";
-        var _ = faults.removeIf(each -> each.text().startsWith(lossy));
+        faults.removeIf(each -> each.text().startsWith(lossy));
         recordFault("%s%d %%, each way".formatted(lossy, percent));
     }
 

@@ -46,7 +46,7 @@ final class LabTest {
     private static void needsNetworks() {
         RequiredPrivileges.root();
         for (String tool : List.of("ip", "nft", "nsenter", "unshare")) {
-            var _ = RequiredTool.path(tool);
+            RequiredTool.path(tool);
         }
     }
 
@@ -151,7 +151,7 @@ final class LabTest {
     @Test
     void loopbackLab_hasMachinesThatDieAndShareAnAddress() throws Exception {
         for (String tool : List.of("python3", "curl", "pgrep", "setsid")) {
-            var _ = RequiredTool.path(tool);
+            RequiredTool.path(tool);
         }
         Path file = Files.writeString(directory.resolve("pages.yaml"), PAGES);
         Path disks = Files.createDirectory(directory.resolve("disks"));

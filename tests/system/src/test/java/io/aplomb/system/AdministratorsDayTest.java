@@ -65,18 +65,17 @@ class AdministratorsDayTest {
         open.add(browser::close);
 
         Path balancer = directory.resolve("haproxy.cfg");
-        var _ = Files.writeString(balancer, configuration(web1Port));
+        Files.writeString(balancer, configuration(web1Port));
         Path monitor = directory.resolve("mon.cf");
-        var _ = Files.writeString(monitor, monitoring());
-        var _ =
-                launch(
-                        "proxy",
-                        "-db",
-                        "-p",
-                        directory.resolve("proxy.pid").toString(),
-                        "-f",
-                        balancer.toString());
-        var _ = launch("mon", monitor.toString());
+        Files.writeString(monitor, monitoring());
+        launch(
+                "proxy",
+                "-db",
+                "-p",
+                directory.resolve("proxy.pid").toString(),
+                "-f",
+                balancer.toString());
+        launch("mon", monitor.toString());
         console = place(launch("console", "--listen", "127.0.0.1:0"));
     }
 

@@ -17,7 +17,7 @@ class ApplicationSeparationSoak {
     @ParameterizedTest
     @ValueSource(strings = {"mariadb", "galera"})
     void application_reachesOnlyItsOwnDatabase(String engine) throws Exception {
-        var _ = RequiredTool.path("mariadb");
+        RequiredTool.path("mariadb");
         SeparatedApplications.inLab(
                 directory,
                 "/^files:/d; s/postgresql/" + engine + "/",

@@ -18,8 +18,8 @@ class ApplicationSeparationTest {
 
     @Test
     void intruderInOneApplication_getsNothingOfTheOther() throws Exception {
-        var _ = RequiredTool.path("psql");
-        var _ = RequiredTool.path("glusterd");
+        RequiredTool.path("psql");
+        RequiredTool.path("glusterd");
         SeparatedApplications.inLab(
                 directory,
                 "",
@@ -60,7 +60,7 @@ class ApplicationSeparationTest {
         }
         assertThat(platform.as("blog", "find /srv -name salaries")).doesNotContain("salaries");
         String dump = "os.setxattr(sys.argv[1], 'glusterfs.io-stats-dump', b'dump')";
-        String _ = platform.as("blog", "python3 -c \"import os, sys; %s\" $FILES".formatted(dump));
+        platform.as("blog", "python3 -c \"import os, sys; %s\" $FILES".formatted(dump));
         assertThat(platform.as("blog", "cat /run/gluster/dump.files"))
                 .contains("Permission denied");
         assertThat(platform.as("blog", "ls $FILES/../.meta")).contains("No such file");

@@ -18,7 +18,7 @@ class BackupGuideSoak {
 
     @Test
     void examples_workAsDocumented(@TempDir Path directory) throws Exception {
-        Path _ = RequiredTool.path("restic");
+        RequiredTool.path("restic");
         Path aplomb = Launcher.built();
         try (DatabaseLab lab = DatabaseLab.boot(directory, aplomb, Engine.POSTGRESQL, 2)) {
             Path share = Files.createDirectory(directory.resolve("share"));

@@ -52,7 +52,7 @@ final class BackupLab implements AutoCloseable {
     /** Forms a cluster in a subdirectory, and starts the destination's server. */
     static BackupLab boot(Path directory, String name, Engine engine, Transport transport)
             throws Exception {
-        Path _ = RequiredTool.path("restic");
+        RequiredTool.path("restic");
         Path store = Files.createDirectories(directory.resolve("store"));
         DatabaseLab databases =
                 DatabaseLab.boot(
@@ -86,7 +86,7 @@ final class BackupLab implements AutoCloseable {
                             "mkdir -p s3/vault; exec %s serve s3 --addr :2222 --auth-key access,s3-password s3"
                                     .formatted(RequiredTool.built(RCLONE));
                 };
-        var _ = machine("client").start("sh", "-c", "cd " + store + "\n" + script);
+        machine("client").start("sh", "-c", "cd " + store + "\n" + script);
         await(
                 "the server listens",
                 () ->
@@ -125,7 +125,7 @@ final class BackupLab implements AutoCloseable {
                             case S3 ->
                                     "s3:http://%s:2222/vault --credentials login".formatted(CLIENT);
                         });
-        Path _ = Files.writeString(store.resolve("key"), tryBackup("export-key vault").output());
+        Files.writeString(store.resolve("key"), tryBackup("export-key vault").output());
     }
 
     String key() throws IOException {

@@ -224,7 +224,7 @@ class BackupSoak {
     @Test
     void mysql_isRestoredToATimeAfterASwitchover(@TempDir Path directory) throws Exception {
         Path programs = Path.of("/var/cache/aplomb-tests/mysql-8.4/bin");
-        Path _ = RequiredTool.built(programs.resolve("mysqld"));
+        RequiredTool.built(programs.resolve("mysqld"));
         try (BackupLab lab = BackupLab.boot(directory, "lab", Engine.MYSQL, Transport.DIRECTORY)) {
             begin(
                     lab,
@@ -243,7 +243,7 @@ class BackupSoak {
     @Test
     void sites_backUpOnlyWhileActive_andRestoreAfterTheSetIsRemoved(@TempDir Path directory)
             throws Exception {
-        Path _ = RequiredTool.path("restic");
+        RequiredTool.path("restic");
         String restore = "backup restore main --overwrite db:progres";
         try (SiteLab lab =
                 SiteLab.boot(
@@ -375,7 +375,7 @@ class BackupSoak {
                 "the failure is shown",
                 () -> lab.backup("status main").contains("the archived log ends at"));
         long backMs = System.currentTimeMillis();
-        Path _ = Files.move(away, lab.repository().resolve("config"));
+        Files.move(away, lab.repository().resolve("config"));
         lab.awaitAlert("the archived log has a gap");
         lab.await(
                 "a new backup is verified",

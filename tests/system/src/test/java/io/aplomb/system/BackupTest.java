@@ -21,8 +21,8 @@ class BackupTest {
     @Test
     void filesAndTheCluster_areRestored_andOnlyWithAConfirmation(@TempDir Path directory)
             throws Exception {
-        Path _ = RequiredTool.path("restic");
-        Path _ = RequiredTool.path("rsync");
+        RequiredTool.path("restic");
+        RequiredTool.path("rsync");
         try (ClusterLab lab =
                 ClusterLab.boot(
                         directory, Launcher.built(), List.of("one"), List.of("192.168.1."))) {

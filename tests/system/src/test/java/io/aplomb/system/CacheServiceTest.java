@@ -132,8 +132,7 @@ class CacheServiceTest {
 
     /** Starts a fetch that is never answered, and returns a second client of the same URL. */
     private static LabProcess waitForHangingFetch(Lan lan, ServiceMachine first) throws Exception {
-        LabProcess _ =
-                lan.start(1, "hanging", "curl", "-s", "-H", "Hang: yes", "127.0.0.1:8000/slow");
+        lan.start(1, "hanging", "curl", "-s", "-H", "Hang: yes", "127.0.0.1:8000/slow");
         lan.await(
                 "the fetch begins",
                 () -> !first.output("ss -Htn state established 'dport = 8080'").isBlank());

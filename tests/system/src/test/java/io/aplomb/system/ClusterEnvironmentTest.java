@@ -26,7 +26,7 @@ class ClusterEnvironmentTest {
     void clocksJump_nothingMovesAndTakeoversWork() throws Exception {
         try (ClusterLab lab = lab()) {
             for (LabMachine machine : lab.machines()) {
-                var _ = MachineClock.install(machine);
+                MachineClock.install(machine);
             }
             try (ClusterUnderLoad cluster = ClusterUnderLoad.form(lab)) {
                 LabMachine holder = cluster.holder();

@@ -38,7 +38,7 @@ class ConfigurationTest {
 
     @Test
     void documentedSession_matchesTheActualOutput() throws Exception {
-        var _ = RequiredTool.path("curl");
+        RequiredTool.path("curl");
         Files.createSymbolicLink(directory.resolve("aplomb"), Launcher.built());
         String text = DocumentedFile.text(PAGE, "haproxy.cfg").replace(PORT, "" + port);
         List<String> page = session();
@@ -103,7 +103,7 @@ class ConfigurationTest {
         shell.environment().putAll(environment());
         Process process = shell.start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        int _ = process.waitFor();
+        process.waitFor();
         return output;
     }
 }

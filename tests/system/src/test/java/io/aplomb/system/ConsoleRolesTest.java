@@ -58,14 +58,14 @@ class ConsoleRolesTest {
         machine.write("console.conf", "");
         machine.start();
         Path proxy = Files.writeString(directory.resolve("own.cfg"), PROXY);
-        var _ = lan.start(1, "proxy", Launcher.built().toString(), "proxy", "-f", proxy.toString());
+        lan.start(1, "proxy", Launcher.built().toString(), "proxy", "-f", proxy.toString());
         String operator = token("operator");
         lan.await(
                 "both files are listed",
                 () ->
                         ask(operator, "/configurations")
                                 .matches("(?s)(?=.*own.cfg).*keepalived.conf.*"));
-        String _ = machine.run("umask 077; echo " + SECRET + " > /run/secret; mkfifo /run/pipe");
+        machine.run("umask 077; echo " + SECRET + " > /run/secret; mkfifo /run/pipe");
 
         assertThat(check(operator, "keepalived.conf", "include /run/secret\n"))
                 .contains("\"done\":false", "withheld")
@@ -79,9 +79,7 @@ class ConsoleRolesTest {
         assertThat(ask(token("admin"), "/audit")).contains("keepalived.conf/check");
 
         // The proxy still reports its file, as a compromised one could report any other.
-        String _ =
-                machine.run(
-                        "find /run /var/lib/aplomb -name 'proxy-*.process' -print -delete | grep -q .");
+        machine.run("find /run /var/lib/aplomb -name 'proxy-*.process' -print -delete | grep -q .");
         assertThat(ask(operator, "/configurations"))
                 .contains("keepalived.conf")
                 .doesNotContain("own.cfg");
@@ -105,10 +103,9 @@ class ConsoleRolesTest {
                 .doesNotContain(SECRET);
 
         // The verdict alone would reveal a file, one character at a time.
-        String _ =
-                machine.run(
-                        "echo %s | install -m 600 -o $(id -u aplomb || id -u nobody) /dev/stdin /run/key"
-                                .formatted(SECRET));
+        machine.run(
+                "echo %s | install -m 600 -o $(id -u aplomb || id -u nobody) /dev/stdin /run/key"
+                        .formatted(SECRET));
         String guess =
                 VCL + "sub vcl_init { if (std.fileread(\"%s\") ~ \"^%s\") { return (fail); } }\n";
         assertThat(check(operator, "default.vcl", guess.formatted("/etc/passwd", "root")))

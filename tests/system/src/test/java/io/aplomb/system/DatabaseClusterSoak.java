@@ -248,7 +248,7 @@ class DatabaseClusterSoak {
         try {
             growLog(other);
             Polling.pause(OUTAGE_MS);
-            String _ = lab.awaitWrite();
+            lab.awaitWrite();
         } finally {
             StateDisk.free(victim);
         }

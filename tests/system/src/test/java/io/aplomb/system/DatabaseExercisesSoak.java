@@ -183,7 +183,7 @@ class DatabaseExercisesSoak {
                 "printf '[mysqld]\\nbind-address = 0.0.0.0\\n%s\\n' \"$1\" >$0; install -d -o mysql /run/mysqld",
                 REPLICATION_CNF,
                 options);
-        var _ = machine.start("mariadbd", "--user=mysql");
+        machine.start("mariadbd", "--user=mysql");
         awaitOutput(machine, "mariadb -Nse 'SELECT 1'", "1");
     }
 

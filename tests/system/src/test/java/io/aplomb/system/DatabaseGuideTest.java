@@ -40,7 +40,7 @@ class DatabaseGuideTest {
     void labSession_worksAsDocumented() throws Exception {
         RequiredPrivileges.root();
         List.of("ip", "nsenter", "setpriv", "curl", "psql").forEach(RequiredTool::path);
-        Path _ = Files.createSymbolicLink(directory.resolve("aplomb"), Launcher.built());
+        Files.createSymbolicLink(directory.resolve("aplomb"), Launcher.built());
         Path printed = directory.resolve("printed");
 
         try {
@@ -52,7 +52,7 @@ class DatabaseGuideTest {
                 assertThat(status).as("%s%n%s", command, Files.readString(printed)).isZero();
             }
         } finally {
-            int _ = run("aplomb lab down", printed);
+            run("aplomb lab down", printed);
         }
 
         assertThat(Files.readString(printed))

@@ -138,12 +138,12 @@ class DatabaseRoutingSoak {
         LabMachine target = lab.replicas().getFirst();
         FutureTask<String> switchover =
                 new FutureTask<>(() -> lab.db("switchover main " + target.name()));
-        Thread _ = Thread.ofPlatform().daemon().start(switchover);
+        Thread.ofPlatform().daemon().start(switchover);
         while (!switchover.isDone()) {
             reload();
-            boolean _ = write();
+            write();
         }
-        String _ = switchover.get();
+        switchover.get();
 
         assertThat(lab.primary()).isSameAs(target);
         assertThat(write()).isTrue();

@@ -44,7 +44,7 @@ class DemoTest {
 
     @Test
     void demo_withoutNamespacePrivileges_failsWithTheReasonAndAnAlternative() throws Exception {
-        var _ = Files.createSymbolicLink(programs.resolve("unshare"), Path.of("/bin/false"));
+        Files.createSymbolicLink(programs.resolve("unshare"), Path.of("/bin/false"));
         ProcessBuilder builder = DemoRun.asRoot(directory).builder();
         builder.environment().put("PATH", programs + ":" + System.getenv("PATH"));
         Process demo = builder.start();
@@ -87,11 +87,11 @@ class DemoTest {
                     .isTrue();
             children = demo.descendants().toList();
         } finally {
-            var _ = demo.destroyForcibly();
+            demo.destroyForcibly();
         }
         assertThat(children).hasSizeGreaterThanOrEqualTo(5);
         for (ProcessHandle child : children) {
-            var _ = child.onExit().get(DemoRun.LIMIT_S, SECONDS);
+            child.onExit().get(DemoRun.LIMIT_S, SECONDS);
         }
         try (var left = Files.list(directory)) {
             assertThat(left).as("directories of the demonstration").isEmpty();

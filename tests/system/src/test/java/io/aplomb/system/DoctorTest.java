@@ -68,9 +68,9 @@ class DoctorTest {
     void pageIsFollowed_machineIsHealthyAndThenRestored() throws Exception {
         RequiredPrivileges.root();
         for (String tool : List.of("unshare", "nft", "useradd")) {
-            var _ = RequiredTool.path(tool);
+            RequiredTool.path(tool);
         }
-        var _ = Files.createSymbolicLink(directory.resolve("aplomb"), Launcher.built());
+        Files.createSymbolicLink(directory.resolve("aplomb"), Launcher.built());
         write("haproxy.cfg", DocumentedFile.text(PAGE, "/etc/haproxy/haproxy.cfg"));
         write(
                 "system.conf",
@@ -113,7 +113,7 @@ class DoctorTest {
     }
 
     private void write(String name, String text) throws Exception {
-        var _ = Files.writeString(directory.resolve(name), text);
+        Files.writeString(directory.resolve(name), text);
     }
 
     private String read(String name) throws Exception {

@@ -41,7 +41,7 @@ final class ExerciseLab implements Closeable {
     ExerciseLab(Path directory) throws IOException {
         RequiredPrivileges.root();
         for (String tool : List.of("ip", "nsenter", "unshare")) {
-            var _ = RequiredTool.path(tool);
+            RequiredTool.path(tool);
         }
         List<MachinePlan> machines =
                 List.of(
@@ -104,7 +104,7 @@ final class ExerciseLab implements Closeable {
 
     /** Runs a program on a balancer. */
     void run(int number, String... command) throws IOException {
-        String _ = lb(number).runChecked(command);
+        lb(number).runChecked(command);
     }
 
     /** Starts both services of a balancer, as in the exercise. */

@@ -210,12 +210,7 @@ class FastCgiTest {
     @Test
     void errorsOfScripts_areInTheLog() throws Exception {
         for (RunningProxy proxy : new RunningProxy[] {aplomb, haproxy}) {
-            Response _ =
-                    send(
-                            proxy == aplomb ? aplombPort : haproxyPort,
-                            "GET",
-                            "/other.php?do=fail",
-                            "");
+            send(proxy == aplomb ? aplombPort : haproxyPort, "GET", "/other.php?do=fail", "");
             proxy.awaitLog("PHP message: it broke");
         }
     }

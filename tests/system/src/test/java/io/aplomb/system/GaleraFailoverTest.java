@@ -17,8 +17,8 @@ class GaleraFailoverTest {
 
     @Test
     void pairAndArbitrator_loseNoWriteInFailoverOrTotalLoss() throws Exception {
-        var _ = RequiredTool.path("garbd");
-        var _ = RequiredTool.path("mariadb-backup");
+        RequiredTool.path("garbd");
+        RequiredTool.path("mariadb-backup");
         try (DatabaseLab lab = DatabaseLab.boot(directory, Launcher.built(), Engine.GALERA, 2)) {
             lab.create("setup", "");
             lab.cluster()

@@ -109,14 +109,13 @@ class GaleraSoak {
 
     /** MariaDB needs three more options than Percona's server. */
     private void startByHand(LabMachine server, String options) throws Exception {
-        var _ =
-                server.start(
-                        "sh",
-                        "-c",
-                        "exec mariadbd --defaults-file=/etc/percona.cnf --socket=$0/mysqld.sock --pid-file=$0/mysqld.pid --skip-name-resolve"
-                                + " --wsrep-on --wsrep-provider=/usr/lib/galera/libgalera_smm.so --wsrep-sst-method=rsync "
-                                + options,
-                        DATA);
+        server.start(
+                "sh",
+                "-c",
+                "exec mariadbd --defaults-file=/etc/percona.cnf --socket=$0/mysqld.sock --pid-file=$0/mysqld.pid --skip-name-resolve"
+                        + " --wsrep-on --wsrep-provider=/usr/lib/galera/libgalera_smm.so --wsrep-sst-method=rsync "
+                        + options,
+                DATA);
         lab.cluster()
                 .await(
                         "the server is synced",
@@ -167,20 +166,19 @@ class GaleraSoak {
 
     /** A read lock makes a server leave flow control, and stop applying writes. */
     private void fallBehind(LabMachine server) throws Exception {
-        var _ =
-                server.start(
-                        "mariadb",
-                        "-S",
-                        DATA + "/mysqld.sock",
-                        "-e",
-                        "FLUSH TABLES WITH READ LOCK; DO SLEEP(600)");
+        server.start(
+                "mariadb",
+                "-S",
+                DATA + "/mysqld.sock",
+                "-e",
+                "FLUSH TABLES WITH READ LOCK; DO SLEEP(600)");
         lab.cluster()
                 .await(
                         "the server is paused",
                         () ->
                                 sql(server, "SHOW STATUS LIKE 'wsrep_local_state_comment'")
                                         .contains("Desynced"));
-        String _ = lab.awaitWrite();
+        lab.awaitWrite();
     }
 
     @AfterEach
@@ -297,10 +295,10 @@ class GaleraSoak {
 
         long transfers = fullTransfers(empty);
         FutureTask<Result> clone = new FutureTask<>(() -> lab.tryDb("clone main " + empty.name()));
-        Thread _ = Thread.ofVirtual().start(clone);
+        Thread.ofVirtual().start(clone);
         lab.cluster().await("the transfer has begun", () -> fullTransfers(empty) > transfers);
         lab.signalServer(empty, "KILL");
-        var _ = clone.get();
+        clone.get();
         shell(empty, "test -d $0.aplomb-replaced/mysql");
         lab.awaitHealthy();
         shell(empty, "test ! -e $0.aplomb-replaced");

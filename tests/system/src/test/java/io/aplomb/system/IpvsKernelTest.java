@@ -118,11 +118,10 @@ class IpvsKernelTest {
     static void checkNatAndDirectRouting(Program program, Path directory) throws Exception {
         try (Guest guest = Guest.boot(directory, MODULES, List.of())) {
             Files.writeString(guest.share().resolve("keepalived.conf"), FILE);
-            String _ = guest.run(MACHINES);
-            String _ =
-                    guest.run(
-                            command(program)
-                                    + " -n -l -f $PWD/keepalived.conf -p /run/main.pid >/run/log 2>&1 &");
+            guest.run(MACHINES);
+            guest.run(
+                    command(program)
+                            + " -n -l -f $PWD/keepalived.conf -p /run/main.pid >/run/log 2>&1 &");
             await(
                     guest,
                     "[ $(grep -c -e %s -e %s -e %s /proc/net/ip_vs) = 3 ] && ip address | grep -q 10.0.0.100"
@@ -135,14 +134,14 @@ class IpvsKernelTest {
                     .containsPattern("0A000064:005A wlc\\s+-> " + SERVER_DIRECT + " +Route")
                     .doesNotContain("0A000064:0046");
 
-            String _ = guest.run("kill $(cat /run/smtp.pid)");
+            guest.run("kill $(cat /run/smtp.pid)");
             awaitRemoval(guest, SERVER_A);
             assertThat(request(guest, 80, 2)).containsOnly("b 10.0.0.2");
-            String _ = guest.run("kill $(cat /run/udp.pid); ip link set direct down");
+            guest.run("kill $(cat /run/udp.pid); ip link set direct down");
             awaitRemoval(guest, SERVER_B);
             awaitRemoval(guest, SERVER_DIRECT);
 
-            String _ = guest.run("kill $(cat /run/main.pid)");
+            guest.run("kill $(cat /run/main.pid)");
             awaitRemoval(guest, "0A000064");
         }
     }
@@ -172,9 +171,8 @@ class IpvsKernelTest {
 
     /** Waits up to two minutes of the guest's clock for a shell condition. */
     private static void await(Guest guest, String condition) throws Exception {
-        String _ =
-                guest.run(
-                        "for i in $(seq 120); do %s && exit; sleep 1; done; cat /run/log /proc/net/ip_vs; exit 1"
-                                .formatted(condition));
+        guest.run(
+                "for i in $(seq 120); do %s && exit; sleep 1; done; cat /run/log /proc/net/ip_vs; exit 1"
+                        .formatted(condition));
     }
 }

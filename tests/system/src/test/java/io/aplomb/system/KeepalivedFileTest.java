@@ -84,7 +84,7 @@ class KeepalivedFileTest {
     @EnumSource
     void staticBlocksRulesAndMistakes_runFromTheStartToTheEnd(Program program) throws Exception {
         try (Lan lan = new Lan(directory, 1)) {
-            String _ = lan.run(1, "sh", "-c", "echo 0 >" + PROMOTION);
+            lan.run(1, "sh", "-c", "echo 0 >" + PROMOTION);
             String before = network(lan);
             LabProcess process = start(program, lan, NETWORK);
             lan.await("the virtual rule", () -> network(lan).contains("lookup 2"));
@@ -168,7 +168,7 @@ class KeepalivedFileTest {
         try (Lan lan = new Lan(directory, 1)) {
             LabProcess first = lan.aplomb(1, NETWORK);
             lan.await("the virtual rule", () -> network(lan).contains("lookup 2"));
-            String _ = lan.ip(1, "address del " + STATIC + "/24 dev eth0");
+            lan.ip(1, "address del " + STATIC + "/24 dev eth0");
             lan.await(
                     "the address and its route are restored",
                     () -> network(lan).contains("198.51.100.0/24"));

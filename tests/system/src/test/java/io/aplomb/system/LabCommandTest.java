@@ -47,16 +47,16 @@ class LabCommandTest {
     void needs() throws IOException {
         RequiredPrivileges.root();
         for (String tool : List.of("ip", "nsenter", "unshare", "setpriv", "curl")) {
-            var _ = RequiredTool.path(tool);
+            RequiredTool.path(tool);
         }
-        var _ = Files.createSymbolicLink(directory.resolve("aplomb"), Launcher.built());
+        Files.createSymbolicLink(directory.resolve("aplomb"), Launcher.built());
     }
 
     @AfterEach
     void nothingIsLeft() throws Exception {
         // Each lab is removed by the user who started it; the other one does not exist.
-        var _ = run(List.of(), "aplomb lab down tp5");
-        var _ = run(NO_RIGHTS, "aplomb lab down my");
+        run(List.of(), "aplomb lab down tp5");
+        run(NO_RIGHTS, "aplomb lab down my");
         if (Files.exists(labs())) { // not every test creates one
             assertThat(labs()).isEmptyDirectory();
         }
@@ -164,7 +164,7 @@ class LabCommandTest {
                 .isEqualTo("web1\n");
         assertThat(run(NO_RIGHTS, "aplomb lab exec web1 sh -c 'exit 7'").exitCode()).isEqualTo(7);
 
-        var _ = must(NO_RIGHTS, "aplomb lab kill web1/web");
+        must(NO_RIGHTS, "aplomb lab kill web1/web");
         assertThat(must(NO_RIGHTS, "aplomb lab status")).contains("ENDED, exit code 137");
         assertThat(run(NO_RIGHTS, "aplomb lab kill wbe1"))
                 .isEqualTo(new Outcome(1, "there is no machine 'wbe1'; did you mean 'web1'?\n"));

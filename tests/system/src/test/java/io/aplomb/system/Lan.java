@@ -59,7 +59,7 @@ final class Lan implements AutoCloseable {
     Lan(Path directory, int machines, int cables) throws Exception {
         RequiredPrivileges.root();
         for (String tool : List.of("ip", "nsenter", "unshare")) {
-            var _ = RequiredTool.path(tool);
+            RequiredTool.path(tool);
         }
         this.directory = directory;
         Path disks = Files.createTempDirectory(directory, "disks");
@@ -143,7 +143,7 @@ final class Lan implements AutoCloseable {
     void reload(int machine, LabProcess process, String configuration, String expectedLine)
             throws Exception {
         long before = countLogLines(machine, expectedLine);
-        var _ = Files.writeString(configuration(machine), configuration);
+        Files.writeString(configuration(machine), configuration);
         process.signal(Signal.HUP);
         await(
                 "machine " + machine + " logs " + expectedLine,
@@ -175,13 +175,12 @@ final class Lan implements AutoCloseable {
 
     /** Starts a service on all addresses of a machine that responds with the machine's number. */
     void serve(int machine) throws IOException {
-        LabProcess _ =
-                start(
-                        machine,
-                        "service",
-                        RequiredTool.path("socat").toString(),
-                        "TCP6-LISTEN:" + SERVICE_PORT + ",ipv6only=0,reuseaddr,fork",
-                        "SYSTEM:echo " + machine);
+        start(
+                machine,
+                "service",
+                RequiredTool.path("socat").toString(),
+                "TCP6-LISTEN:" + SERVICE_PORT + ",ipv6only=0,reuseaddr,fork",
+                "SYSTEM:echo " + machine);
     }
 
     /** Returns the number of the machine whose service responds to a client, or an empty string. */

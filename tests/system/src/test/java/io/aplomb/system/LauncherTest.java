@@ -40,7 +40,7 @@ class LauncherTest {
 
     @BeforeAll
     static void builtOnce() {
-        var _ = Launcher.built();
+        Launcher.built();
     }
 
     @Test
@@ -55,7 +55,7 @@ class LauncherTest {
 
     @Test
     void launcher_foundOnPath_works() throws Exception {
-        var _ = Files.createSymbolicLink(directory.resolve("aplomb"), LAUNCHER);
+        Files.createSymbolicLink(directory.resolve("aplomb"), LAUNCHER);
         Result result =
                 run(
                         Map.of("PATH", directory + ":/usr/bin:/bin"),
@@ -179,9 +179,7 @@ class LauncherTest {
         for (String script : List.of("find-jdk.sh", "launch.sh", "build-jar.sh")) {
             String text =
                     Files.readString(ProjectDirectory.root().resolve("build-tools/" + script));
-            var _ =
-                    Files.writeString(
-                            copy.resolve(script), text.replace("/usr/lib/jvm", bin.toString()));
+            Files.writeString(copy.resolve(script), text.replace("/usr/lib/jvm", bin.toString()));
         }
         Path launcher = Files.copy(LAUNCHER, directory.resolve("copy/aplomb"));
         Result result =
@@ -305,7 +303,7 @@ class LauncherTest {
     void demo_inAFreshClone_runsMavenOnce_forTheProgramAndTheApplication() throws Exception {
         Path tree = directory.resolve("tree");
         Path calls = directory.resolve("calls");
-        var _ = copyLauncher(tree, "echo \"$*\" >>" + calls);
+        copyLauncher(tree, "echo \"$*\" >>" + calls);
         Files.createDirectories(tree.resolve("examples/progres/src"));
 
         Result result = run(Map.of("APLOMB_TRUST_TREE", "yes"), tree + "/aplomb", "demo");

@@ -17,7 +17,7 @@ class MariadbFailoverTest {
 
     @Test
     void pairAndWitness_loseNoWriteInFailoverOrSwitchover() throws Exception {
-        var _ = RequiredTool.path("mariadbd");
+        RequiredTool.path("mariadbd");
         try (DatabaseLab lab = DatabaseLab.boot(directory, Launcher.built(), Engine.MARIADB, 2)) {
             lab.create("setup", "");
             CommonScenarios scenarios = new CommonScenarios(lab);

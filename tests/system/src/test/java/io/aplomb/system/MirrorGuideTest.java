@@ -14,7 +14,7 @@ class MirrorGuideTest {
 
     @Test
     void examples_workAsDocumented(@TempDir Path directory) throws Exception {
-        Path _ = RequiredTool.path("rsync");
+        RequiredTool.path("rsync");
         try (ClusterLab lab =
                 ClusterLab.boot(
                         directory,

@@ -39,7 +39,7 @@ class MirrorSoak {
 
     @BeforeAll
     void form(@TempDir Path directory) throws Exception {
-        Path _ = RequiredTool.path("rsync");
+        RequiredTool.path("rsync");
         lab =
                 ClusterLab.boot(
                         directory, Launcher.built(), List.of("a", "b", "c"), List.of("192.168.1."));

@@ -193,7 +193,7 @@ class MysqlSoak {
         LabMachine voter = lab.replicas().getLast();
         mysql.disconnectReplicas(primary, List.of(stale));
         lab.await("one voter is left", now -> !member(now, stale).voter());
-        String _ = lab.awaitWrite();
+        lab.awaitWrite();
         // Two daemons remain for the majority, and only the stale node has a server that can start.
         mysql.hideData(voter, true);
         lab.signalServer(voter, "KILL");
@@ -242,9 +242,9 @@ class MysqlSoak {
         try (Connection reader = lab.connect(locked);
                 Statement statement = reader.createStatement()) {
             statement.execute("LOCK TABLES writes READ");
-            String _ = lab.awaitWrite();
+            lab.awaitWrite();
             mysql.disconnectReplicas(lab.primary(), List.of(lab.replicas().getLast()));
-            String _ = lab.awaitWrite();
+            lab.awaitWrite();
             killPrimary();
             assertThat(lab.awaitWrite()).isEqualTo(locked.name());
         }

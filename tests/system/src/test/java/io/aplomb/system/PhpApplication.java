@@ -84,7 +84,7 @@ final class PhpApplication implements Closeable {
                     .as(Files.readString(directory.resolve("php-fpm.out")))
                     .isTrue();
             // Pause, returning early only if the process exits.
-            boolean _ = process.waitFor(PROBE_MS, MILLISECONDS);
+            process.waitFor(PROBE_MS, MILLISECONDS);
         }
     }
 

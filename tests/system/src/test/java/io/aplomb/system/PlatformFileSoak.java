@@ -29,7 +29,7 @@ class PlatformFileSoak {
 
     @BeforeEach
     void copyExample() throws Exception {
-        var _ = RequiredTool.path("psql");
+        RequiredTool.path("psql");
         lab = new PlatformLab(directory);
         lab.copy("examples/platforms/portal/.", ".");
     }

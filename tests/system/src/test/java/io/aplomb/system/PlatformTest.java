@@ -190,9 +190,9 @@ class PlatformTest {
         for (String name : List.of("n1", "n2")) {
             int priority = name.equals("n1") ? 150 : 100;
             Path router = directory.resolve(name + ".conf");
-            Path _ = Files.writeString(router, VirtualIp.router(priority, VirtualIp.FAST));
-            var _ = lab.machine(name).start(aplomb, "proxy", "-db", "-f", balancer.toString());
-            var _ = lab.machine(name).start(aplomb, "vrrp", "-n", "-f", router.toString());
+            Files.writeString(router, VirtualIp.router(priority, VirtualIp.FAST));
+            lab.machine(name).start(aplomb, "proxy", "-db", "-f", balancer.toString());
+            lab.machine(name).start(aplomb, "vrrp", "-n", "-f", router.toString());
         }
         List<String> setup = new ArrayList<>(List.of("cluster", "setup", "watched"));
         for (LabMachine machine : lab.machines()) {
@@ -210,7 +210,7 @@ class PlatformTest {
         lab.runOrFail(first, "quorum", "witness", "add", "n3", witness);
         lab.runOrFail(first, "property", "set", "stonith-enabled=false");
         lab.runOrFail(first, "resource", "create", "d", "ocf:pacemaker:Dummy", "--wait=60");
-        var _ = lab.machine("n3").start(aplomb, "console");
+        lab.machine("n3").start(aplomb, "console");
         lab.await("the console", () -> Files.exists(token(lab.machine("n3"))));
     }
 

@@ -17,7 +17,7 @@ class PostgresqlFailoverTest {
 
     @Test
     void pairAndWitness_loseNoWriteInFailoverOrSwitchover() throws Exception {
-        var _ = RequiredTool.path("pg_ctlcluster");
+        RequiredTool.path("pg_ctlcluster");
         try (DatabaseLab lab =
                 DatabaseLab.boot(directory, Launcher.built(), Engine.POSTGRESQL, 2)) {
             assertThat(lab.tryDb("setup main --engine postgres --nodes db1,db2").errors())

@@ -108,7 +108,7 @@ class PostgresqlSoak {
         for (LabMachine replica : lab.replicas()) {
             psql(replica, "SELECT pg_wal_replay_pause()");
         }
-        String _ = lab.awaitWrite();
+        lab.awaitWrite();
         new CommonScenarios(lab).killPrimaryServer();
     }
 
@@ -120,7 +120,7 @@ class PostgresqlSoak {
         for (LabMachine replica : replicas) {
             psql(replica, "SELECT pg_wal_replay_pause()");
         }
-        String _ = lab.awaitWrite();
+        lab.awaitWrite();
 
         lab.db("pause main");
         lab.signalServer(primary, "KILL");
@@ -156,7 +156,7 @@ class PostgresqlSoak {
                                 return String.valueOf(statement.getWarnings());
                             }
                         });
-        Thread _ = Thread.ofPlatform().daemon().start(write);
+        Thread.ofPlatform().daemon().start(write);
         lab.cluster()
                 .await(
                         "the commit waits",
@@ -200,7 +200,7 @@ class PostgresqlSoak {
             assertThat(write.isDone()).isFalse();
 
             lab.db("set main on-last-replica-lost=continue");
-            String _ = write.get();
+            write.get();
             assertThat(lab.status().protectedByReplica()).isFalse();
         } finally {
             lab.db("set main on-last-replica-lost=continue");
@@ -292,7 +292,7 @@ class PostgresqlSoak {
                                         "clone main %1$s --overwrite %1$s:%2$s"
                                                 .formatted(replica.name(), DATA)));
         try (var _ = wrap(replica, "pg_basebackup", "exec $real --max-rate=100k \"$@\"")) {
-            Thread _ = Thread.ofPlatform().daemon().start(clone);
+            Thread.ofPlatform().daemon().start(clone);
             lab.await("the rate is shown", now -> member(now, replica).progress().contains("/s"));
 
             lab.signalServer(old, "KILL");
@@ -308,7 +308,7 @@ class PostgresqlSoak {
                     .isTrue();
         }
         signalProcesses(replica, "pg_basebackup.r", "KILL");
-        Result _ = clone.get();
+        clone.get();
     }
 
     @Test
@@ -331,7 +331,7 @@ class PostgresqlSoak {
         lab.db("set main replica-timeout=600");
         try (var _ = wrap(old, "pg_rewind", halfway)) {
             try (var _ = PortFilter.block(old, PORT, lab.replicas())) {
-                var _ = beginWaitingWrite(old, -25);
+                beginWaitingWrite(old, -25);
                 lab.signalServer(old, "KILL");
             }
             lab.cluster()
@@ -443,7 +443,7 @@ class PostgresqlSoak {
         String inode = asPostgres(replica, "stat -c %i $0");
         replica.powerOff();
         for (int i = 0; i < 6; i++) {
-            String _ = lab.awaitWrite();
+            lab.awaitWrite();
             psql(lab.primary(), "SELECT pg_switch_wal(); CHECKPOINT");
         }
         boot(replica);
@@ -458,7 +458,7 @@ class PostgresqlSoak {
         LabMachine voter = lab.replicas().getLast();
         lab.cluster().pcs(primary, "node standby " + stale.name());
         lab.await("one voter is left", now -> !member(now, stale).voter());
-        String _ = lab.awaitWrite();
+        lab.awaitWrite();
         lab.cluster().pcs(primary, "node standby " + voter.name());
         lab.await("the primary is alone", now -> !now.protectedByReplica());
         primary.powerOff();

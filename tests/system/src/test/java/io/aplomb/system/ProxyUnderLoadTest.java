@@ -46,7 +46,7 @@ class ProxyUnderLoadTest {
                 // The other server is available for every request, even before the checks detect
                 // the failure.
                 load.awaitMore(100);
-                int _ = servers.get(i).destroyForcibly().waitFor();
+                servers.get(i).destroyForcibly().waitFor();
                 load.awaitMore(200);
                 servers.set(i, server(NAMES.get(i), ports.get(i)));
                 load.awaitResponse("Hello from " + NAMES.get(i));

@@ -84,7 +84,7 @@ final class RunningProxy implements Closeable {
     }
 
     void rewrite(String text) throws IOException {
-        var _ = Files.writeString(configuration, text);
+        Files.writeString(configuration, text);
     }
 
     String log() throws IOException {
@@ -127,7 +127,7 @@ final class RunningProxy implements Closeable {
                 throw new AssertionError("the proxy: " + failureMessage + "\n" + log());
             }
             // Pause, returning early only if the process exits.
-            boolean _ = process.waitFor(PROBE_MS, MILLISECONDS);
+            process.waitFor(PROBE_MS, MILLISECONDS);
         }
     }
 

@@ -71,7 +71,7 @@ class SeedConfigurationTest {
             machine.origin("web1", "192.168.1.10", 80);
             machine.origin("web2", "192.168.1.11", 80);
 
-            var _ = machine.serve(program.path(), seed("chapitre59"));
+            machine.serve(program.path(), seed("chapitre59"));
 
             assertThat(machine.firstLines("http://" + BALANCER + "/", 4))
                     .containsExactlyInAnyOrder("web1", "web1", "web2", "web2");
@@ -86,7 +86,7 @@ class SeedConfigurationTest {
             machine.origin("app2", "192.168.1.12", 8080);
             machine.origin("app3", "192.168.1.13", 8080);
 
-            var _ = machine.serve(program.path(), seed("module16"));
+            machine.serve(program.path(), seed("module16"));
 
             Page plain = machine.get("http://" + BALANCER + "/a?b");
             assertThat(plain.status()).isEqualTo(301);
@@ -125,7 +125,7 @@ class SeedConfigurationTest {
         try (SeedMachine machine = start("module16-acl")) {
             machine.origin("http1", BALANCER, 8002);
 
-            var _ = machine.serve(program.path(), seed("module16-acl"), missingBackends());
+            machine.serve(program.path(), seed("module16-acl"), missingBackends());
 
             assertThat(machine.get("http://" + BALANCER + "/").firstLine()).isEqualTo("http1");
         }
@@ -151,9 +151,7 @@ class SeedConfigurationTest {
             machine.origin("admin1", BALANCER, 8001);
             machine.origin("http1", BALANCER, 8002);
 
-            var _ =
-                    machine.serve(
-                            program.path(), defaults, seed("module16-acl"), missingBackends());
+            machine.serve(program.path(), defaults, seed("module16-acl"), missingBackends());
 
             String site = "http://" + BALANCER;
             assertThat(machine.get(site + "/api/users").firstLine()).startsWith("api");
@@ -267,13 +265,13 @@ class SeedConfigurationTest {
                 10.5.1.13 web3.tp5.b2
                 """;
         Path etc = Files.createDirectories(directory.resolve("etc"));
-        var _ = Files.writeString(etc.resolve("hosts"), hosts);
+        Files.writeString(etc.resolve("hosts"), hosts);
         try (SeedMachine machine = SeedMachine.start(directory, hosts)) {
             machine.origin("web1", "10.5.1.11", 80);
             machine.origin("web2", "10.5.1.12", 80);
             machine.origin("web3", "10.5.1.13", 80);
 
-            var _ = machine.serve(Program.APLOMB.path(), SEEDS.resolve("tp5.nginx.conf"));
+            machine.serve(Program.APLOMB.path(), SEEDS.resolve("tp5.nginx.conf"));
 
             assertThat(machine.firstLines("http://" + BALANCER + "/", 4))
                     .containsExactly("web1", "web2", "web3", "web1");

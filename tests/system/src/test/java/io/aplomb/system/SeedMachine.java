@@ -72,12 +72,12 @@ final class SeedMachine implements Closeable {
     private static void populateEtc(Path etc) throws IOException {
         Path certificates = Files.createDirectories(etc.resolve("haproxy/certs"));
         Path errors = Files.createDirectories(etc.resolve("haproxy/errors"));
-        var _ = Files.copy(CERTIFICATE, certificates.resolve("site.pem"));
-        var _ = Files.copy(CERTIFICATE, etc.resolve("haproxy/www1.pem"));
-        var _ = Files.copy(CERTIFICATE, etc.resolve("haproxy/www2.pem"));
+        Files.copy(CERTIFICATE, certificates.resolve("site.pem"));
+        Files.copy(CERTIFICATE, etc.resolve("haproxy/www1.pem"));
+        Files.copy(CERTIFICATE, etc.resolve("haproxy/www2.pem"));
         for (String status : List.of("400", "503")) {
             String page = "HTTP/1.0 " + status + " No\r\n\r\n";
-            var _ = Files.writeString(errors.resolve(status + ".http"), page);
+            Files.writeString(errors.resolve(status + ".http"), page);
         }
         addUser(etc, "passwd", "haproxy:x:990:990::/nonexistent:/usr/sbin/nologin\n");
         addUser(etc, "group", "haproxy:x:990:\n");
@@ -86,7 +86,7 @@ final class SeedMachine implements Closeable {
     private static void addUser(Path etc, String file, String line) throws IOException {
         String lines = Files.readString(Path.of("/etc", file));
         boolean known = lines.lines().anyMatch(each -> each.startsWith("haproxy:"));
-        var _ = Files.writeString(etc.resolve(file), known ? lines : lines + line);
+        Files.writeString(etc.resolve(file), known ? lines : lines + line);
     }
 
     /** Returns a context that presents the certificate as a server and trusts it as a client. */

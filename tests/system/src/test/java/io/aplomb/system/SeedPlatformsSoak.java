@@ -48,7 +48,7 @@ class SeedPlatformsSoak {
 
     private static void require(String... tools) {
         for (String tool : tools) {
-            var _ = RequiredTool.path(tool);
+            RequiredTool.path(tool);
         }
     }
 

@@ -45,11 +45,10 @@ record SeparatedApplications(PlatformLab lab, Path directory) {
     void checkDatabases(String client) throws Exception {
         String own = client.formatted("$DATABASE_USER", "$DATABASE_NAME");
         String select = " 'SELECT amount FROM salaries'";
-        String _ =
-                as(
-                        "payroll",
-                        own
-                                + " 'CREATE TABLE salaries (amount integer PRIMARY KEY); INSERT INTO salaries VALUES (1000)'");
+        as(
+                "payroll",
+                own
+                        + " 'CREATE TABLE salaries (amount integer PRIMARY KEY); INSERT INTO salaries VALUES (1000)'");
         lab.must("aplomb lab exec n1 aplomb db switchover database n2");
 
         assertThat(as("payroll", own + select)).isEqualTo("1000\n");

@@ -29,15 +29,7 @@ final class ServiceMachine {
     /** Writes a file of the configuration directory. */
     void write(String name, String content) throws IOException {
         Path copy = Files.writeString(directory.resolve(number + "-" + name), content);
-        String _ =
-                lan.run(
-                        number,
-                        "install",
-                        "-D",
-                        "-m",
-                        "644",
-                        copy.toString(),
-                        "/etc/aplomb/" + name);
+        lan.run(number, "install", "-D", "-m", "644", copy.toString(), "/etc/aplomb/" + name);
     }
 
     /** Starts the daemon, and waits until it has read its configuration directory. */
@@ -97,7 +89,7 @@ final class ServiceMachine {
         lan.await(
                 "ip monitor listens",
                 () -> {
-                    String _ = run("ip address replace 127.9.9.9/32 dev lo");
+                    run("ip address replace 127.9.9.9/32 dev lo");
                     return monitor.log().contains("127.9.9.9");
                 });
         return monitor;

@@ -123,16 +123,15 @@ class ServiceTest {
         LabProcess addresses = first.monitorAddresses();
         List<String> watchdog = first.watchdogs();
 
-        String _ = first.run("aplomb cluster setup one m1 addr=192.168.1.11 --start");
+        first.run("aplomb cluster setup one m1 addr=192.168.1.11 --start");
         awaitStatus("m1 +online");
-        String _ =
-                first.run(
-                        "aplomb resource create ip ocf:heartbeat:IPaddr2 ip=192.168.1.99 cidr_netmask=24");
+        first.run(
+                "aplomb resource create ip ocf:heartbeat:IPaddr2 ip=192.168.1.99 cidr_netmask=24");
         awaitStatus("ip +ocf:heartbeat:IPaddr2 +Started +m1");
         awaitStatus("follower +one +m1 +192.168.1.11:81");
-        String _ = first.run("aplomb cluster stop --force");
+        first.run("aplomb cluster stop --force");
         assertThat(lan.holds(1, "192.168.1.99")).isFalse();
-        String _ = first.run("aplomb cluster start");
+        first.run("aplomb cluster start");
         lan.awaitOnlyHolder(1, 2, "192.168.1.99");
         first.daemon().kill();
         first.start();
@@ -141,14 +140,14 @@ class ServiceTest {
         assertThat(first.watchdogs()).hasSize(1).isEqualTo(watchdog);
         assertThat(addresses.log()).doesNotContainPattern("Deleted.*" + ADDRESS);
 
-        String _ = first.run("kill -9 " + watchdog.getFirst());
+        first.run("kill -9 " + watchdog.getFirst());
         first.awaitLog("virtual-ip is running", 2);
         lan.awaitOnlyHolder(1, 2, ADDRESS);
         awaitStatus("ip +ocf:heartbeat:IPaddr2 +Started +m1");
         List<String> successor = first.watchdogs();
         assertThat(successor).hasSize(1).isNotEqualTo(watchdog);
 
-        String _ = first.run("rm /etc/aplomb/keepalived.conf");
+        first.run("rm /etc/aplomb/keepalived.conf");
         first.reload();
         assertThat(lan.holds(1, ADDRESS)).isFalse();
         assertThat(lan.holds(1, "192.168.1.99")).isTrue();
@@ -157,20 +156,12 @@ class ServiceTest {
 
     @Test
     void guide_exampleFiles_runAndSurviveErrors() throws Exception {
-        LabProcess _ =
-                lan.start(
-                        2,
-                        "web",
-                        Launcher.built().toString(),
-                        "demo-server",
-                        "web1",
-                        "0.0.0.0:8080");
+        lan.start(2, "web", Launcher.built().toString(), "demo-server", "web1", "0.0.0.0:8080");
         for (String name : List.of("haproxy.cfg", "keepalived.conf", "mon.cf", "console.conf")) {
             first.write(name, DocumentedFile.text(GUIDE, "/etc/aplomb/" + name));
         }
-        String _ =
-                first.run(
-                        "mv /etc/aplomb/haproxy.cfg /etc/site.cfg && ln -s /etc/site.cfg /etc/aplomb/haproxy.cfg");
+        first.run(
+                "mv /etc/aplomb/haproxy.cfg /etc/site.cfg && ln -s /etc/site.cfg /etc/aplomb/haproxy.cfg");
         first.start();
         String documented =
                 stable(
@@ -191,7 +182,7 @@ class ServiceTest {
         first.write("console.conf", "listen 8404\n");
         first.write("keepalived.conf", "vrrp_instance VI_1 {\n  priority high\n}\n");
         first.write("default.vcl", "vcl 4.1;\n  nonsense\n");
-        String _ = first.run("echo '  balance badly' >>/etc/site.cfg; rm /etc/aplomb/mon.cf");
+        first.run("echo '  balance badly' >>/etc/site.cfg; rm /etc/aplomb/mon.cf");
         first.reload();
         assertRefusedFilesChangeNothing(
                 "cache (failed), balancer (refused), virtual-ip (refused), console (refused)\n");
@@ -222,10 +213,8 @@ class ServiceTest {
         String cache = first.run("pgrep -x varnishd").strip();
         String balancer = first.run("pgrep -x haproxy").strip();
 
-        String _ = first.run("kill -STOP " + cache);
-        String _ =
-                first.run(
-                        "echo 'expert-mode on; debug dev loop 60000' | socat - /run/balancer.sock");
+        first.run("kill -STOP " + cache);
+        first.run("echo 'expert-mode on; debug dev loop 60000' | socat - /run/balancer.sock");
 
         first.awaitLog("was restarted", 2);
         assertThat(first.daemon().log())
@@ -261,7 +250,7 @@ class ServiceTest {
                 "nginx.conf",
                 "events {}\nhttp { server { listen 8000; location / { return 200 \"hello\"; } } }\n");
         first.write("keepalived.conf", VirtualIp.router(101, ADVERTS));
-        String _ = first.run("install -d -o nobody /var/lib/nobody /run/nobody");
+        first.run("install -d -o nobody /var/lib/nobody /run/nobody");
         List<String> daemon = List.of(otherBuild());
         String aplomb =
                 "setpriv --reuid nobody --regid nogroup --clear-groups env HOME=/var/lib/nobody XDG_RUNTIME_DIR=/run/nobody "
@@ -290,10 +279,9 @@ class ServiceTest {
 
     /** Waits until the second machine has received enough further adverts from the first. */
     private void awaitAdverts() throws IOException {
-        String _ =
-                second.run(
-                        "timeout 100 %s -n -i eth0 -c %d vrrp and src 192.168.1.11"
-                                .formatted(RequiredTool.path("tcpdump"), ADVERTS_TO_OUTLAST));
+        second.run(
+                "timeout 100 %s -n -i eth0 -c %d vrrp and src 192.168.1.11"
+                        .formatted(RequiredTool.path("tcpdump"), ADVERTS_TO_OUTLAST));
     }
 
     /** Returns the command of a daemon whose jar is another file, as after an upgrade. */

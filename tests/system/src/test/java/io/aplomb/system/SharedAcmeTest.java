@@ -60,9 +60,8 @@ class SharedAcmeTest {
             ServiceMachine second = new ServiceMachine(lan, 2, directory);
             List<ServiceMachine> both = List.of(first, second);
             for (ServiceMachine machine : both) {
-                String _ =
-                        machine.run(
-                                "install -d -o $(id -un aplomb 2>/dev/null || echo nobody) /var/lib/acme");
+                machine.run(
+                        "install -d -o $(id -un aplomb 2>/dev/null || echo nobody) /var/lib/acme");
                 machine.write("haproxy.cfg", BALANCER);
                 machine.start();
             }
@@ -75,9 +74,8 @@ class SharedAcmeTest {
             LabProcess authority = startAuthority(lan, first);
             authority.signal(Signal.STOP);
             for (ServiceMachine machine : both) {
-                String _ =
-                        machine.run(
-                                "echo 'acme renew /var/lib/acme/http.pem; acme renew /var/lib/acme/alpn.pem' | socat -t 60 - /run/balancer.sock");
+                machine.run(
+                        "echo 'acme renew /var/lib/acme/http.pem; acme renew /var/lib/acme/alpn.pem' | socat -t 60 - /run/balancer.sock");
             }
             authority.signal(Signal.CONT);
 
@@ -114,7 +112,7 @@ class SharedAcmeTest {
                         .orElseThrow();
         assertThat(join)
                 .matches("  echo apl-\\S+ \\| aplomb cluster join 192.168.1.11 -p - --enable");
-        String _ = second.run(join);
+        second.run(join);
         lan.await(
                 "both balancers are known to the cluster",
                 () -> first.output("aplomb secret list | grep -c acme-state").equals("2\n"));
@@ -132,7 +130,7 @@ class SharedAcmeTest {
                           "httpPort": 80, "tlsPort": 443}}
                         """
                                 .formatted(pem, pem));
-        String _ = machine.run("printf '%s' >>/etc/hosts".formatted(HOSTS));
+        machine.run("printf '%s' >>/etc/hosts".formatted(HOSTS));
         LabProcess authority =
                 lan.start(
                         1,

@@ -173,7 +173,7 @@ class SharedTableTest {
                 fail("%s never said %s%n%s", machine, expected, answer(machine, "show peers"));
             }
             // Pause, returning early only if the process exits.
-            boolean _ = running().waitFor(PROBE_MS, TimeUnit.MILLISECONDS);
+            running().waitFor(PROBE_MS, TimeUnit.MILLISECONDS);
         }
     }
 

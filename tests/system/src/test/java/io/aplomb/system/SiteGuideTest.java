@@ -18,7 +18,7 @@ class SiteGuideTest {
     @Test
     void examples_workAsDocumented(@TempDir Path directory) throws Exception {
         for (String tool : List.of("rsync", "psql", "nsupdate", "dig", "knotd")) {
-            Path _ = RequiredTool.path(tool);
+            RequiredTool.path(tool);
         }
         List<String> names = List.of("srv1", "srv2", "dr-app", "dr-bdd", "ns");
         try (ClusterLab lab =
@@ -27,7 +27,7 @@ class SiteGuideTest {
                     ProjectDirectory.root()
                             .resolve(
                                     "lab/core/src/main/resources/io/aplomb/lab/topology/two-sites/name-server.sh");
-            var _ = lab.machine("ns").start("sh", script.toString());
+            lab.machine("ns").start("sh", script.toString());
             for (LabMachine each : lab.machines().subList(0, 4)) {
                 each.setVariable("PGPASSWORD", "progres");
                 each.runChecked(

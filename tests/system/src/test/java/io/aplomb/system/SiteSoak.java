@@ -252,7 +252,7 @@ class SiteSoak {
     }
 
     private void refuseToCopyOverABackupKey() throws Exception {
-        Path _ = RequiredTool.path("restic");
+        RequiredTool.path("restic");
         for (String node : List.of("a1", "b1")) {
             lab.run(node, "backup destination vault " + directory.resolve("vault-" + node));
         }
@@ -439,7 +439,7 @@ class SiteSoak {
                         .start("sh", "-c", "exec sleep 600 >/srv/documents/open");
         FutureTask<String> command =
                 new FutureTask<>(() -> lab.attempt("a1", "site switchover --to cerist").text());
-        Thread _ = Thread.ofVirtual().start(command);
+        Thread.ofVirtual().start(command);
         lab.await("a1", "the freeze", it -> it.step() == SiteStep.FREEZING);
         applyFile("a3", text);
         holder.killAll();

@@ -59,21 +59,21 @@ class TimelineTest {
     @Test
     void failures_areReportedFromTheirCauseToTheFirstGoodResponse() throws Exception {
         try (Lan lan = new Lan(directory, 3)) {
-            LabProcess _ = web(lan, 1, 80);
+            web(lan, 1, 80);
             LabProcess web1 = web(lan, 3, 8081);
-            LabProcess _ = web(lan, 3, 8082);
+            web(lan, 3, 8082);
             Path balancer = Files.writeString(directory.resolve("haproxy.cfg"), BALANCER);
-            LabProcess _ = aplomb(lan, 2, "proxy", "-db", "-f", balancer.toString());
+            aplomb(lan, 2, "proxy", "-db", "-f", balancer.toString());
             router(lan, 1);
             router(lan, 2);
             lan.awaitOnlyHolder(1, 2, ADDRESS);
             lan.await("all run", () -> count("process-started") == 3);
-            LabProcess _ = aplomb(lan, 3, "probe", "http://" + ADDRESS + "/");
+            aplomb(lan, 3, "probe", "http://" + ADDRESS + "/");
             lan.await("the probe has started", () -> count("probe-started") == 1);
 
             int responses = count("answers-back");
             note(lan, CUT);
-            String _ = lan.ip(1, "link set eth0 down");
+            lan.ip(1, "link set eth0 down");
             lan.await("answers are back", () -> count("answers-back") > responses);
             note(lan, KILLED);
             web1.kill();
@@ -122,9 +122,9 @@ class TimelineTest {
 
     private void router(Lan lan, int machine) throws IOException {
         Path file = directory.resolve(machine + ".conf");
-        Path _ = Files.writeString(file, VirtualIp.router(200 - 50 * machine, FAST));
+        Files.writeString(file, VirtualIp.router(200 - 50 * machine, FAST));
         String pid = lan.pidFile(machine).toString();
-        LabProcess _ = aplomb(lan, machine, "vrrp", "-n", "-f", file.toString(), "-p", pid);
+        aplomb(lan, machine, "vrrp", "-n", "-f", file.toString(), "-p", pid);
     }
 
     private void note(Lan lan, String text) throws Exception {

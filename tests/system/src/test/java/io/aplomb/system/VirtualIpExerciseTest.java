@@ -27,24 +27,24 @@ class VirtualIpExerciseTest {
     void tp5_rp1Crashes_andComesBack() throws Exception {
         try (Lan lan = new Lan(directory, 3)) {
             for (int machine = 1; machine <= 3; machine++) {
-                String _ = lan.ip(machine, "addr add 10.5.1.11%d/24 dev eth0".formatted(machine));
+                lan.ip(machine, "addr add 10.5.1.11%d/24 dev eth0".formatted(machine));
             }
             lan.serve(1);
             lan.serve(2);
             String rp1 = DocumentedFile.text(PAGE, "rp1: /etc/keepalived/keepalived.conf");
             String rp2 = DocumentedFile.text(PAGE, "rp2: /etc/keepalived/keepalived.conf");
             LabProcess first = lan.aplomb(1, rp1);
-            LabProcess _ = lan.aplomb(2, rp2);
+            lan.aplomb(2, rp2);
             lan.awaitOnlyHolder(1, 2, WEB);
             lan.awaitResponse(CLIENT, WEB, 1);
 
-            String _ = lan.ip(1, "link set eth0 down");
+            lan.ip(1, "link set eth0 down");
             first.kill();
             lan.awaitOnlyHolder(2, 2, WEB);
             lan.awaitResponse(CLIENT, WEB, 2);
 
-            String _ = lan.ip(1, "link set eth0 up");
-            LabProcess _ = lan.aplomb(1, rp1);
+            lan.ip(1, "link set eth0 up");
+            lan.aplomb(1, rp1);
             lan.awaitOnlyHolder(1, 2, WEB);
             lan.awaitResponse(CLIENT, WEB, 1);
         }
@@ -52,7 +52,7 @@ class VirtualIpExerciseTest {
 
     @Test
     void module16_proxyDies_thenTheMasterIsStopped() throws Exception {
-        var _ = RequiredTool.path("killall");
+        RequiredTool.path("killall");
         try (ExerciseLab lab = new ExerciseLab(directory)) {
             lab.start(1);
             lab.start(2);

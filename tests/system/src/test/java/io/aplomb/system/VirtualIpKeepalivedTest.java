@@ -44,9 +44,9 @@ class VirtualIpKeepalivedTest {
     void addressListedTwice_isAdvertisedAsKeepalivedExpects() throws Exception {
         try (Lan lan = new Lan(directory, 2)) {
             List<String> twice = List.of(ADDRESS + "/24", ADDRESS + "/24 label eth0:1");
-            LabProcess _ = lan.keepalived(2, VirtualIp.instance("VI_1", "eth0", 100, FAST, twice));
+            lan.keepalived(2, VirtualIp.instance("VI_1", "eth0", 100, FAST, twice));
             lan.awaitOnlyHolder(2, 2, ADDRESS);
-            LabProcess _ = lan.aplomb(1, VirtualIp.instance("VI_1", "eth0", 150, FAST, twice));
+            lan.aplomb(1, VirtualIp.instance("VI_1", "eth0", 150, FAST, twice));
             lan.awaitOnlyHolder(1, 2, ADDRESS);
             lan.awaitLog(1, "warning: '" + ADDRESS + "' is listed twice");
         }
@@ -92,7 +92,7 @@ class VirtualIpKeepalivedTest {
             lan.awaitOnlyHolder(2, 2, address);
             lan.awaitResponse(3, address, 2);
             lan.awaitExit(us, 0);
-            LabProcess _ = lan.aplomb(1, worse);
+            lan.aplomb(1, worse);
             lan.awaitLog(1, "INITIALIZE -> BACKUP");
             them.signal(Signal.TERM);
             lan.awaitOnlyHolder(1, 2, address);

@@ -84,7 +84,7 @@ class VirtualIpOptionsTest {
             String expected = routes(lan, 2, KEEPALIVED);
             lan.await("the same here", () -> routes(lan, 1, OURS).equals(expected));
 
-            var _ = lan.ip(1, "route del 10.3.0.0/16");
+            lan.ip(1, "route del 10.3.0.0/16");
             lan.await("the lost one again", () -> routes(lan, 1, OURS).equals(expected));
 
             us.signal(Signal.TERM);
@@ -171,8 +171,8 @@ class VirtualIpOptionsTest {
         String tracked = "vrrp_track_process service {\n process " + name + "\n}\n";
         String options = FAST + "\n track_process {\n service\n }";
         try (Lan lan = new Lan(directory, 2)) {
-            LabProcess _ = lan.aplomb(1, tracked + router(150, options));
-            LabProcess _ = lan.aplomb(2, router(100, FAST));
+            lan.aplomb(1, tracked + router(150, options));
+            lan.aplomb(2, router(100, FAST));
             lan.awaitOnlyHolder(2, 2, ADDRESS);
             LabProcess service = lan.start(1, "service", program.toString(), "3000");
             lan.awaitOnlyHolder(1, 2, ADDRESS);
@@ -187,8 +187,8 @@ class VirtualIpOptionsTest {
         String tracked = "track_file f {\n file \"" + file + "\"\n init_file 0\n}\n";
         String options = FAST + "\n track_file {\n f weight 10\n }";
         try (Lan lan = new Lan(directory, 2)) {
-            LabProcess _ = lan.aplomb(1, tracked + router(150, options));
-            LabProcess _ = lan.aplomb(2, router(100, FAST));
+            lan.aplomb(1, tracked + router(150, options));
+            lan.aplomb(2, router(100, FAST));
             lan.awaitOnlyHolder(1, 2, ADDRESS);
             assertThat(file).hasContent("0\n");
             Files.writeString(file, "-6\n");
@@ -208,7 +208,7 @@ class VirtualIpOptionsTest {
             assertThat(lan.responseFrom(2, ADDRESS)).isEmpty();
             us.signal(Signal.TERM);
             lan.awaitExit(us, 0);
-            LabProcess _ = lan.aplomb(1, router(100, FAST));
+            lan.aplomb(1, router(100, FAST));
             lan.awaitResponse(2, ADDRESS, 1);
         }
     }

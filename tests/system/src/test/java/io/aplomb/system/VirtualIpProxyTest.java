@@ -29,8 +29,8 @@ class VirtualIpProxyTest {
         try (Lan lan = new Lan(directory, 2)) {
             Path socket = directory.resolve("proxy.sock");
             LabProcess proxy = proxy(lan, socket);
-            LabProcess _ = lan.aplomb(1, router(150, FAST), "--watch-proxy", socket.toString());
-            LabProcess _ = lan.aplomb(2, router(100, FAST));
+            lan.aplomb(1, router(150, FAST), "--watch-proxy", socket.toString());
+            lan.aplomb(2, router(100, FAST));
             lan.awaitOnlyHolder(1, 2, ADDRESS);
 
             proxy.signal(Signal.STOP);

@@ -37,7 +37,7 @@ class VirtualIpReloadTest {
             PacketCapture tap = lan.tap(3);
             LabProcess first = lan.aplomb(1, router(150, OPTIONS));
             lan.awaitOnlyHolder(1, 2, ADDRESS);
-            LabProcess _ = lan.aplomb(2, router(100, OPTIONS));
+            lan.aplomb(2, router(100, OPTIONS));
             lan.awaitLog(2, "INITIALIZE -> BACKUP");
 
             Path deleted = directory.resolve("deleted");

@@ -116,7 +116,7 @@ class VirtualIpReportTest {
         try (Lan lan = new Lan(directory, 1)) {
             Path victim = Files.writeString(directory.resolve("victim"), "untouched");
             Path data = lan.temporary(1).resolve("keepalived.data");
-            var _ = Files.createSymbolicLink(data, victim);
+            Files.createSymbolicLink(data, victim);
             LabProcess process = lan.aplomb(1, router(100, FAST));
             lan.await("it is Master", () -> lan.holds(1, ADDRESS));
             process.signal(Signal.USR1);
@@ -137,19 +137,18 @@ class VirtualIpReportTest {
             Path file = Files.writeString(directory.resolve("background.conf"), router(100, FAST));
             String aplomb = Launcher.built().toString();
             Path pidFile = lan.pidFile(1);
-            var _ =
-                    lan.run(
-                            1,
-                            aplomb,
-                            "vrrp",
-                            "-f",
-                            file.toString(),
-                            "-p",
-                            pidFile.toString(),
-                            "-S",
-                            "local1",
-                            "--syslog-socket",
-                            log.toString());
+            lan.run(
+                    1,
+                    aplomb,
+                    "vrrp",
+                    "-f",
+                    file.toString(),
+                    "-p",
+                    pidFile.toString(),
+                    "-S",
+                    "local1",
+                    "--syslog-socket",
+                    log.toString());
             String pid = Files.readString(pidFile).strip();
             // 17 is local1, 6 is info.
             String expected = " aplomb-vrrp[" + pid + "]: VI_1: BACKUP -> MASTER, priority 100";
@@ -167,7 +166,7 @@ class VirtualIpReportTest {
     @Test
     void show_andMetrics_reportTheState() throws Exception {
         try (Lan lan = new Lan(directory, 1)) {
-            LabProcess _ = lan.aplomb(1, router(100, FAST), "--metrics", "127.0.0.1:9165");
+            lan.aplomb(1, router(100, FAST), "--metrics", "127.0.0.1:9165");
             lan.await("it is Master", () -> lan.holds(1, ADDRESS));
             String aplomb = Launcher.built().toString();
             String pidFile = lan.pidFile(1).toString();

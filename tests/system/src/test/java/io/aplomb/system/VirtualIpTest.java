@@ -100,7 +100,7 @@ class VirtualIpTest {
             lan.serve(1);
             lan.serve(2);
             LabProcess first = lan.aplomb(1, router(150, options));
-            LabProcess _ = lan.aplomb(2, router(100, options));
+            lan.aplomb(2, router(100, options));
             lan.awaitOnlyHolder(1, 2, ADDRESS);
             lan.awaitResponse(3, ADDRESS, 1);
             first.kill();
@@ -117,7 +117,7 @@ class VirtualIpTest {
         try (Lan lan = new Lan(directory, 2)) {
             String rare = "advert_int 40";
             LabProcess first = lan.aplomb(1, router(255, rare).replace("BACKUP", "MASTER"));
-            LabProcess _ = lan.aplomb(2, router(254, rare));
+            lan.aplomb(2, router(254, rare));
             lan.awaitOnlyHolder(1, 2, ADDRESS);
             lan.awaitLog(2, "INITIALIZE -> BACKUP");
             first.kill();
@@ -136,7 +136,7 @@ class VirtualIpTest {
             lan.serve(1);
             lan.serve(2);
             LabProcess first = lan.aplomb(1, routerV6(150, FAST + "\n use_vmac"));
-            LabProcess _ = lan.aplomb(2, routerV6(100, FAST + "\n use_vmac"));
+            lan.aplomb(2, routerV6(100, FAST + "\n use_vmac"));
             lan.awaitOnlyHolder(1, 2, V6);
             lan.awaitResponse(3, V6, 1);
             lan.awaitLog(2, "INITIALIZE -> BACKUP");
@@ -165,7 +165,7 @@ class VirtualIpTest {
             lan.serve(1);
             lan.serve(2);
             LabProcess first = lan.aplomb(1, routerV6(150, FAST));
-            LabProcess _ = lan.aplomb(2, routerV6(100, FAST));
+            lan.aplomb(2, routerV6(100, FAST));
             lan.awaitOnlyHolder(1, 2, V6);
             lan.awaitResponse(3, V6, 1);
             first.kill();
@@ -231,7 +231,7 @@ class VirtualIpTest {
         try (Lan lan = new Lan(directory, 3)) {
             PacketCapture tap = lan.tap(3);
             LabProcess first = lan.aplomb(1, router(150, unicast(1)));
-            LabProcess _ = lan.aplomb(2, router(100, unicast(2)));
+            lan.aplomb(2, router(100, unicast(2)));
             lan.awaitOnlyHolder(1, 2, ADDRESS);
             first.kill();
             lan.awaitOnlyHolder(2, 2, ADDRESS);
@@ -244,7 +244,7 @@ class VirtualIpTest {
     void masterSuspended_itsAddressExpires() throws Exception {
         try (Lan lan = new Lan(directory, 2)) {
             LabProcess first = lan.aplomb(1, router(150, FAST));
-            LabProcess _ = lan.aplomb(2, router(100, FAST));
+            lan.aplomb(2, router(100, FAST));
             lan.awaitOnlyHolder(1, 2, ADDRESS);
             first.signal(Signal.STOP);
             lan.awaitOnlyHolder(2, 2, ADDRESS);
@@ -258,7 +258,7 @@ class VirtualIpTest {
         try (Lan lan = new Lan(directory, 3)) {
             PacketCapture tap = lan.tap(3);
             LabProcess first = lan.aplomb(1, router(150, FAST));
-            LabProcess _ = lan.aplomb(2, router(100, FAST));
+            lan.aplomb(2, router(100, FAST));
             lan.awaitOnlyHolder(1, 2, ADDRESS);
             lan.awaitLog(2, "INITIALIZE -> BACKUP");
             first.signal(Signal.TERM);
@@ -276,12 +276,12 @@ class VirtualIpTest {
     @Test
     void interfaceDown_isAFault_andItsEndBringsTheMasterBack() throws Exception {
         try (Lan lan = new Lan(directory, 2)) {
-            LabProcess _ = lan.aplomb(1, router(150, FAST));
-            LabProcess _ = lan.aplomb(2, router(100, FAST));
+            lan.aplomb(1, router(150, FAST));
+            lan.aplomb(2, router(100, FAST));
             lan.awaitOnlyHolder(1, 2, ADDRESS);
-            var _ = lan.ip(1, "link set eth0 down");
+            lan.ip(1, "link set eth0 down");
             lan.awaitOnlyHolder(2, 2, ADDRESS);
-            var _ = lan.ip(1, "link set eth0 up");
+            lan.ip(1, "link set eth0 up");
             lan.awaitOnlyHolder(1, 2, ADDRESS);
         }
     }
@@ -289,14 +289,14 @@ class VirtualIpTest {
     @Test
     void syncGroup_movesAsOne() throws Exception {
         try (Lan lan = new Lan(directory, 2, 2)) {
-            LabProcess _ = lan.aplomb(1, group(150, FAST));
-            LabProcess _ = lan.aplomb(2, group(100, FAST));
+            lan.aplomb(1, group(150, FAST));
+            lan.aplomb(2, group(100, FAST));
             lan.awaitOnlyHolder(1, 2, ADDRESS);
             lan.awaitOnlyHolder(1, 2, SECOND);
-            var _ = lan.ip(1, "link set eth1 down");
+            lan.ip(1, "link set eth1 down");
             lan.awaitOnlyHolder(2, 2, SECOND);
             lan.awaitOnlyHolder(2, 2, ADDRESS);
-            var _ = lan.ip(1, "link set eth1 up");
+            lan.ip(1, "link set eth1 up");
             lan.awaitOnlyHolder(1, 2, ADDRESS);
             lan.awaitOnlyHolder(1, 2, SECOND);
         }
@@ -307,7 +307,7 @@ class VirtualIpTest {
         try (Lan lan = new Lan(directory, 3)) {
             LabProcess first = lan.aplomb(1, router(150, FAST));
             LabProcess second = lan.aplomb(2, router(100, FAST));
-            LabProcess _ = lan.aplomb(3, router(50, FAST));
+            lan.aplomb(3, router(50, FAST));
             lan.awaitOnlyHolder(1, 3, ADDRESS);
             lan.awaitLog(2, "INITIALIZE -> BACKUP");
             lan.awaitLog(3, "INITIALIZE -> BACKUP");
@@ -324,7 +324,7 @@ class VirtualIpTest {
             PacketCapture tap = lan.tap(3);
             LabProcess worse = lan.aplomb(2, router(100, SLOWER));
             lan.awaitOnlyHolder(2, 2, ADDRESS);
-            LabProcess _ = lan.aplomb(1, router(150, SLOWER + "\n nopreempt"));
+            lan.aplomb(1, router(150, SLOWER + "\n nopreempt"));
             lan.awaitLog(1, "INITIALIZE -> BACKUP");
             // A preempting router would have taken over after four.
             int before = tap.adverts().size();
@@ -339,9 +339,9 @@ class VirtualIpTest {
     @Test
     void preemptDelay_isWaitedFor() throws Exception {
         try (Lan lan = new Lan(directory, 2)) {
-            LabProcess _ = lan.aplomb(2, router(100, SLOWER));
+            lan.aplomb(2, router(100, SLOWER));
             lan.awaitOnlyHolder(2, 2, ADDRESS);
-            LabProcess _ = lan.aplomb(1, router(150, SLOWER + "\n preempt_delay 3"));
+            lan.aplomb(1, router(150, SLOWER + "\n preempt_delay 3"));
             lan.awaitOnlyHolder(1, 2, ADDRESS);
             Duration waited =
                     Duration.between(
@@ -378,12 +378,12 @@ class VirtualIpTest {
                             .formatted(well, weight);
             int priority = weight.contains("-") ? 103 : 101;
             String tracked = FAST + "\n track_script {\n check\n }";
-            LabProcess _ = lan.aplomb(1, script + router(priority, tracked));
-            LabProcess _ = lan.aplomb(2, router(102, FAST));
+            lan.aplomb(1, script + router(priority, tracked));
+            lan.aplomb(2, router(102, FAST));
             lan.awaitOnlyHolder(1, 2, ADDRESS);
             Files.delete(well);
             lan.awaitOnlyHolder(2, 2, ADDRESS);
-            var _ = Files.createFile(well);
+            Files.createFile(well);
             lan.awaitOnlyHolder(1, 2, ADDRESS);
         }
     }

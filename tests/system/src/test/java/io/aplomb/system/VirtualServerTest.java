@@ -45,15 +45,15 @@ class VirtualServerTest {
 
     @BeforeEach
     void tools() {
-        var _ = RequiredTool.path("nft");
-        var _ = RequiredTool.path("socat");
+        RequiredTool.path("nft");
+        RequiredTool.path("socat");
     }
 
     @Test
     void wrr_sharesByWeight_andADeadServerLeavesUntilItIsBack() throws Exception {
         try (Lan lan = network()) {
-            LabProcess _ = serve(lan, 3);
-            LabProcess _ = serve(lan, 4);
+            serve(lan, 3);
+            serve(lan, 4);
             LabProcess third = serve(lan, 5);
             LabProcess aplomb = director(lan, service("lb_algo wrr", 2, 1, 1));
             lan.await("all answer", () -> request(lan, 8).containsAll(List.of("3", "4", "5")));
@@ -65,7 +65,7 @@ class VirtualServerTest {
             third.kill();
             lan.awaitLog(DIRECTOR, "[192.168.2.15]:tcp:7070 removed from");
             assertThat(request(lan, 9)).containsOnly("3", "4");
-            LabProcess _ = serve(lan, 5);
+            serve(lan, 5);
             lan.await("it is back", () -> request(lan, 4).contains("5"));
 
             aplomb.signal(Signal.TERM);
@@ -78,14 +78,14 @@ class VirtualServerTest {
     void sorryServer_respondsWhileThereIsNoQuorum_andScriptsAreNotified() throws Exception {
         try (Lan lan = network()) {
             LabProcess first = serve(lan, 3);
-            LabProcess _ = serve(lan, 4);
-            LabProcess _ = serve(lan, 5);
+            serve(lan, 4);
+            serve(lan, 5);
             Path reported = directory.resolve("told");
             String options =
                     "lb_algo rr\n quorum 2\n sorry_server 192.168.2.15 7070\n"
                             + " quorum_down \"/usr/bin/touch %s-down\"\n".formatted(reported)
                             + " quorum_up \"/usr/bin/touch %s-up\"".formatted(reported);
-            LabProcess _ = director(lan, service(options, 1, 1));
+            director(lan, service(options, 1, 1));
             lan.await("both answer", () -> request(lan, 4).containsAll(List.of("3", "4")));
             Path up = directory.resolve("told-up");
             lan.await("quorum_up has run", () -> Files.exists(up));
@@ -93,7 +93,7 @@ class VirtualServerTest {
             first.kill();
             lan.await("sorry", () -> request(lan, 2).equals(List.of("5", "5")));
             lan.await("quorum_down has run", () -> Files.exists(directory.resolve("told-down")));
-            LabProcess _ = serve(lan, 3);
+            serve(lan, 3);
             lan.await("both again", () -> request(lan, 2).containsAll(List.of("3", "4")));
         }
     }
@@ -104,7 +104,7 @@ class VirtualServerTest {
             List<LabProcess> servers = new ArrayList<>();
             servers.add(serve(lan, 3));
             servers.add(serve(lan, 4));
-            LabProcess _ = director(lan, service("lb_algo rr\n persistence_timeout 300", 1, 1));
+            director(lan, service("lb_algo rr\n persistence_timeout 300", 1, 1));
             lan.await("an answer", () -> !request(lan, 1).getFirst().isEmpty());
             String bound = request(lan, 1).getFirst();
             assertThat(request(lan, 6)).containsOnly(bound);
@@ -113,7 +113,7 @@ class VirtualServerTest {
             servers.get(dying - 3).kill();
             String other = Integer.toString(7 - dying);
             lan.await("the other one", () -> request(lan, 1).equals(List.of(other)));
-            LabProcess _ = serve(lan, dying);
+            serve(lan, dying);
             lan.awaitLog(DIRECTOR, "[192.168.2.1%d]:tcp:7070 added to".formatted(dying));
             assertThat(request(lan, 6)).containsOnly(other);
         }
@@ -122,9 +122,9 @@ class VirtualServerTest {
     @Test
     void withoutServers_connectionsAreRefused_notGivenToThisMachine() throws Exception {
         try (Lan lan = network()) {
-            LabProcess _ = serve(lan, DIRECTOR);
+            serve(lan, DIRECTOR);
             lan.await("the director itself", () -> request(lan, 1).equals(List.of("1")));
-            LabProcess _ = director(lan, service("lb_algo rr", 1, 1));
+            director(lan, service("lb_algo rr", 1, 1));
             lan.awaitLog(DIRECTOR, "has lost its quorum");
             lan.await("refused", () -> request(lan, 1).equals(List.of("")));
         }
@@ -133,7 +133,7 @@ class VirtualServerTest {
     @Test
     void killed_theKernelKeepsForwarding_andTheNextStartTakesOver() throws Exception {
         try (Lan lan = network()) {
-            LabProcess _ = serve(lan, 3);
+            serve(lan, 3);
             String other =
                     "virtual_server 192.168.1.100 81 {\n lb_algo rr\n lb_kind NAT\n"
                             + " protocol TCP\n real_server 192.168.2.13 7070 {\n }\n}\n";
@@ -165,13 +165,13 @@ class VirtualServerTest {
     @Test
     void featureUnsupportedByTheKernel_isApproximatedOrLeftOut_withAWarning() throws Exception {
         try (Lan lan = network()) {
-            LabProcess _ = serve(lan, 3);
-            LabProcess _ = serve(lan, 4);
+            serve(lan, 3);
+            serve(lan, 4);
             String direct =
                     service("lb_algo rr", 1)
                             .replace("lb_kind NAT", "lb_kind DR")
                             .replace(SERVICE, "192.168.1.101");
-            LabProcess _ = director(lan, service("lb_algo wlc", 2, 1) + direct);
+            director(lan, service("lb_algo wlc", 2, 1) + direct);
             lan.await("an answer", () -> !request(lan, 1).getFirst().isEmpty());
             assertThat(request(lan, 3)).containsExactlyInAnyOrder("3", "3", "4");
             assertThat(lan.log(DIRECTOR))
@@ -210,13 +210,13 @@ class VirtualServerTest {
             for (int i = 1; i <= checks.size(); i++) {
                 text.append("real_server 192.168.2.13 %d { %s }%n".formatted(i, checks.get(i - 1)));
             }
-            LabProcess _ = director(lan, text + "}\n");
+            director(lan, text + "}\n");
             lan.await("all are up", () -> checkedServersUp(lan) == checks.size());
             smtp.kill();
             udp.kill();
             lan.await("only those that are pinged are up", () -> checkedServersUp(lan) == 2);
-            String _ = lan.ip(3, "link set eth1 down");
-            String _ = lan.ip(CLIENT, "address del fd00::12/64 dev eth0");
+            lan.ip(3, "link set eth1 down");
+            lan.ip(CLIENT, "address del fd00::12/64 dev eth0");
             lan.awaitLog(DIRECTOR, "[192.168.2.13]:tcp:3 removed from");
             lan.awaitLog(DIRECTOR, "[192.168.2.13]:tcp:4 removed from");
         }
@@ -236,7 +236,7 @@ class VirtualServerTest {
                 checked.add(serve(lan, machine));
                 serveUdp(lan, machine);
             }
-            LabProcess _ = director(lan, service("lb_algo rr", 1, 1).replace("TCP\n", "UDP\n"));
+            director(lan, service("lb_algo rr", 1, 1).replace("TCP\n", "UDP\n"));
             String bound = udpResponse(lan);
             assertThat(udpResponse(lan)).isEqualTo(bound);
 
@@ -248,13 +248,12 @@ class VirtualServerTest {
     }
 
     private void serveUdp(Lan lan, int machine) throws Exception {
-        LabProcess _ =
-                lan.start(
-                        machine,
-                        "udp",
-                        RequiredTool.path("socat").toString(),
-                        "UDP4-RECVFROM:" + PORT + ",fork",
-                        "EXEC:cat " + directory.resolve("number-" + machine));
+        lan.start(
+                machine,
+                "udp",
+                RequiredTool.path("socat").toString(),
+                "UDP4-RECVFROM:" + PORT + ",fork",
+                "EXEC:cat " + directory.resolve("number-" + machine));
         lan.await(
                 "machine " + machine + " listens",
                 () -> lan.output(machine, "ss", "-lunH").contains(":" + PORT));
@@ -280,7 +279,7 @@ class VirtualServerTest {
     @Test
     void running_reportsTheActiveServers() throws Exception {
         try (Lan lan = network()) {
-            LabProcess _ = serve(lan, 3);
+            serve(lan, 3);
             String configuration = VirtualIp.GLOBAL + service("lb_algo wrr", 2, 1);
             LabProcess aplomb = lan.aplomb(DIRECTOR, configuration, "--metrics", "127.0.0.1:9165");
             lan.awaitLog(DIRECTOR, "[192.168.2.14]:tcp:7070 removed from");
@@ -317,14 +316,14 @@ class VirtualServerTest {
     void featureUnsupportedByTheKernel_isServedByTheProxy_ifRequested() throws Exception {
         try (Lan lan = network()) {
             LabProcess first = serve(lan, 3);
-            LabProcess _ = serve(lan, 4);
+            serve(lan, 4);
             String direct = service("lb_algo wlc", 1, 1).replace("lb_kind NAT", "lb_kind DR");
             LabProcess aplomb =
                     lan.aplomb(DIRECTOR, VirtualIp.GLOBAL + direct, "--lvs-fallback", "proxy");
             lan.await("both answer", () -> request(lan, 4).containsAll(List.of("3", "4")));
             first.kill();
             lan.await("the other", () -> request(lan, 4).equals(List.of("4", "4", "4", "4")));
-            LabProcess _ = serve(lan, 3);
+            serve(lan, 3);
             lan.await("both again", () -> request(lan, 4).containsAll(List.of("3", "4")));
             aplomb.signal(Signal.TERM);
             lan.awaitExit(aplomb, 0);
@@ -334,10 +333,9 @@ class VirtualServerTest {
     @Test
     void reload_keepsTheConnectionThatRuns_evenToAServerThatIsTakenOut() throws Exception {
         try (Lan lan = network()) {
-            LabProcess _ =
-                    lan.start(3, "echo", "socat", "TCP4-LISTEN:" + PORT + ",fork", "EXEC:cat");
+            lan.start(3, "echo", "socat", "TCP4-LISTEN:" + PORT + ",fork", "EXEC:cat");
             lan.await("it listens", () -> lan.output(3, "ss", "-ltnH").contains(":" + PORT));
-            LabProcess _ = serve(lan, 4);
+            serve(lan, 4);
             LabProcess aplomb = director(lan, service("lb_algo rr", 1));
             lan.awaitLog(DIRECTOR, "has its quorum");
             try (Socket connection = lan.connect(CLIENT, SERVICE, PORT, LIMIT_MS)) {
@@ -365,14 +363,13 @@ class VirtualServerTest {
                 Path alive = Files.createFile(directory.resolve("alive-" + server));
                 Path number = directory.resolve("number-" + server);
                 Files.writeString(number, Integer.toString(server));
-                LabProcess _ =
-                        lan.start(
-                                server,
-                                "udp",
-                                "socat",
-                                "-t5",
-                                "UDP4-RECVFROM:" + PORT + ",fork",
-                                "SYSTEM:read -r _; cat " + number);
+                lan.start(
+                        server,
+                        "udp",
+                        "socat",
+                        "-t5",
+                        "UDP4-RECVFROM:" + PORT + ",fork",
+                        "SYSTEM:read -r _; cat " + number);
                 servers.append(
                         """
                          real_server 192.168.2.1%d %d {
@@ -383,10 +380,9 @@ class VirtualServerTest {
                         """
                                 .formatted(server, PORT, alive));
             }
-            LabProcess _ =
-                    director(
-                            lan,
-                            """
+            director(
+                    lan,
+                    """
                             virtual_server %s %d {
                              lb_algo rr
                              lb_kind NAT
@@ -395,7 +391,7 @@ class VirtualServerTest {
                              retry 0
                             %s}
                             """
-                                    .formatted(SERVICE, PORT, servers));
+                            .formatted(SERVICE, PORT, servers));
             lan.await("both answer", () -> requestUdp(lan, 4).containsAll(List.of("3", "4")));
             Files.delete(directory.resolve("alive-3"));
             lan.awaitLog(DIRECTOR, "[192.168.2.13]:udp:7070 removed from");
@@ -418,20 +414,20 @@ class VirtualServerTest {
     void ipv6_isShared_andTheSorryServerStepsIn() throws Exception {
         try (Lan lan = network()) {
             String forwarding = "echo 1 > /proc/sys/net/ipv6/conf/all/forwarding";
-            String _ = lan.output(DIRECTOR, "sh", "-c", forwarding);
-            String _ = lan.ip(DIRECTOR, "addr add fd00::100/64 dev eth0 nodad");
-            String _ = lan.ip(DIRECTOR, "addr add fd02::11/64 dev eth1 nodad");
+            lan.output(DIRECTOR, "sh", "-c", forwarding);
+            lan.ip(DIRECTOR, "addr add fd00::100/64 dev eth0 nodad");
+            lan.ip(DIRECTOR, "addr add fd02::11/64 dev eth1 nodad");
             List<LabProcess> services = new ArrayList<>();
             for (int server = 3; server <= 5; server++) {
-                String _ = lan.ip(server, "addr add fd02::1%d/64 dev eth1 nodad".formatted(server));
-                String _ = lan.ip(server, "-6 route add default via fd02::11");
+                lan.ip(server, "addr add fd02::1%d/64 dev eth1 nodad".formatted(server));
+                lan.ip(server, "-6 route add default via fd02::11");
                 services.add(serve(lan, server, "TCP6-LISTEN:" + PORT + ",reuseaddr,fork"));
             }
             String text =
                     service("lb_algo wrr\n quorum 2\n sorry_server fd02::15 7070", 3, 1)
                             .replace(SERVICE, "fd00::100")
                             .replace("192.168.2.", "fd02::");
-            LabProcess _ = director(lan, text);
+            director(lan, text);
             String service = "fd00::100";
             lan.await("both", () -> request(lan, 4, service).containsAll(List.of("3", "4")));
             assertThat(request(lan, 8, service)).containsOnly("3", "4").contains("4");
@@ -445,13 +441,13 @@ class VirtualServerTest {
     /** Puts the client on the first network only, and the servers on the second only. */
     private Lan network() throws Exception {
         Lan lan = new Lan(directory, 5, 2);
-        String _ = lan.ip(CLIENT, "link set eth1 down");
+        lan.ip(CLIENT, "link set eth1 down");
         for (int server = 3; server <= 5; server++) {
-            String _ = lan.ip(server, "link set eth0 down");
-            String _ = lan.ip(server, "route add default via 192.168.2.11");
+            lan.ip(server, "link set eth0 down");
+            lan.ip(server, "route add default via 192.168.2.11");
         }
-        String _ = lan.ip(DIRECTOR, "addr add " + SERVICE + "/24 dev eth0");
-        String _ = lan.output(DIRECTOR, "sh", "-c", "echo 1 > /proc/sys/net/ipv4/ip_forward");
+        lan.ip(DIRECTOR, "addr add " + SERVICE + "/24 dev eth0");
+        lan.output(DIRECTOR, "sh", "-c", "echo 1 > /proc/sys/net/ipv4/ip_forward");
         return lan;
     }
 
@@ -462,7 +458,7 @@ class VirtualServerTest {
 
     private LabProcess serve(Lan lan, int machine, String listening) throws Exception {
         Path number = directory.resolve("number-" + machine);
-        var _ = Files.writeString(number, Integer.toString(machine));
+        Files.writeString(number, Integer.toString(machine));
         LabProcess service =
                 lan.start(
                         machine,

@@ -15,7 +15,7 @@ class VolumeBackupSoak {
     @Test
     void volume_isRestored_andADamagedOrEmptyBackupDoesNotCount(@TempDir Path directory)
             throws Exception {
-        Path _ = RequiredTool.path("restic");
+        RequiredTool.path("restic");
         try (VolumeLab lab = VolumeLab.boot(directory, Launcher.built())) {
             lab.volume(VolumeLab.CREATE);
             lab.sh("fs1", "mkdir /srv/files/a /srv/empty && echo draft > /srv/files/a/thesis");

@@ -65,7 +65,7 @@ class WireScriptTest {
     private Stream<DynamicTest> tests(Path program, String javaOptions) throws IOException {
         // The launcher selects its command by the name it is invoked with.
         Path haproxy = directory.resolve("haproxy");
-        var _ = Files.createSymbolicLink(haproxy, program);
+        Files.createSymbolicLink(haproxy, program);
         return scripts().stream()
                 .map(
                         script ->

@@ -26,7 +26,7 @@ public final class ClassPreloader implements TestExecutionListener {
         }
         try {
             ClassLoader loader = ClassPreloader.class.getClassLoader();
-            var _ = loader.getResource("a search for this name opens every jar");
+            loader.getResource("a search for this name opens every jar");
             for (String entry :
                     System.getProperty("java.class.path", "").split(File.pathSeparator, -1)) {
                 Path directory = Path.of(entry).toAbsolutePath();
@@ -58,12 +58,10 @@ public final class ClassPreloader implements TestExecutionListener {
         }
         for (String file : files) {
             try {
-                Class<?> _ =
-                        Class.forName(
-                                file.substring(0, file.length() - SUFFIX.length())
-                                        .replace('/', '.'),
-                                false,
-                                loader);
+                Class.forName(
+                        file.substring(0, file.length() - SUFFIX.length()).replace('/', '.'),
+                        false,
+                        loader);
             } catch (ClassNotFoundException | LinkageError _) {
                 // It needs a library that this module's tests do not have, so they cannot use it.
             }

@@ -34,7 +34,7 @@ public final class FakeSmtpServer implements Closeable {
     private volatile String extension = "";
 
     public FakeSmtpServer() throws IOException {
-        Thread _ = Thread.ofVirtual().start(this::run);
+        Thread.ofVirtual().start(this::run);
     }
 
     public int port() {

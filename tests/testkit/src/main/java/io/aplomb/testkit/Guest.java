@@ -84,9 +84,9 @@ public final class Guest implements AutoCloseable {
         Process qemu = new ProcessBuilder(command).redirectErrorStream(true).start();
         Guest guest = new Guest(directory, qemu);
         // A virtual thread would keep its carrier while it reads from the pipe.
-        Thread _ = Thread.ofPlatform().daemon().start(guest::readOutput);
+        Thread.ofPlatform().daemon().start(guest::readOutput);
         try {
-            String _ = guest.awaitSuccess("boot");
+            guest.awaitSuccess("boot");
             return guest;
         } catch (AssertionError | InterruptedException failed) {
             guest.close();
@@ -129,7 +129,7 @@ public final class Guest implements AutoCloseable {
     /** Cuts the guest's power. */
     @Override
     public void close() {
-        Process _ = qemu.destroyForcibly().onExit().join();
+        qemu.destroyForcibly().onExit().join();
     }
 
     /**
@@ -141,7 +141,7 @@ public final class Guest implements AutoCloseable {
     }
 
     private static List<String> qemuCommand(Path directory) {
-        Path _ = busybox();
+        busybox();
         Path share = directory.resolve("share");
         return List.of(
                 RequiredTool.path("qemu-system-x86_64").toString(),
@@ -186,7 +186,7 @@ public final class Guest implements AutoCloseable {
         try (InputStream script =
                         Objects.requireNonNull(Guest.class.getResourceAsStream("guest-initrd.sh"));
                 OutputStream input = shell.getOutputStream()) {
-            long _ = script.transferTo(input);
+            script.transferTo(input);
         }
         String output = new String(shell.getInputStream().readAllBytes(), UTF_8);
         if (shell.waitFor() != 0) {

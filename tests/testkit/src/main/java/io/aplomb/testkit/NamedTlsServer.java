@@ -61,7 +61,7 @@ public final class NamedTlsServer implements AutoCloseable {
         listener =
                 context.getServerSocketFactory()
                         .createServerSocket(0, 0, InetAddress.getLoopbackAddress());
-        Thread _ = Thread.ofVirtual().start(() -> serve(greeting));
+        Thread.ofVirtual().start(() -> serve(greeting));
     }
 
     private static KeyStore generate(Path file, String alternativeName)
@@ -115,7 +115,7 @@ public final class NamedTlsServer implements AutoCloseable {
 
     private void receive(Socket socket) throws IOException {
         if (socket.getInputStream().read(new byte[REQUEST_BYTES]) > 0) {
-            int _ = requests.incrementAndGet();
+            requests.incrementAndGet();
         }
     }
 

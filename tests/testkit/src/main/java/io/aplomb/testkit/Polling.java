@@ -62,7 +62,7 @@ public final class Polling {
      */
     public static void pause(long milliseconds) throws InterruptedException {
         // The latch is never counted down.
-        boolean _ = new CountDownLatch(1).await(milliseconds, MILLISECONDS);
+        new CountDownLatch(1).await(milliseconds, MILLISECONDS);
     }
 
     /** Waits for a thread to finish. */

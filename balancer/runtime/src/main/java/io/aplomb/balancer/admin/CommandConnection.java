@@ -260,14 +260,13 @@ final class CommandConnection extends ChannelInboundHandlerAdapter {
             passListeners(ctx);
             return;
         }
-        Thread _ =
-                Thread.ofVirtual()
-                        .name("runtime-command")
-                        .start(
-                                () -> {
-                                    String response = execute(line);
-                                    loop.execute(() -> sendResponse(ctx, response));
-                                });
+        Thread.ofVirtual()
+                .name("runtime-command")
+                .start(
+                        () -> {
+                            String response = execute(line);
+                            loop.execute(() -> sendResponse(ctx, response));
+                        });
     }
 
     /**
@@ -341,18 +340,17 @@ final class CommandConnection extends ChannelInboundHandlerAdapter {
         session.stopFollowing();
         inputReceived = false;
         ctx.channel().config().setAutoRead(true);
-        Thread _ =
-                Thread.ofVirtual()
-                        .name("runtime-events")
-                        .start(
-                                () -> {
-                                    streamEvents(ctx, first, reader);
-                                    loop.execute(
-                                            () -> {
-                                                input.clear();
-                                                sendResponse(ctx, "\n");
-                                            });
-                                });
+        Thread.ofVirtual()
+                .name("runtime-events")
+                .start(
+                        () -> {
+                            streamEvents(ctx, first, reader);
+                            loop.execute(
+                                    () -> {
+                                        input.clear();
+                                        sendResponse(ctx, "\n");
+                                    });
+                        });
     }
 
     private void streamEvents(ChannelHandlerContext ctx, String first, Rings.Reader reader) {
@@ -375,29 +373,27 @@ final class CommandConnection extends ChannelInboundHandlerAdapter {
         ChannelFuture written =
                 ctx.writeAndFlush(last ? bytes : bytes.readRetainedSlice(SLICE_BYTES));
         if (!last) {
-            var _ =
-                    written.addListener(
-                            done -> {
-                                if (done.isSuccess()) {
-                                    write(ctx, bytes, more);
-                                } else {
-                                    bytes.release();
-                                }
-                            });
+            written.addListener(
+                    done -> {
+                        if (done.isSuccess()) {
+                            write(ctx, bytes, more);
+                        } else {
+                            bytes.release();
+                        }
+                    });
         } else if (more) {
             // Resume reading only after the write; otherwise responses to a client that never
             // reads would accumulate without bound.
-            var _ =
-                    written.addListener(
-                            done -> {
-                                if (done.isSuccess() && ctx.channel().isActive()) {
-                                    busy = false;
-                                    ctx.channel().config().setAutoRead(true);
-                                    proceed(ctx);
-                                }
-                            });
+            written.addListener(
+                    done -> {
+                        if (done.isSuccess() && ctx.channel().isActive()) {
+                            busy = false;
+                            ctx.channel().config().setAutoRead(true);
+                            proceed(ctx);
+                        }
+                    });
         } else {
-            var _ = written.addListener(ChannelFutureListener.CLOSE);
+            written.addListener(ChannelFutureListener.CLOSE);
         }
     }
 

@@ -97,7 +97,7 @@ final class InitialAddresses {
         if (destination
                 instanceof LogTarget.Destination.Socket(EndpointSpec.Host host, boolean _)) {
             try {
-                InetAddress _ = InetAddress.getByName(host.name());
+                InetAddress.getByName(host.name());
             } catch (UnknownHostException e) {
                 throw new ServerStartException(
                         null, "log: could not resolve address '%s'".formatted(host.name()), e);
@@ -183,7 +183,7 @@ final class InitialAddresses {
                 }
                 EndpointSpec endpoint = addresses.get(server.config());
                 if (endpoint == null) {
-                    var _ = backend.change(server, ServerHealth::initializeUnresolved);
+                    backend.change(server, ServerHealth::initializeUnresolved);
                 } else {
                     server.moveTo(endpoint);
                 }

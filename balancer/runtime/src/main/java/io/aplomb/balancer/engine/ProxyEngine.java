@@ -730,7 +730,7 @@ public final class ProxyEngine {
 
     private void tlsOpened(Channel toServer) {
         processAdmission.tlsOpened();
-        var _ = toServer.closeFuture().addListener(_ -> processAdmission.tlsClosed());
+        toServer.closeFuture().addListener(_ -> processAdmission.tlsClosed());
     }
 
     private void resumeAccepting() {

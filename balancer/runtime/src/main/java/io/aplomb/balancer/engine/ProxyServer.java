@@ -373,7 +373,7 @@ public final class ProxyServer {
      * @throws ServerStartException for the first file that cannot be used
      */
     public static void checkCertificates(ProxyConfig config) throws ServerStartException {
-        var _ = tlsOf(config);
+        tlsOf(config);
     }
 
     private static LoadedTlsContexts tlsOf(ProxyConfig config) throws ServerStartException {

@@ -67,7 +67,7 @@ final class RoutedServers {
                         if (address.isPresent() && (old == null || addressOf(old).isPresent())) {
                             server.moveTo(new EndpointSpec.Inet(address.get(), server.port()));
                         } else {
-                            var _ = backend.change(server, ServerHealth::initializeUnresolved);
+                            backend.change(server, ServerHealth::initializeUnresolved);
                         }
                     });
         }

@@ -82,7 +82,7 @@ final class CacheProtocol {
 
         @Override
         public void apply(List<CacheInvalidation> invalidations) throws IOException {
-            var _ = supervisor.caching().call(APPLY, new Invalidations(invalidations));
+            supervisor.caching().call(APPLY, new Invalidations(invalidations));
         }
 
         @Override
@@ -107,7 +107,7 @@ final class CacheProtocol {
 
         @Override
         public void add(List<ObjectCopy> copies, long version) throws IOException {
-            var _ = supervisor.caching().call(ADD, new Add(copies, version));
+            supervisor.caching().call(ADD, new Add(copies, version));
         }
     }
 }

@@ -164,7 +164,7 @@ public final class DataPlane implements ManagedService {
 
     /** Passes on the cluster's state of the ACME certificates, and returns when it is applied. */
     public void updateAcme(AcmeUpdate update) throws IOException {
-        var _ = supervisor.serving().call(WorkerProtocol.ACME_UPDATE, update);
+        supervisor.serving().call(WorkerProtocol.ACME_UPDATE, update);
     }
 
     /** Returns why an adopted data plane kept its configuration; empty if it took the new one. */

@@ -72,7 +72,7 @@ final class HangDetector {
                     DescriptorConnection.connect(worker.identity().socket(), PROBE_TIMEOUT)) {
                 do {
                     sentNs = System.nanoTime();
-                    var _ = connection.call(WorkerProtocol.PING, Operation.EMPTY);
+                    connection.call(WorkerProtocol.PING, Operation.EMPTY);
                     timeouts = 0;
                 } while (!ended.await(
                                 Pauses.aligned(PROBE_PERIOD).toMillis(), TimeUnit.MILLISECONDS)

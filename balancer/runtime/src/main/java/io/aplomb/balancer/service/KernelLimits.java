@@ -46,7 +46,7 @@ final class KernelLimits {
 
     /** Sets the limit on open files as far as the kernel allows. */
     static void setDescriptorLimit(long wanted) {
-        boolean _ = raise(ResourceLimit.DESCRIPTORS, wanted);
+        raise(ResourceLimit.DESCRIPTORS, wanted);
     }
 
     /** Sets a limit, falling back to the hard limit. Returns false in that case. */
@@ -56,7 +56,7 @@ final class KernelLimits {
             return true;
         } catch (SystemCallException refused) {
             if (wanted != limit.hard()) {
-                boolean _ = raise(limit, limit.hard());
+                raise(limit, limit.hard());
             }
             return false;
         }

@@ -84,26 +84,25 @@ final class ListeningSockets {
     void bind(Setup setup, ProxyConfig config, InheritedSockets inherited) throws IOException {
         int threads = config.global().threads();
         int loops = threads > 0 ? threads : Runtime.getRuntime().availableProcessors();
-        var _ =
-                PlatformThread.call(
-                        "bind",
-                        () -> {
-                            for (Bind bind : binds(setup, config)) {
-                                if (BoundSockets.canBind(bind)
-                                        && !byName.containsKey(BoundSockets.name(bind))) {
-                                    try {
-                                        byName.put(
-                                                BoundSockets.name(bind),
-                                                BoundSockets.bind(bind, loops, inherited));
-                                    } catch (BindFailure refused) {
-                                        throw new IOException(
-                                                Configuration.located(refused.position(), refused),
-                                                refused);
-                                    }
-                                }
+        PlatformThread.call(
+                "bind",
+                () -> {
+                    for (Bind bind : binds(setup, config)) {
+                        if (BoundSockets.canBind(bind)
+                                && !byName.containsKey(BoundSockets.name(bind))) {
+                            try {
+                                byName.put(
+                                        BoundSockets.name(bind),
+                                        BoundSockets.bind(bind, loops, inherited));
+                            } catch (BindFailure refused) {
+                                throw new IOException(
+                                        Configuration.located(refused.position(), refused),
+                                        refused);
                             }
-                            return true;
-                        });
+                        }
+                    }
+                    return true;
+                });
     }
 
     /** Keeps the named sockets and moves new unix sockets to their paths. Closes the others. */

@@ -50,9 +50,9 @@ record MembershipActions(ProxyServer server) {
         if (outcome.done()) {
             String name = backend + "/" + arguments.getFirst();
             // Each command fails harmlessly if the server has no such check.
-            String _ = server.command("enable health " + name + "; enable agent " + name);
+            server.command("enable health " + name + "; enable agent " + name);
             if (!arguments.subList(1, arguments.size()).contains("disabled")) {
-                String _ = server.command("enable server " + name);
+                server.command("enable server " + name);
             }
         }
         return outcome;

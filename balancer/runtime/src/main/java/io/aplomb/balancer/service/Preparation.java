@@ -92,7 +92,7 @@ record Preparation(
     private static boolean isSafe(Path path, Optional<PathTrustCheck> check) {
         try {
             if (check.isPresent()) {
-                var _ = check.get().resolve(path);
+                check.get().resolve(path);
             }
             return true;
         } catch (IOException refused) {

@@ -164,7 +164,7 @@ final class ProgramSupervisor {
         started.leaving = true;
         try {
             if (started.process.isAlive()) {
-                boolean _ = Processes.signal(Math.toIntExact(started.process.pid()), SIGUSR1);
+                Processes.signal(Math.toIntExact(started.process.pid()), SIGUSR1);
             }
         } catch (SystemCallException refused) {
             LOG.warn("program '{}' cannot be signalled: {}", started.name, refused.getMessage());

@@ -190,9 +190,7 @@ final class ProxyInstance implements ManagedProxy.ConfigSet {
     void accept(boolean enabled) {
         for (Proxy proxy : config().proxies()) {
             if (proxy.frontend() != null) {
-                var _ =
-                        server.command(
-                                (enabled ? "enable" : "disable") + " frontend " + proxy.name());
+                server.command((enabled ? "enable" : "disable") + " frontend " + proxy.name());
             }
         }
     }

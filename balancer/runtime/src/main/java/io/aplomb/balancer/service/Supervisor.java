@@ -511,7 +511,7 @@ final class Supervisor {
     }
 
     void accept(boolean enabled) {
-        boolean _ = workers.send(WorkerProtocol.ACCEPT, new WorkerProtocol.Accept(enabled));
+        workers.send(WorkerProtocol.ACCEPT, new WorkerProtocol.Accept(enabled));
     }
 
     /** Closes the listening sockets, and lets the processes finish their connections. */
@@ -519,7 +519,7 @@ final class Supervisor {
         ending = true;
         programs.drain();
         sockets.release();
-        boolean _ = workers.send(WorkerProtocol.DRAIN, Operation.EMPTY);
+        workers.send(WorkerProtocol.DRAIN, Operation.EMPTY);
         workerExited();
     }
 

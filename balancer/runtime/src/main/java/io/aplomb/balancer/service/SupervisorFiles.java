@@ -147,7 +147,7 @@ final class SupervisorFiles {
     static void delete(Path directory) {
         try (Stream<Path> entries = Files.list(directory)) {
             for (Path entry : entries.toList()) {
-                boolean _ = Files.deleteIfExists(entry);
+                Files.deleteIfExists(entry);
             }
             Files.delete(directory);
         } catch (IOException failure) {

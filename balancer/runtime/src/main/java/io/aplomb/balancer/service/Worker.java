@@ -82,8 +82,8 @@ final class Worker {
         Descriptors.dup2(nothing, STANDARD_INPUT);
         Descriptors.close(nothing);
         // The directory for unpacking them is removed once the process serves.
-        boolean _ = Epoll.isAvailable();
-        boolean _ = OpenSsl.isAvailable();
+        Epoll.isAvailable();
+        OpenSsl.isAvailable();
 
         new Worker().run(listening);
         System.exit(0);
@@ -227,11 +227,9 @@ final class Worker {
 
     private static void drop(Confinement confinement, boolean dumpable) {
         try {
-            var _ =
-                    ProxyInstance.dropPrivileges(
-                            new Privileges.Identity(
-                                    null, null, confinement.uid(), confinement.gid()),
-                            dumpable);
+            ProxyInstance.dropPrivileges(
+                    new Privileges.Identity(null, null, confinement.uid(), confinement.gid()),
+                    dumpable);
         } catch (IOException refused) {
             throw new UncheckedIOException(refused.getMessage(), refused);
         }

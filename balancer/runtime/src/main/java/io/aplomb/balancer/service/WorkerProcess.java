@@ -132,8 +132,8 @@ final class WorkerProcess implements RpcClient {
                         () -> {
                             try (process) {
                                 if (awaitExit(routes)) {
-                                    boolean _ = Processes.reap(identity.pid());
-                                    boolean _ = Files.deleteIfExists(identity.socket());
+                                    Processes.reap(identity.pid());
+                                    Files.deleteIfExists(identity.socket());
                                 }
                             } catch (IOException failure) {
                                 LOG.warn("data plane {}: {}", identity.pid(), failure.getMessage());
@@ -165,7 +165,7 @@ final class WorkerProcess implements RpcClient {
         synchronized (routesLock) {
             RouteTable current = routes.get();
             if (!current.equals(sent)) {
-                var _ = call(WorkerProtocol.ROUTES, current);
+                call(WorkerProtocol.ROUTES, current);
                 sent = current;
             }
         }
@@ -236,7 +236,7 @@ final class WorkerProcess implements RpcClient {
     private void signal(int signal) {
         try {
             if (isRunning(identity)) {
-                boolean _ = Processes.signal(identity.pid(), signal);
+                Processes.signal(identity.pid(), signal);
             }
         } catch (SystemCallException refused) {
             LOG.warn("data plane {} cannot be signalled: {}", identity.pid(), refused.getMessage());

@@ -226,7 +226,7 @@ final class Workers {
 
     private static void retire(WorkerProcess worker) {
         try {
-            var _ = worker.call(WorkerProtocol.RETIRE, EMPTY);
+            worker.call(WorkerProtocol.RETIRE, EMPTY);
         } catch (IOException failure) {
             // A process without connections may exit before it replies.
             LOG.debug("stopping data plane {}: {}", worker.identity().pid(), failure.getMessage());

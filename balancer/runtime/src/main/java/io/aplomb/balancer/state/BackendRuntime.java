@@ -463,7 +463,7 @@ public final class BackendRuntime implements ProxyFacts {
         try {
             ServerRuntime server = ticket.server();
             WaitQueue waitQueue = queueOf(ticket);
-            var _ = waitQueue.remove(ticket);
+            waitQueue.remove(ticket);
             publishQueues(server);
             return waitQueue.position(ticket);
         } finally {

@@ -33,13 +33,9 @@ public final class Ejections {
         long lengthMs = history.eject(settings, nowMs);
         nextReturnMs = Math.min(nextReturnMs, history.untilMs());
         server.eject(true);
-        var _ =
-                backend.change(
-                        server,
-                        _ ->
-                                List.of(
-                                        new HealthEffect.Republish(),
-                                        new HealthEffect.RequeuePending()));
+        backend.change(
+                server,
+                _ -> List.of(new HealthEffect.Republish(), new HealthEffect.RequeuePending()));
         log.warn(
                 backend,
                 "Server %s/%s is ejected for %dms after %d consecutive failures."
@@ -67,7 +63,7 @@ public final class Ejections {
                 nextMs = Math.min(nextMs, untilMs);
             } else if (server.isEjected()) {
                 server.eject(false);
-                var _ = backend.change(server, _ -> List.of(new HealthEffect.Republish()));
+                backend.change(server, _ -> List.of(new HealthEffect.Republish()));
                 log.warn(
                         backend,
                         "Server %s/%s is no longer ejected."

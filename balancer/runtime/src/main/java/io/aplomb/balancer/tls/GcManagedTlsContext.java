@@ -33,7 +33,7 @@ final class GcManagedTlsContext {
         this.parameters = parameters;
         this.maxRecordBytes = tuning.maxRecordBytes();
         this.context = context;
-        var _ = CLEANER.register(this, () -> ReferenceCountUtil.release(context));
+        CLEANER.register(this, () -> ReferenceCountUtil.release(context));
     }
 
     /** Creates the handler for an accepted client connection. */

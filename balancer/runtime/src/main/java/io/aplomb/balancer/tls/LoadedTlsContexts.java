@@ -152,13 +152,8 @@ public final class LoadedTlsContexts implements TlsContexts {
         List<Outgoing> allOutgoing = new ArrayList<>();
         collect(config, binds, allOutgoing);
         try {
-            var _ =
-                    read(
-                            config.acmeCertificates(),
-                            binds,
-                            allOutgoing,
-                            config.global().tls().search());
-            var _ = readOcspSources(config);
+            read(config.acmeCertificates(), binds, allOutgoing, config.global().tls().search());
+            readOcspSources(config);
         } catch (TlsLoadException _) {
             // The proxy will fail at the same point and report the error.
         }

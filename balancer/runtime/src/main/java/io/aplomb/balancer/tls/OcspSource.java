@@ -50,7 +50,7 @@ record OcspSource(NginxSettings.Stapling settings, List<X509Certificate> trusted
     static OcspSource of(NginxSettings.Stapling settings)
             throws IOException, GeneralSecurityException {
         if (settings.responseFile() != null) {
-            byte[] _ = StartupFiles.bytes(Path.of(settings.responseFile()));
+            StartupFiles.bytes(Path.of(settings.responseFile()));
         }
         return new OcspSource(
                 settings,

@@ -84,7 +84,7 @@ public final class PrivilegedFileCollector {
      */
     boolean isReadable(Path file) {
         try {
-            byte[] _ = bytes(file);
+            bytes(file);
             return true;
         } catch (IOException unreadable) {
             return exists(file);
@@ -96,7 +96,7 @@ public final class PrivilegedFileCollector {
         if (real == null || !Files.isDirectory(real)) {
             return false;
         }
-        var _ = names(path);
+        names(path);
         return true;
     }
 

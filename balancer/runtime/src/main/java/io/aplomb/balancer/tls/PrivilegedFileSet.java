@@ -109,7 +109,7 @@ public record PrivilegedFileSet(Map<String, Entry> entries) {
         checked.replaceAll(
                 (path, entry) -> {
                     try {
-                        var _ = check.resolve(Path.of(path));
+                        check.resolve(Path.of(path));
                         return entry;
                     } catch (PathTrustCheck.UntrustedPathException modifiable) {
                         return Entry.withheld(String.valueOf(modifiable.getMessage()));

@@ -122,7 +122,7 @@ public final class Listener {
     /** Directs new connections to another admission, and ends any {@link #pause}. */
     public void reassign(Admission newAdmission) {
         admission = newAdmission;
-        var _ = unpause();
+        unpause();
     }
 
     /** Returns whether all sockets are open. Callable from any thread. */

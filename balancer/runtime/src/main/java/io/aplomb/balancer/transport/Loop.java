@@ -171,7 +171,7 @@ public final class Loop {
      */
     public void run(Runnable task) {
         Future<?> done = executor.submit(task);
-        boolean _ = done.awaitUninterruptibly(TASK_TIMEOUT_MS);
+        done.awaitUninterruptibly(TASK_TIMEOUT_MS);
     }
 
     /** Registers a connection whose options and handlers are set. Callable from any thread. */

@@ -81,11 +81,10 @@ public final class SocketTransfer {
         int count = ByteBuffer.wrap(first).order(ByteOrder.nativeOrder()).getInt();
         while (received.size() < count) {
             int before = received.size();
-            byte[] _ =
-                    receive(
-                            socket,
-                            MESSAGE_BYTES,
-                            received); // ignored: the names are read from the sockets
+            receive(
+                    socket,
+                    MESSAGE_BYTES,
+                    received); // ignored: the names are read from the sockets
             if (received.size() == before) {
                 throw new IOException("the answer ends after " + before + " sockets");
             }
@@ -104,7 +103,7 @@ public final class SocketTransfer {
                 List<Integer> batch =
                         listening.subList(from, Math.min(listening.size(), from + BATCH));
                 DescriptorPassing.send(socket, names(batch), batch);
-                byte[] _ = receive(socket, Integer.BYTES, unexpected);
+                receive(socket, Integer.BYTES, unexpected);
             }
         } finally {
             closeAll(listening);

@@ -170,6 +170,11 @@ public final class Dispatch {
         choose();
     }
 
+    /** Returns the server whose slot is held, or null. */
+    public @Nullable ServerRuntime server() {
+        return server;
+    }
+
     public State state() {
         return state;
     }
@@ -187,6 +192,11 @@ public final class Dispatch {
     /** Returns the phase to log if the client disconnects now (manual 8.5, second character). */
     public Phase phase() {
         return state == State.QUEUED || state == State.CHOOSING ? Phase.QUEUE : Phase.CONNECT;
+    }
+
+    /** Returns whether a connection is being acquired. */
+    public boolean isInProgress() {
+        return state != State.IDLE && state != State.CONNECTED;
     }
 
     private BackendRuntime backend() {

@@ -115,7 +115,7 @@ final class EchoServers implements AutoCloseable {
     private void respond(String name, HttpExchange exchange) throws IOException {
         try (exchange) {
             String uri = exchange.getRequestURI().toString();
-            var _ = exchange.getRequestBody().readAllBytes();
+            exchange.getRequestBody().readAllBytes();
             if (uri.contains("die") || (uri.contains("slow") && awaitEndOfTest())) {
                 return;
             }

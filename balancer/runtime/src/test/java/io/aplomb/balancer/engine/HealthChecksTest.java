@@ -117,19 +117,17 @@ class HealthChecksTest {
             CountDownLatch held,
             Thread other,
             AtomicBoolean going) {
-        var _ =
-                leader.backendRuntime()
-                        .read(
-                                leader,
-                                _ -> {
-                                    held.countDown();
-                                    while (!going.get()
-                                            || other.getState() == Thread.State.RUNNABLE) {
-                                        LockSupport.parkNanos(1_000_000);
-                                    }
-                                    return follower.backendRuntime()
-                                            .read(follower, ServerHealth::inMaintenance);
-                                });
+        leader.backendRuntime()
+                .read(
+                        leader,
+                        _ -> {
+                            held.countDown();
+                            while (!going.get() || other.getState() == Thread.State.RUNNABLE) {
+                                LockSupport.parkNanos(1_000_000);
+                            }
+                            return follower.backendRuntime()
+                                    .read(follower, ServerHealth::inMaintenance);
+                        });
     }
 
     private static void await(CountDownLatch latch) {
@@ -155,7 +153,7 @@ class HealthChecksTest {
                             .sync()
                             .channel();
             // Netty does not consider a socket active unless it bound it.
-            Channel _ = listening.read();
+            listening.read();
             RunningProxies proxies =
                     running(
                             """
@@ -431,11 +429,9 @@ class HealthChecksTest {
         @Override
         public void channelRead(ChannelHandlerContext ctx, Object message) {
             ReferenceCountUtil.release(message);
-            var _ =
-                    ctx.writeAndFlush(
-                            Unpooled.copiedBuffer(
-                                    "HTTP/1.0 200 OK\r\n\r\n",
-                                    java.nio.charset.StandardCharsets.US_ASCII));
+            ctx.writeAndFlush(
+                    Unpooled.copiedBuffer(
+                            "HTTP/1.0 200 OK\r\n\r\n", java.nio.charset.StandardCharsets.US_ASCII));
         }
     }
 }

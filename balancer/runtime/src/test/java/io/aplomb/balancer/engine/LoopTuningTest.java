@@ -71,8 +71,8 @@ class LoopTuningTest {
         try (var proxy = ServerUnderTest.onOneLoop(config(global, "", rest));
                 Wire plain = ScriptedClient.connect(port);
                 Wire urgent = ScriptedClient.connect(new InetSocketAddress("127.0.0.2", port))) {
-            var _ = body(urgent.send(GET));
-            var _ = body(plain.send(GET));
+            body(urgent.send(GET));
+            body(plain.send(GET));
             Loop loop = proxy.server().engine().loops().all().getFirst();
             int wins = 0;
             for (int i = 0; i < RACES; i++) {
@@ -177,7 +177,7 @@ class LoopTuningTest {
                                                 + " pool-purge-delay 1h"));
                 Wire first = ScriptedClient.connect(port).send(GET);
                 Wire served = origin.accept()) {
-            var _ = served.readHead();
+            served.readHead();
             served.send(NO_CONTENT);
             assertThat(first.readHead()).contains("204");
             try (Wire _ = ScriptedClient.connect(port).send(GET)) {

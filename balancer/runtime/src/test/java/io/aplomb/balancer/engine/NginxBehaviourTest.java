@@ -132,7 +132,7 @@ class NginxBehaviourTest {
     void accessLog_combined_escapesWhatTheClientSent() throws Exception {
         try (NginxOrAplomb proxy =
                 start("access_log HOME/a.log;", "location /r { return 200 abc; }")) {
-            var _ = proxy.get("/r?a=b", "User-Agent: x\"\u00e9");
+            proxy.get("/r?a=b", "User-Agent: x\"\u00e9");
 
             assertThat(lines("a.log", 1).getFirst())
                     .matches("127.0.0.1 - - \\[\\d\\d/\\w{3}/\\d{4}(:\\d\\d){3} [-+]\\d{4}] .*")
@@ -151,7 +151,7 @@ class NginxBehaviourTest {
                 """,
                         "location /off { access_log off; return 404; } location /own { access_log HOME/own.log j; return 204; } location /gone { return 410; }")) {
             for (String target : List.of("/", "/off", "/own", "/gone")) {
-                var _ = proxy.get(target, "X-A: \"q\\");
+                proxy.get(target, "X-A: \"q\\");
             }
 
             assertThat(lines("a.log", 1))

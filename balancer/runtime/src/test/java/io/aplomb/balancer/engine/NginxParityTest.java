@@ -59,11 +59,10 @@ class NginxParityTest {
                         .map(it -> it.substring(3))
                         .toList();
         assertThat(requests).isNotEmpty();
-        var _ = Files.writeString(directory.resolve("sorry.txt"), "Sorry.\n");
-        var _ =
-                Files.writeString(
-                        directory.resolve("users"),
-                        "ann:$apr1$dZfsUx88$1MBkGdvlLHc.GO3.9yAeJ1\nbob:{PLAIN}pw\n");
+        Files.writeString(directory.resolve("sorry.txt"), "Sorry.\n");
+        Files.writeString(
+                directory.resolve("users"),
+                "ann:$apr1$dZfsUx88$1MBkGdvlLHc.GO3.9yAeJ1\nbob:{PLAIN}pw\n");
         SoftAssertions all = new SoftAssertions();
         try (EchoServers servers = EchoServers.start()) {
             String configuration =

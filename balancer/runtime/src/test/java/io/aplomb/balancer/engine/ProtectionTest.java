@@ -239,15 +239,14 @@ class ProtectionTest {
     }
 
     private Wire trickle(Wire attacker, String piece) {
-        var _ =
-                start(
-                        () -> {
-                            for (int i = 0; i < MAX_STEPS; i++) {
-                                Polling.pause(STEP_MS);
-                                attacker.send(piece);
-                            }
-                            attacker.close();
-                        });
+        start(
+                () -> {
+                    for (int i = 0; i < MAX_STEPS; i++) {
+                        Polling.pause(STEP_MS);
+                        attacker.send(piece);
+                    }
+                    attacker.close();
+                });
         return attacker;
     }
 

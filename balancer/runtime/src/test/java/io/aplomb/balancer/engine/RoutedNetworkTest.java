@@ -36,8 +36,8 @@ class RoutedNetworkTest {
     @BeforeAll
     static void needsRoot() {
         RequiredPrivileges.root();
-        var _ = RequiredTool.path("ip");
-        var _ = RequiredTool.path("nft");
+        RequiredTool.path("ip");
+        RequiredTool.path("nft");
     }
 
     @BeforeEach

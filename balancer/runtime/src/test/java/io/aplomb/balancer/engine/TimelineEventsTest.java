@@ -91,7 +91,7 @@ class TimelineEventsTest {
     private void change(
             ServerEventEmitter emitter, Function<ServerHealth, List<HealthEffect>> event) {
         ServerRuntime server = Check.present(backend.server("web1"), "server");
-        var _ = backend.change(server, event);
+        backend.change(server, event);
         emitter.update(server);
     }
 

@@ -30,14 +30,14 @@ class WorkerTest {
         try (ProcessDescriptor worker = ProcessDescriptor.open(pid);
                 Poller poller = Poller.open();
                 DescriptorConnection connection = DescriptorConnection.connect(socket, TIMEOUT)) {
-            var _ = connection.call(WorkerProtocol.ROUTES, RouteTable.EMPTY);
+            connection.call(WorkerProtocol.ROUTES, RouteTable.EMPTY);
 
             master.destroyForcibly();
 
             assertThat(poller.await(List.of(worker.fd()), TIMEOUT.toNanos())).isNotEmpty();
         } finally {
             master.destroyForcibly();
-            boolean _ = Processes.signal(pid, ChildProcess.SIGKILL);
+            Processes.signal(pid, ChildProcess.SIGKILL);
             Processes.await(pid);
         }
     }

@@ -51,11 +51,8 @@ class QueueTest {
     }
 
     private static void disable(ServerRuntime server) {
-        var _ =
-                server.backendRuntime()
-                        .change(
-                                server,
-                                health -> health.administer(AdminMode.FORCED_MAINT, true, 0));
+        server.backendRuntime()
+                .change(server, health -> health.administer(AdminMode.FORCED_MAINT, true, 0));
     }
 
     @Test

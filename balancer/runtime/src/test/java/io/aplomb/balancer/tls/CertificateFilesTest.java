@@ -62,8 +62,8 @@ class CertificateFilesTest {
 
     private void write(String name, String text) throws Exception {
         Path file = directory.resolve(name);
-        var _ = Files.createDirectories(Objects.requireNonNull(file.getParent()));
-        var _ = Files.writeString(file, text);
+        Files.createDirectories(Objects.requireNonNull(file.getParent()));
+        Files.writeString(file, text);
     }
 
     private static String resource() throws Exception {

@@ -33,7 +33,7 @@ class LoopsTest {
                 .execute(
                         () -> {
                             try {
-                                boolean _ = release.await(60, SECONDS);
+                                release.await(60, SECONDS);
                             } catch (InterruptedException asked) {
                                 Thread.currentThread().interrupt();
                             }

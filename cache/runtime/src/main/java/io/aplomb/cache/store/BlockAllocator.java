@@ -43,7 +43,7 @@ final class BlockAllocator {
             searchFrom[order] = position < 0 ? free[order].length() : position;
             if (position >= 0) {
                 long offset = ((long) position * MIN_BLOCK_BYTES) << order;
-                var _ = claim(offset, blockBytes);
+                claim(offset, blockBytes);
                 return offset;
             }
         }

@@ -243,7 +243,7 @@ public final class Fill {
     private void releaseBody() {
         Check.present(body, "body").release();
         body = null;
-        var _ = store.index.makeRoom();
+        store.index.makeRoom();
     }
 
     private void wakeAll(@Nullable CachedObject fetched, boolean failed) {

@@ -150,7 +150,7 @@ public record ObjectCopies(String cache, Store store) {
             }
         } finally {
             body.release();
-            var _ = store.index.makeRoom();
+            store.index.makeRoom();
         }
     }
 }

@@ -119,7 +119,7 @@ final class StorageFile {
                 channel.close();
                 Files.delete(path);
                 channel = openChannel(path);
-                var _ = tryLock(channel);
+                tryLock(channel);
             }
             if (channel.size() != sizeBytes
                     || found.getLong(0) != MAGIC

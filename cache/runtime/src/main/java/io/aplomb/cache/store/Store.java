@@ -384,7 +384,7 @@ public final class Store implements Invalidator, AutoCloseable {
 
     /** Makes the variants of a key stale on this balancer only. */
     public void expire(String key) {
-        int _ = removeKey(key, SoftPurge.EXPIRE);
+        removeKey(key, SoftPurge.EXPIRE);
     }
 
     @Override
@@ -410,13 +410,12 @@ public final class Store implements Invalidator, AutoCloseable {
     @Override
     public void ban(Ban ban) {
         Sharing to = sharing;
-        int _ =
-                to.outbox()
-                        .run(
-                                new CacheInvalidation(
-                                        to.name(), Target.BAN, ban.tokens(), Optional.empty()),
-                                () -> addBan(ban),
-                                true);
+        to.outbox()
+                .run(
+                        new CacheInvalidation(
+                                to.name(), Target.BAN, ban.tokens(), Optional.empty()),
+                        () -> addBan(ban),
+                        true);
     }
 
     private int request(Target target, Collection<String> values, Optional<SoftPurge> soft) {
@@ -431,7 +430,7 @@ public final class Store implements Invalidator, AutoCloseable {
      * @throws IllegalArgumentException if it is a malformed ban
      */
     public void apply(CacheInvalidation invalidation) {
-        int _ = sharing.outbox().run(invalidation, () -> invalidate(invalidation), false);
+        sharing.outbox().run(invalidation, () -> invalidate(invalidation), false);
         count(Statistic.INVALIDATIONS_RECEIVED);
     }
 

@@ -87,7 +87,7 @@ class FileStoreTest {
                         body.length() % 2 == 0 ? body.length() : -1,
                         Runnable::run)
                 .close();
-        var _ = fill.append(Unpooled.wrappedBuffer(body.getBytes(ISO_8859_1)));
+        fill.append(Unpooled.wrappedBuffer(body.getBytes(ISO_8859_1)));
         fill.complete("", request(url));
     }
 

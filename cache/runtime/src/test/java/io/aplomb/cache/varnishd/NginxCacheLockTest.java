@@ -104,7 +104,7 @@ class NginxCacheLockTest {
     @Test
     void lock_on_secondRequestGetsTheFirstResponse() throws Exception {
         start("proxy_cache_lock on; proxy_cache_lock_timeout 1h; proxy_cache_lock_age 1h;");
-        Wire _ = request();
+        request();
         Wire held = fetch();
         Wire second = request();
         // This round trip lets the second request arrive before the response.

@@ -106,7 +106,7 @@ final class FencingCoordinator {
                     boolean fed = Watchdogs.isFed(state, node);
                     long waitNs = reliesOnWatchdog && fed ? watchdogTimeoutMs.get() * NS_PER_MS : 0;
                     if (now.monotonicNs() - expiredNs >= waitNs) {
-                        boolean _ = recording.add(node);
+                        recording.add(node);
                         String detail = reliesOnWatchdog && !fed ? NO_WATCHDOG : "";
                         record(node, action, reliesOnWatchdog, detail, now, effects);
                     }

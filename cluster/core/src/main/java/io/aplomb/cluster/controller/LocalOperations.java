@@ -66,7 +66,7 @@ final class LocalOperations {
             }
         }
         while (startedIds.size() > MAX_STARTED_IDS) {
-            OperationRequest.Id _ = startedIds.removeFirst();
+            startedIds.removeFirst();
         }
     }
 

@@ -62,7 +62,7 @@ final class ServingInstances {
         for (Member member : state.membership().members()) {
             ServingInstances node = new ServingInstances(state, member, serving);
             for (Element resource : state.configuration().childOrEmpty("resources").children()) {
-                Role _ = node.add(resource, false);
+                node.add(resource, false);
             }
         }
         RouteTable routes = state.routes().updated(serving, state.membership().generation());

@@ -99,7 +99,7 @@ final class TransitionController {
             case Command.RecordResults results -> results.results().forEach(this::result);
             case Command.ExpireOperation expire -> failed(expire.request());
             case Command.NodeDown down -> {
-                boolean _ = done(is(Step.Kind.SHUTDOWN, down.node()));
+                done(is(Step.Kind.SHUTDOWN, down.node()));
                 changed();
             }
             case Command.NodeUp up -> {

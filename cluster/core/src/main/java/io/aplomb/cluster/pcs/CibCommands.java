@@ -102,7 +102,7 @@ final class CibCommands {
         call.expectArgs(0, 0);
         Diagnostics diagnostics = new Diagnostics();
         String text = CibWriter.write(call.cib().root());
-        var _ = CibReader.readAsWritten(text, "cib", diagnostics);
+        CibReader.readAsWritten(text, "cib", diagnostics);
         if (diagnostics.count(Severity.ERROR) > 0) {
             StringBuilder lines = new StringBuilder("invalid cib:");
             diagnostics.all().forEach(found -> lines.append('\n').append(found.message()));

@@ -121,7 +121,7 @@ final class ConstraintJson {
             Map<String, Object> one = new LinkedHashMap<>();
             one.put("id", rule.id());
             Map<String, Object> options = new LinkedHashMap<>(rule.attributes());
-            Object _ = options.remove("id");
+            options.remove("id");
             one.put("options", options);
             one.put("as_string", RuleText.normalized(rule));
             json.add(one);

@@ -256,7 +256,7 @@ final class DefaultsCommands implements CommandSet {
             Map<String, Object> one = new LinkedHashMap<>();
             one.put("id", set.id());
             Map<String, String> options = new TreeMap<>(set.attributes());
-            String _ = options.remove("id");
+            options.remove("id");
             one.put("options", options);
             one.put("rule", set.child("rule").map(RuleText::normalized).orElse(null));
             one.put(

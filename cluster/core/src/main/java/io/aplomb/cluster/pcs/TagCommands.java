@@ -70,7 +70,7 @@ final class TagCommands implements CommandSet {
 
     private static void requireResources(List<String> ids, Invocation call) {
         for (String id : ids) {
-            var _ = Elements.find(id, RESOURCES, "resources", call.cib(), call.reports());
+            Elements.find(id, RESOURCES, "resources", call.cib(), call.reports());
         }
     }
 

@@ -19,12 +19,11 @@ final class BriefText {
         Map<String, Map<String, Integer>> running = new TreeMap<>();
         for (Primitive resource : resources) {
             String agent = resource.agent();
-            int _ = all.merge(agent, 1, Integer::sum);
+            all.merge(agent, 1, Integer::sum);
             for (Node node : resource.runningOn) {
                 if (node.online || node.unclean) {
-                    int _ =
-                            running.computeIfAbsent(agent, _ -> new LinkedHashMap<>())
-                                    .merge(node.name, 1, Integer::sum);
+                    running.computeIfAbsent(agent, _ -> new LinkedHashMap<>())
+                            .merge(node.name, 1, Integer::sum);
                 }
             }
         }
@@ -50,7 +49,7 @@ final class BriefText {
         Map<String, Integer> all = new TreeMap<>();
         running.forEach(
                 resource -> {
-                    int _ = all.merge(resource.agent(), 1, Integer::sum);
+                    all.merge(resource.agent(), 1, Integer::sum);
                 });
         return all.entrySet().stream()
                 .map(entry -> "%d\t(%s):\tActive ".formatted(entry.getValue(), entry.getKey()))

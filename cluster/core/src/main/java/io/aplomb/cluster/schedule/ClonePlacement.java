@@ -26,7 +26,7 @@ final class ClonePlacement {
         }
         clone.assigning = true;
         for (Colocation colocation : List.copyOf(clone.colocationsAsDependent)) {
-            var _ = placement.place(colocation.primary(), preferred);
+            placement.place(colocation.primary(), preferred);
         }
         for (Colocation colocation : List.copyOf(clone.colocationsAsPrimary)) {
             if (colocation.influence()) {
@@ -74,7 +74,7 @@ final class ClonePlacement {
             if (placed >= clone.max) {
                 cluster.preferEverywhere(instance, -Scores.INFINITY);
                 // Place it anyway, so that its members are also marked as unassigned.
-                var _ = placement.place(instance, null);
+                placement.place(instance, null);
             } else if (tryPlace(clone, instance, null, everyColocation)) {
                 placed++;
             }

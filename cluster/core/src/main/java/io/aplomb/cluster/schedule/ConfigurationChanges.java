@@ -94,7 +94,7 @@ final class ConfigurationChanges {
         if (agentChanged(resource, entry)) {
             fencing.requireUnfencing(resource, node, "Device definition changed", null);
             if (active) {
-                var _ = actions.stop(resource, node, false);
+                actions.stop(resource, node, false);
                 resource.startPending = true;
             }
             resources.delete(resource, node, false);
@@ -140,7 +140,7 @@ final class ConfigurationChanges {
         if (hasDigest
                 && changed(resource, node, operation)
                 && failures.effective(resource, node, null).count() > 0) {
-            var _ = expiry.clearFailures(resource, node, "action definition changed");
+            expiry.clearFailures(resource, node, "action definition changed");
         }
     }
 
@@ -206,7 +206,7 @@ final class ConfigurationChanges {
             return;
         }
         if (resource.startPending) {
-            var _ = actions.stop(resource, node, false);
+            actions.stop(resource, node, false);
             return;
         }
         resource.reload = true;

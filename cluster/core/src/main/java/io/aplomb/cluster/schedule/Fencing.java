@@ -18,7 +18,7 @@ final class Fencing {
             return;
         }
         node.unclean = true;
-        var _ = request(node, null, true, reason, delayed);
+        request(node, null, true, reason, delayed);
     }
 
     /**

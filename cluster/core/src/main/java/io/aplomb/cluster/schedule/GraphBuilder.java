@@ -36,7 +36,7 @@ final class GraphBuilder {
     private void addClone(CloneSet clone) {
         CollectiveActions views = new CollectiveActions(cluster, effects);
         for (Action action : List.copyOf(clone.actions)) {
-            var _ = views.view(action, null);
+            views.view(action, null);
         }
         for (String task : List.of(Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE)) {
             notifications.planNotify(clone, clone.notifications.get(task));

@@ -96,9 +96,7 @@ final class HistoryReader {
             long interval = History.interval(entry);
             if (!old && interval > 0 && !"-1".equals(entry.attribute("op-status"))) {
                 String task = History.task(entry);
-                var _ =
-                        actions.of(
-                                resource, Task.key(resource.id, task, interval), task, node, true);
+                actions.of(resource, Task.key(resource.id, task, interval), task, node, true);
             }
         }
     }
@@ -151,7 +149,7 @@ final class HistoryReader {
             case IGNORE -> {}
             case DEMOTE -> {
                 resource.failed = true;
-                var _ = actions.demote(resource, node, false);
+                actions.demote(resource, node, false);
             }
             case FENCE -> fencing.markUnclean(node, resource.id + " failed there", false);
             case STANDBY -> {
@@ -168,7 +166,7 @@ final class HistoryReader {
                 if (resource.role.isActive()) {
                     resource.failed = true;
                     resource.mustStop = true;
-                    var _ = actions.stop(resource, node, false);
+                    actions.stop(resource, node, false);
                 }
             }
         }

@@ -131,7 +131,7 @@ final class Notifications {
             if (stop != null && stop.pseudo && node.unclean) {
                 continue;
             }
-            var _ = planNotify(instance, node, notification.before, notification.beforeDone);
+            planNotify(instance, node, notification.before, notification.beforeDone);
             if (notification.task.equals(Task.DEMOTE) || stop == null || stop.optional) {
                 planPostNotify(instance, node, notification);
             }
@@ -145,7 +145,7 @@ final class Notifications {
         }
         Action start = first(instance, Task.START);
         if (!notification.task.equals(Task.START) || start == null || start.optional) {
-            var _ = planNotify(instance, node, notification.before, notification.beforeDone);
+            planNotify(instance, node, notification.before, notification.beforeDone);
         }
         planPostNotify(instance, node, notification);
     }

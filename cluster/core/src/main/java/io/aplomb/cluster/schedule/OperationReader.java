@@ -230,7 +230,7 @@ final class OperationReader {
                 if (node.unclean) {
                     Node target = cluster.nodesByName.get(name(entry, "migrate_target"));
                     if (target != null) {
-                        var _ = actions.stop(resource, target, false);
+                        actions.stop(resource, target, false);
                     }
                 }
             }

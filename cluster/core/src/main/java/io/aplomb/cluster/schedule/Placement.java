@@ -45,7 +45,7 @@ final class Placement {
 
     private @Nullable Node placePrimitive(Primitive resource, @Nullable Node preferred) {
         if (resource.parent != null && !resource.parent.assigning) {
-            var _ = place(resource.parent, preferred);
+            place(resource.parent, preferred);
         }
         if (!resource.provisional) {
             return resource.assigned;
@@ -99,7 +99,7 @@ final class Placement {
                             || (colocation.score() < 0 && !colocation.forbids());
             Map<Node, Candidate> before =
                     undoable ? Candidate.copyOf(resource.allowed) : new LinkedHashMap<>();
-            var _ = place(colocation.primary(), null);
+            place(colocation.primary(), null);
             Map<Node, Integer> scores = resource.scoresNow();
             colocations.apply(resource, colocation.primary(), colocation);
             if (undoable && !Candidate.anyUsable(resource.allowed)) {

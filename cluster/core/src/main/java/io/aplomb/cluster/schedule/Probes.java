@@ -32,7 +32,7 @@ final class Probes {
                 continue;
             }
             for (Resource resource : List.copyOf(cluster.resources)) {
-                var _ = plan(resource, node);
+                plan(resource, node);
             }
         }
     }

@@ -49,7 +49,7 @@ final class ResourceActions {
     }
 
     private void addPseudoAction(Group group, String task) {
-        var _ = actions.pseudoAction(group, task, true, true);
+        actions.pseudoAction(group, task, true, true);
     }
 
     /**
@@ -266,7 +266,7 @@ final class ResourceActions {
                 if (to != Role.PROMOTED && to != Role.UNKNOWN) {
                     resource.runningOn.forEach(
                             each -> {
-                                var _ = actions.demote(resource, each, optional);
+                                actions.demote(resource, each, optional);
                             });
                     yield true;
                 }
@@ -339,7 +339,7 @@ final class ResourceActions {
                 return;
             }
         }
-        var _ = actions.promote(resource, node, optional);
+        actions.promote(resource, node, optional);
     }
 
     /** Plans the deletion of a resource's history from a node. */
@@ -347,7 +347,7 @@ final class ResourceActions {
         if (resource.failed || node == null || node.unclean || !node.online) {
             return;
         }
-        var _ = actions.once(resource, Task.DELETE, node, optional);
+        actions.once(resource, Task.DELETE, node, optional);
         int kind = optional ? OrderingFlags.FIRST_IMPLIES_THEN : OrderingFlags.ORDERED;
         orderings.tasks(resource, Task.STOP, resource, Task.DELETE, kind);
         orderings.tasks(resource, Task.DELETE, resource, Task.START, kind);

@@ -18,7 +18,7 @@ class GenerationsTest {
     private long nowMs = 1;
 
     GenerationsTest() {
-        var _ = on(watchdog(0, LeasePhase.NONE));
+        on(watchdog(0, LeasePhase.NONE));
     }
 
     /** Returns the status of a watchdog that hears n2. */
@@ -88,7 +88,7 @@ class GenerationsTest {
 
     @Test
     void restartedSurvivor_joins_afterPeerIsFencedOff_notOn() {
-        var _ = on(new Input.Restored(alone(7)), new Input.Leads(3));
+        on(new Input.Restored(alone(7)), new Input.Leads(3));
         assertThat(joins(on(fenced("on")))).isFalse();
         assertThat(joins(on(fenced("off")))).isTrue();
     }
@@ -106,7 +106,7 @@ class GenerationsTest {
 
     @Test
     void node_meetingNewerGeneration_rejoinsOnce() {
-        var _ = on(new Input.Restored(state(1, Member.Kind.VOTER)), new Input.PeerUp("n2"));
+        on(new Input.Restored(state(1, Member.Kind.VOTER)), new Input.PeerUp("n2"));
         Input sent = new Input.Received("n2", generationMessage(9, true));
         assertThat(on(sent)).contains(new Effect.RejoinGeneration(9));
         assertThat(on(sent)).doesNotContain(new Effect.RejoinGeneration(9));
@@ -114,26 +114,26 @@ class GenerationsTest {
 
     @Test
     void onlyRejoinedNode_isInSameGeneration() {
-        var _ = on(new Input.Restored(alone(7)), new Input.PeerUp("n2"));
+        on(new Input.Restored(alone(7)), new Input.PeerUp("n2"));
         assertThat(node.isOfThisGeneration("n2")).isFalse();
-        var _ = on(new Input.Received("n2", generationMessage(1, false)));
+        on(new Input.Received("n2", generationMessage(1, false)));
         assertThat(node.isOfThisGeneration("n2")).isFalse();
-        var _ = on(new Input.Received("n2", generationMessage(7, false)));
+        on(new Input.Received("n2", generationMessage(7, false)));
         assertThat(node.isOfThisGeneration("n2")).isTrue();
-        var _ = on(new Input.PeerDown("n2", Input.Loss.SILENCE));
+        on(new Input.PeerDown("n2", Input.Loss.SILENCE));
         assertThat(node.isOfThisGeneration("n2")).isFalse();
     }
 
     @Test
     void logReplay_doesNotLowerGeneration() {
-        var _ = on(new Input.Restored(alone(7)), new Input.Restored(state(1, Member.Kind.VOTER)));
+        on(new Input.Restored(alone(7)), new Input.Restored(state(1, Member.Kind.VOTER)));
         Input sent = new Input.Received("n2", generationMessage(7, false));
         assertThat(on(sent)).doesNotContain(new Effect.RejoinGeneration(7));
     }
 
     @Test
     void generation_isSentUntilAcknowledged_andAgainOnChange() {
-        var _ = on(new Input.Restored(alone(7)));
+        on(new Input.Restored(alone(7)));
         assertThat(messages(on(new Input.PeerUp("n2")))).hasSize(1);
         assertThat(messages(after(1000))).as("it got lost").hasSize(1);
 
@@ -144,7 +144,7 @@ class GenerationsTest {
                 .containsExactly(new NodeMessage.Generation(7, true, answer.packedState(), false));
         assertThat(messages(after(1000))).isEmpty();
 
-        var _ = on(new Input.Restored(state(7, Member.Kind.VOTER)));
+        on(new Input.Restored(state(7, Member.Kind.VOTER)));
         assertThat(messages(after(1000))).as("it is not alone any more").hasSize(1);
     }
 
@@ -157,7 +157,7 @@ class GenerationsTest {
 
     @Test
     void sameGenerationAlone_oneNodeYields() {
-        var _ = on(new Input.Restored(alone(7)), new Input.PeerUp("n2"));
+        on(new Input.Restored(alone(7)), new Input.PeerUp("n2"));
         Input worse = new Input.Received("n2", generationMessage(7, true));
         assertThat(on(worse)).doesNotContain(new Effect.RejoinGeneration(7));
         Input better = new Input.Received("n0", generationMessage(7, true));
@@ -180,13 +180,12 @@ class GenerationsTest {
     }
 
     private boolean continuesAlone(boolean met, Input.Loss loss) {
-        var _ =
-                on(
-                        new Input.Restored(state(1, Member.Kind.VOTER)),
-                        new Input.PeerUp("n2"),
-                        watchdog(1, LeasePhase.ACTIVE));
+        on(
+                new Input.Restored(state(1, Member.Kind.VOTER)),
+                new Input.PeerUp("n2"),
+                watchdog(1, LeasePhase.ACTIVE));
         if (met) {
-            var _ = on(new Input.Follows("n2", 1), new Input.Follows(null, 1));
+            on(new Input.Follows("n2", 1), new Input.Follows(null, 1));
         }
         nowMs += 1000;
         List<Effect> effects = on(new Input.PeerDown("n2", loss));

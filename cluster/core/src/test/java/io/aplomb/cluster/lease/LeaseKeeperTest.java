@@ -3,7 +3,6 @@ package io.aplomb.cluster.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -93,7 +92,7 @@ class LeaseKeeperTest {
         exchange(T0);
         keeper("c").receive("a", send("a", "c", T0 + 70), (T0 + 75) * MS);
         keeper("a").receive("c", send("c", "a", T0 + 80), (T0 + 85) * MS);
-        List<LeaseKeeper.Outgoing> _ = keeper("a").poll((T0 + 90) * MS);
+        keeper("a").poll((T0 + 90) * MS);
 
         assertThat(keeper("a").dueNs((T0 + 90) * MS)).isEqualTo((T0 + 170) * MS);
         assertThat(keeper("a").poll((T0 + 170) * MS)).hasSize(2);

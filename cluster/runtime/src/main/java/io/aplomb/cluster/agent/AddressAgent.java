@@ -77,7 +77,7 @@ final class AddressAgent implements ResourceAgent {
 
     @Override
     public ActionResult validate(AgentContext context) throws IOException {
-        var _ = AddressParameters.of(context.call());
+        AddressParameters.of(context.call());
         return ActionResult.DONE;
     }
 
@@ -134,9 +134,9 @@ final class AddressAgent implements ResourceAgent {
     private static void prepareForTakeover(Link link, IpAddress ip) {
         Path directory = Path.of("/proc/sys/net", ip.v6() ? "ipv6" : "ipv4", "conf", link.name());
         try {
-            Path _ = Files.writeString(directory.resolve("ignore_routes_with_linkdown"), "1");
+            Files.writeString(directory.resolve("ignore_routes_with_linkdown"), "1");
             if (!ip.v6()) {
-                Path _ = Files.writeString(directory.resolve("promote_secondaries"), "1");
+                Files.writeString(directory.resolve("promote_secondaries"), "1");
             }
         } catch (IOException refused) {
             LOG.warn("cannot change the settings of {}: {}", link.name(), refused.toString());
@@ -154,7 +154,7 @@ final class AddressAgent implements ResourceAgent {
         add(network, wanted, link, prefixBits);
         if (!copies(network, wanted).containsAll(old)) {
             // The watchdog has stopped the resource since the address was last seen.
-            var _ = stop(network, wanted.ip());
+            stop(network, wanted.ip());
             return;
         }
         for (InterfaceAddress copy : old) {

@@ -35,7 +35,7 @@ final class AgentOutputHistory {
         }
         runs.add(run.truncated(MAX_CHARACTERS));
         if (runs.size() > MAX_RUNS) {
-            PastRun _ = runs.remove();
+            runs.remove();
         }
         if (runsByResource.size() > MAX_RESOURCES) {
             runsByResource.remove(runsByResource.keySet().iterator().next());

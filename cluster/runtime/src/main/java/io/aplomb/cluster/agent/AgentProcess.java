@@ -46,7 +46,7 @@ record AgentProcess(OperationRequest request, int pid, long startTicks, long dea
     private void kill() throws InterruptedException {
         try {
             for (int poll = 0; poll < MAX_KILL_POLLS && isRunning(); poll++) {
-                boolean _ = Processes.signal(-pid, ChildProcess.SIGKILL);
+                Processes.signal(-pid, ChildProcess.SIGKILL);
                 Thread.sleep(POLL_MS);
             }
         } catch (SystemCallException refused) {

@@ -37,6 +37,6 @@ public final class AgentRunDirectory {
         for (Path each : FileTrees.children(directory)) {
             FileTrees.delete(each);
         }
-        Path _ = Files.writeString(mark, bootId + "\n");
+        Files.writeString(mark, bootId + "\n");
     }
 }

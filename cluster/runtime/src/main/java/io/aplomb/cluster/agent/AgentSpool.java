@@ -83,12 +83,10 @@ public final class AgentSpool implements Closeable {
         removeStaleFiles(directory);
         DirectoryEvents events = DirectoryEvents.open();
         try {
-            int _ = events.watch(directory.toString());
+            events.watch(directory.toString());
             AgentSpool spool =
                     new AgentSpool(directory, new AgentTools(services), events, Poller.open());
-            Path _ =
-                    Files.writeString(
-                            directory.resolve("pid"), ProcessHandle.current().pid() + "\n");
+            Files.writeString(directory.resolve("pid"), ProcessHandle.current().pid() + "\n");
             spool.thread.start();
             return spool;
         } catch (IOException failure) {
@@ -122,8 +120,8 @@ public final class AgentSpool implements Closeable {
                         "corosync-quorumtool"));
         for (String name : names) {
             Path link = paths.tools().resolve(name);
-            boolean _ = Files.deleteIfExists(link);
-            Path _ = Files.createSymbolicLink(link, tool.getFileName());
+            Files.deleteIfExists(link);
+            Files.createSymbolicLink(link, tool.getFileName());
         }
     }
 
@@ -139,7 +137,7 @@ public final class AgentSpool implements Closeable {
                 if (file.toString().endsWith(REPLY_SUFFIX)) {
                     refuse(file);
                 }
-                boolean _ = Files.deleteIfExists(file);
+                Files.deleteIfExists(file);
             }
         }
     }
@@ -155,7 +153,7 @@ public final class AgentSpool implements Closeable {
     private void run() {
         try {
             while (!stopping) {
-                List<Integer> _ = poller.await(List.of(events.fd()), -1);
+                poller.await(List.of(events.fd()), -1);
                 for (DirectoryEvents.Event event : events.take()) {
                     switch (event) {
                         case DirectoryEvents.Event.Changed(int _, String name) -> onFileEvent(name);
@@ -182,7 +180,7 @@ public final class AgentSpool implements Closeable {
     private void onFileEvent(String name) {
         Path request = directory.resolve(name);
         if (name.endsWith(REQUEST_SUFFIX) && Files.exists(request)) {
-            Thread _ = Thread.ofVirtual().start(() -> serve(request));
+            Thread.ofVirtual().start(() -> serve(request));
         }
     }
 
@@ -296,7 +294,7 @@ public final class AgentSpool implements Closeable {
         }
         stopping = true;
         try {
-            boolean _ = Files.deleteIfExists(directory.resolve("pid"));
+            Files.deleteIfExists(directory.resolve("pid"));
             poller.wake();
             thread.join(STOP_TIMEOUT_MS);
         } catch (SystemCallException ended) {

@@ -28,18 +28,16 @@ final class AgentWarmup {
         for (String operation : new String[] {"start", "monitor", "stop"}) {
             AgentCall call = new AgentCall("", ADDRESS, operation, TIMEOUT_MS, PARAMETERS);
             try {
-                AgentResult _ = agent.perform(call, new Interruption());
+                agent.perform(call, new Interruption());
             } catch (InterruptedException ended) {
                 Thread.currentThread().interrupt();
                 return;
             }
-            var _ = agent.emergencyStopPlan(call);
+            agent.emergencyStopPlan(call);
         }
-        AgentResult _ =
-                ProgramRun.runAsAgent(
-                        ProgramAgent.command(
-                                Path.of("/bin/true"), OcfEnvironment.common(paths, "")),
-                        new Interruption());
-        Map<Integer, ?> _ = MarkedProcesses.of(paths, "");
+        ProgramRun.runAsAgent(
+                ProgramAgent.command(Path.of("/bin/true"), OcfEnvironment.common(paths, "")),
+                new Interruption());
+        MarkedProcesses.of(paths, "");
     }
 }

@@ -290,7 +290,7 @@ public final class Executor implements Closeable {
     public List<String> stopAll(Set<String> except) throws InterruptedException {
         for (OperationRequest request : recurring()) {
             if (!except.contains(request.resource())) {
-                boolean _ = cancel(request.resource(), request.operation(), request.intervalMs());
+                cancel(request.resource(), request.operation(), request.intervalMs());
             }
         }
         List<HeldResources.HeldResource> toStop =
@@ -389,7 +389,7 @@ public final class Executor implements Closeable {
             changed.await();
         } else {
             long nextNs = TimeUnit.MILLISECONDS.toNanos(nextMs) - clock.monotonicNs();
-            long _ = changed.awaitNanos(nextNs);
+            changed.awaitNanos(nextNs);
         }
     }
 
@@ -561,7 +561,7 @@ public final class Executor implements Closeable {
         }
         save();
         stateFile.close();
-        List<Runnable> _ = operations.shutdownNow();
+        operations.shutdownNow();
         processes.close();
     }
 }

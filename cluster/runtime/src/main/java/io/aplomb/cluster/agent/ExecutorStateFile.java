@@ -81,7 +81,7 @@ final class ExecutorStateFile {
 
     private void remove() {
         try {
-            boolean _ = Files.deleteIfExists(file);
+            Files.deleteIfExists(file);
         } catch (IOException failure) {
             LOG.debug("cannot remove {}: {}", file, failure.toString());
         }

@@ -48,7 +48,7 @@ final class FilesystemAgent implements ResourceAgent {
 
     @Override
     public ActionResult validate(AgentContext context) throws InvalidParameterException {
-        Path _ = mountPoint(context.call());
+        mountPoint(context.call());
         return ActionResult.DONE;
     }
 
@@ -148,10 +148,8 @@ final class FilesystemAgent implements ResourceAgent {
                     System.nanoTime() - startNs < TimeUnit.MILLISECONDS.toNanos(TERM_GRACE_MS);
             if (!signalled || !inGracePeriod) {
                 for (int pid : users) {
-                    boolean _ =
-                            Processes.signal(
-                                    pid,
-                                    inGracePeriod ? ChildProcess.SIGTERM : ChildProcess.SIGKILL);
+                    Processes.signal(
+                            pid, inGracePeriod ? ChildProcess.SIGTERM : ChildProcess.SIGKILL);
                 }
                 signalled = true;
             }

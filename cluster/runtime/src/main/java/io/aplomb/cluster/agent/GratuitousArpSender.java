@@ -85,7 +85,7 @@ final class GratuitousArpSender implements Closeable {
     void cancelAnnouncements(IpAddress address) {
         Future<?> former = repeated.remove(address);
         if (former != null) {
-            boolean _ = former.cancel(false);
+            former.cancel(false);
         }
     }
 

@@ -63,7 +63,7 @@ final class Interruption implements ProcessRunner.Supervisor {
     /** Unregisters the calling thread and clears its interrupt status. */
     synchronized void detachThread() {
         thread = null;
-        boolean _ = Thread.interrupted();
+        Thread.interrupted();
     }
 
     /** Registers the child process that the operation is waiting for. */
@@ -92,7 +92,7 @@ final class Interruption implements ProcessRunner.Supervisor {
 
     private void signal(ChildProcess program) {
         try {
-            boolean _ = program.signal(forced ? ChildProcess.SIGKILL : ChildProcess.SIGTERM);
+            program.signal(forced ? ChildProcess.SIGKILL : ChildProcess.SIGTERM);
         } catch (SystemCallException refused) {
             LOG.warn("cannot signal process {}: {}", program.pid(), refused.getMessage());
         }

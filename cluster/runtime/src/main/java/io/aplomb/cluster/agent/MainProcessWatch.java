@@ -139,7 +139,7 @@ final class MainProcessWatch implements AutoCloseable {
             if (ProcessTable.status(pid).isEmpty()) {
                 onExit.accept(resource);
             } else {
-                Thread _ = Thread.ofVirtual().start(() -> awaitReaped(resource, pid));
+                Thread.ofVirtual().start(() -> awaitReaped(resource, pid));
             }
         }
     }

@@ -77,7 +77,7 @@ final class OrphanReaper {
         int self = Math.toIntExact(ProcessHandle.current().pid());
         OrphanReaper orphans = new OrphanReaper(ProcessTable.status(self).orElseThrow());
         Processes.adoptOrphans();
-        Thread _ = Thread.ofPlatform().name("agent-orphans").daemon().start(orphans::run);
+        Thread.ofPlatform().name("agent-orphans").daemon().start(orphans::run);
     }
 
     /** Returns whether a test orphan is reaped within half a second. */
@@ -86,7 +86,7 @@ final class OrphanReaper {
             Process parent = new ProcessBuilder("/bin/sh", "-c", TEST_ORPHAN_COMMAND).start();
             String output =
                     new String(parent.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
-            int _ = parent.waitFor();
+            parent.waitFor();
             int orphan = Integer.parseInt(output.strip());
             for (int poll = 0; poll < MAX_POLLS; poll++) {
                 if (ProcessTable.status(orphan).isEmpty()) {
@@ -107,7 +107,7 @@ final class OrphanReaper {
     /** Reaps a dead process if it is an orphan that this process adopted. */
     static void reapIfAdopted(int pid) throws SystemCallException {
         if (!Children.ownedPids().contains(pid)) {
-            boolean _ = Processes.reap(pid);
+            Processes.reap(pid);
         }
     }
 

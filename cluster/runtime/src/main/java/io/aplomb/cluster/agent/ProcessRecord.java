@@ -108,6 +108,6 @@ final class ProcessRecord {
     }
 
     void delete() throws IOException {
-        boolean _ = Files.deleteIfExists(file);
+        Files.deleteIfExists(file);
     }
 }

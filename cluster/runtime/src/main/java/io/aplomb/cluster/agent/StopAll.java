@@ -47,7 +47,7 @@ final class StopAll {
         while (!remaining.isEmpty()) {
             for (HeldResource next : ready()) {
                 stopping.add(next.call().resource());
-                var _ = completions.submit(() -> new StopResult(next, stop.stop(next)));
+                completions.submit(() -> new StopResult(next, stop.stop(next)));
             }
             try {
                 StopResult ended = completions.take().get();

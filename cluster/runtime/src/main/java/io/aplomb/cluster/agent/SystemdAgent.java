@@ -167,7 +167,7 @@ final class SystemdAgent implements Agent {
         if (!Files.exists(override)) {
             Files.createDirectories(override.getParent());
             Files.writeString(override, OVERRIDE);
-            AgentResult _ = run(interruption, call, "daemon-reload");
+            run(interruption, call, "daemon-reload");
         }
         AgentResult started = systemctl(call, interruption, "start");
         if (started.rc() != Ocf.SUCCESS) {
@@ -189,7 +189,7 @@ final class SystemdAgent implements Agent {
         AgentResult stopped = systemctl(call, interruption, "stop");
         Path override = override(call);
         if (stopped.rc() == Ocf.SUCCESS && Files.deleteIfExists(override)) {
-            AgentResult _ = run(interruption, call, "daemon-reload");
+            run(interruption, call, "daemon-reload");
         }
         return stopped;
     }

@@ -95,7 +95,7 @@ record TomcatBase(TomcatParameters wanted, SystemAccount account) {
         account.actingIn(directory)
                 .run(
                         () -> {
-                            Path _ = Files.createDirectories(directory);
+                            Files.createDirectories(directory);
                             AtomicFile.write(file, content, mode);
                         });
     }

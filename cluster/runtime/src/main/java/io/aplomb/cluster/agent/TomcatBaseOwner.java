@@ -38,7 +38,7 @@ final class TomcatBaseOwner {
         }
         account.createDirectory(base, PRIVATE);
         if (account.switched() && SystemAccount.hasRootOnlyEntries(base) && isForAccount(wanted)) {
-            Path _ = Files.write(base.resolve(TRANSFER_MARKER), new byte[0]);
+            Files.write(base.resolve(TRANSFER_MARKER), new byte[0]);
             transfer(base.toRealPath(), account);
         }
         if (Files.getAttribute(base, "unix:uid").equals(account.uid())) {
@@ -70,9 +70,9 @@ final class TomcatBaseOwner {
         }
         Path former =
                 base.resolveSibling(base.getFileName() + ".former-" + Instant.now().toEpochMilli());
-        Path _ = Files.move(base, former, StandardCopyOption.ATOMIC_MOVE);
-        Path _ = Files.setAttribute(former, "unix:uid", 0);
-        Path _ = Files.setPosixFilePermissions(former, PosixFilePermissions.fromString(PRIVATE));
+        Files.move(base, former, StandardCopyOption.ATOMIC_MOVE);
+        Files.setAttribute(former, "unix:uid", 0);
+        Files.setPosixFilePermissions(former, PosixFilePermissions.fromString(PRIVATE));
         LOG.warn("{} belonged to another user, and was renamed to {}", base, former);
     }
 
@@ -124,10 +124,10 @@ final class TomcatBaseOwner {
     /** Permissions that admit only a group are the operator's choice. */
     private static void closeToOthers(TomcatParameters wanted) throws IOException {
         Path base = wanted.base();
-        boolean _ = Files.deleteIfExists(base.resolve(TRANSFER_MARKER));
+        Files.deleteIfExists(base.resolve(TRANSFER_MARKER));
         if (Files.getPosixFilePermissions(base).contains(PosixFilePermission.OTHERS_EXECUTE)
                 && !wanted.home().startsWith(base)) {
-            Path _ = Files.setPosixFilePermissions(base, PosixFilePermissions.fromString(PRIVATE));
+            Files.setPosixFilePermissions(base, PosixFilePermissions.fromString(PRIVATE));
         }
     }
 }

@@ -47,7 +47,7 @@ record TomcatProgram(AgentPaths paths) implements ForegroundProgram {
         // An interrupt ends the reads of a virtual thread.
         FutureTask<Integer> request =
                 new FutureTask<>(() -> requestHealthStatus(tomcat, timeoutMs));
-        Thread _ = Thread.ofVirtual().name("tomcat-health").start(request);
+        Thread.ofVirtual().name("tomcat-health").start(request);
         try {
             int status = request.get(timeoutMs, TimeUnit.MILLISECONDS);
             if (status < 0) {
@@ -65,7 +65,7 @@ record TomcatProgram(AgentPaths paths) implements ForegroundProgram {
             }
             return unhealthy(String.valueOf(cause.getMessage()));
         } finally {
-            boolean _ = request.cancel(true);
+            request.cancel(true);
         }
     }
 

@@ -48,7 +48,7 @@ public final class FileCluster implements ClusterAccess {
     /** Writes an empty CIB to the file, as pcs does when the file does not exist. */
     public void create() throws CommandFailure {
         Element empty = parse(EMPTY_CIB, path);
-        StoreResult _ = store(empty, empty, "");
+        store(empty, empty, "");
     }
 
     /** Reads a CIB from a file. */

@@ -300,7 +300,7 @@ public final class Fencer implements Closeable {
         thread.shutdown();
         cancelPending();
         try {
-            boolean _ = thread.awaitTermination(SHUTDOWN_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+            thread.awaitTermination(SHUTDOWN_TIMEOUT_MS, TimeUnit.MILLISECONDS);
             for (Thread each : running) {
                 each.interrupt();
                 each.join(SHUTDOWN_TIMEOUT_MS);

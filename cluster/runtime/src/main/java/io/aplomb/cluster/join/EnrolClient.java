@@ -89,7 +89,7 @@ public final class EnrolClient {
         return open(
                 at,
                 channel -> {
-                    String _ = sendHello(channel, self, host, Optional.of(EnrolToken.name(token)));
+                    sendHello(channel, self, host, Optional.of(EnrolToken.name(token)));
                     channel.identifyPeer(prove(channel, host, token));
                     hosts.add(host, EnrolTls.fingerprint(channel.socket()));
                 });
@@ -127,12 +127,11 @@ public final class EnrolClient {
         return open(
                 at,
                 channel -> {
-                    String _ =
-                            sendHello(
-                                    channel,
-                                    ForeignMachines.HOST,
-                                    host,
-                                    Optional.of(EnrolToken.name(token)));
+                    sendHello(
+                            channel,
+                            ForeignMachines.HOST,
+                            host,
+                            Optional.of(EnrolToken.name(token)));
                     channel.identifyPeer(prove(channel, host, token));
                 });
     }

@@ -110,7 +110,7 @@ public final class EnrolServer implements Closeable {
                             EnrolTls.context(HostIdentity.of(state)).getSocketFactory());
             server.listening.setReuseAddress(true);
             server.listening.bind(at, BACKLOG);
-            Thread _ = Thread.ofVirtual().name("enrol").start(server::accept);
+            Thread.ofVirtual().name("enrol").start(server::accept);
             return server;
         } catch (GeneralSecurityException noTls) {
             throw new IOException(noTls);
@@ -129,7 +129,7 @@ public final class EnrolServer implements Closeable {
                 unauthenticated
                         .admit(socket, socket.getInetAddress().getHostAddress())
                         .ifPresent(EnrolServer::closeQuietly);
-                Thread _ = Thread.ofVirtual().start(() -> handleConnection(socket));
+                Thread.ofVirtual().start(() -> handleConnection(socket));
             } catch (SocketException closed) {
                 LOG.debug("no longer accepting connections: {}", closed.getMessage());
             } catch (IOException failed) {
@@ -226,7 +226,7 @@ public final class EnrolServer implements Closeable {
         if (token.isEmpty()) {
             return sendVerdict(channel, Optional.of(Reason.WRONG_TOKEN));
         }
-        var _ = sendVerdict(channel, Optional.empty());
+        sendVerdict(channel, Optional.empty());
         TokenProof proof =
                 new TokenProof(
                         TokenProof.Role.SERVER, token.get(), EnrolTls.exported(channel.socket()));

@@ -196,7 +196,7 @@ final class LinkConnection {
     }
 
     private void finishConnect() throws IOException {
-        boolean _ = channel.finishConnect();
+        channel.finishConnect();
         stage = Stage.HANDSHAKING;
         TlsChannel secured = owner.connected(this);
         if (stage == Stage.CLOSED || secured == null) {
@@ -284,7 +284,7 @@ final class LinkConnection {
     /** Sends the TLS close notification if possible, then closes the connection. */
     void finish() {
         if (stage == Stage.OPEN && tls != null) {
-            boolean _ = tls.sendClose();
+            tls.sendClose();
         }
         close();
     }
@@ -324,7 +324,7 @@ final class LinkConnection {
         if (stage != Stage.CLOSED) {
             Stage was = stage;
             if (stage == Stage.HANDSHAKING && tls != null) {
-                boolean _ = tls.sendClose();
+                tls.sendClose();
             }
             close();
             owner.ended(this, was == Stage.CONNECTING ? reason : afterConnect(reason), cause);

@@ -154,9 +154,9 @@ final class LinkLoop implements LinkConnection.Owner {
         // Round up to a full millisecond, so that the deadline has passed on wakeup.
         long waitMs = TimeUnit.NANOSECONDS.toMillis(untilNs - clock.monotonicNs() + 999_999);
         if (waitMs > 0 && tasks.isEmpty()) {
-            int _ = selector.select(waitMs);
+            selector.select(waitMs);
         } else {
-            int _ = selector.selectNow();
+            selector.selectNow();
         }
     }
 
@@ -221,7 +221,7 @@ final class LinkLoop implements LinkConnection.Owner {
         boolean wasUp = peer.isUp();
         for (LinkConnection connection : peer.connections()) {
             peer.lost(connection.link(), nowNs);
-            boolean _ = connection.send(new LinkFrame.Unheard());
+            connection.send(new LinkFrame.Unheard());
             connection.finish();
         }
         unauthenticated.closeOf(peer);
@@ -305,7 +305,7 @@ final class LinkLoop implements LinkConnection.Owner {
         LinkConnection connection = peer.connection(link);
         if (connection != null) {
             peer.lost(link, nowNs);
-            boolean _ = connection.send(new LinkFrame.Unheard());
+            connection.send(new LinkFrame.Unheard());
             connection.finish();
         }
     }
@@ -324,14 +324,13 @@ final class LinkLoop implements LinkConnection.Owner {
     private void sendKeepalives(PeerState peer) {
         for (LinkConnection connection : peer.connections()) {
             if (connection.stage() == LinkConnection.Stage.OPEN) {
-                boolean _ =
-                        connection.send(
-                                connection
-                                        .keepalives()
-                                        .next(
-                                                peer.watch().isReady() || peer.isUp(),
-                                                peer.inbound().expected(),
-                                                nowNs));
+                connection.send(
+                        connection
+                                .keepalives()
+                                .next(
+                                        peer.watch().isReady() || peer.isUp(),
+                                        peer.inbound().expected(),
+                                        nowNs));
             }
         }
     }
@@ -384,7 +383,7 @@ final class LinkLoop implements LinkConnection.Owner {
             try {
                 prepare(channel);
                 channel.bind(new InetSocketAddress(own.get(link).getAddress(), 0));
-                boolean _ = channel.connect(remote);
+                channel.connect(remote);
             } catch (IOException connectFailure) {
                 channel.close();
                 throw connectFailure;
@@ -621,7 +620,7 @@ final class LinkLoop implements LinkConnection.Owner {
         for (PeerState peer : all()) {
             for (LinkConnection connection : peer.connections()) {
                 if (goodbye && connection.stage() == LinkConnection.Stage.OPEN) {
-                    boolean _ = connection.send(new LinkFrame.Goodbye());
+                    connection.send(new LinkFrame.Goodbye());
                     connection.finish();
                 }
             }

@@ -186,7 +186,7 @@ public final class Links implements AutoCloseable {
     public void close(boolean goodbye) {
         loop.execute(() -> loop.end(goodbye));
         if (!Thread.currentThread().equals(thread)) {
-            var _ = ended.handle((_, _) -> true).join();
+            ended.handle((_, _) -> true).join();
         }
     }
 

@@ -185,7 +185,7 @@ final class PeerFailureDetector {
     private void replace(long incarnation) {
         replaced.add(incarnation);
         if (replaced.size() > MAX_REPLACED) {
-            long _ = replaced.remove();
+            replaced.remove();
         }
     }
 

@@ -282,7 +282,7 @@ final class PeerState {
                 return false;
             }
             // if the connection fails, the chunk is resent after a rewind
-            boolean _ = link.send(chunk);
+            link.send(chunk);
         }
         return link.isWritable() && outbound.isWaiting();
     }

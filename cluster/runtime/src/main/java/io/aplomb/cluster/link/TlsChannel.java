@@ -152,7 +152,7 @@ final class TlsChannel {
         try {
             engine.closeOutbound();
             if (hasRoom()) {
-                var _ = engine.wrap(ByteBuffer.allocate(0), outgoing);
+                engine.wrap(ByteBuffer.allocate(0), outgoing);
             }
             flush();
             return !isPending();

@@ -46,9 +46,7 @@ final class TlsWarmup {
         try {
             TlsWarmup warmup = new TlsWarmup(context);
             warmup.handshake();
-            NodeSubject _ =
-                    NodeSubject.of(
-                            (X509Certificate) warmup.server.getSession().getPeerCertificates()[0]);
+            NodeSubject.of((X509Certificate) warmup.server.getSession().getPeerCertificates()[0]);
         } catch (SSLException refused) {
             throw new GeneralSecurityException(
                     "this node's certificate is unusable: " + refused.getMessage(), refused);
@@ -77,16 +75,13 @@ final class TlsWarmup {
                 yield false;
             }
             case NEED_WRAP -> {
-                SSLEngineResult _ = engine.wrap(ByteBuffer.allocate(0), out);
+                engine.wrap(ByteBuffer.allocate(0), out);
                 yield false;
             }
             case NEED_UNWRAP, NEED_UNWRAP_AGAIN, NOT_HANDSHAKING, FINISHED -> {
                 in.flip();
-                SSLEngineResult _ =
-                        engine.unwrap(
-                                in,
-                                ByteBuffer.allocate(
-                                        engine.getSession().getApplicationBufferSize()));
+                engine.unwrap(
+                        in, ByteBuffer.allocate(engine.getSession().getApplicationBufferSize()));
                 in.compact();
                 yield engine.getHandshakeStatus()
                         == SSLEngineResult.HandshakeStatus.NOT_HANDSHAKING;

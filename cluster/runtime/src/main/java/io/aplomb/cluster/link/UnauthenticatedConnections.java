@@ -28,7 +28,7 @@ final class UnauthenticatedConnections {
 
     /** Removes a connection that has authenticated or closed. */
     void remove(LinkConnection connection) {
-        boolean _ = waiting.remove(connection);
+        waiting.remove(connection);
     }
 
     /** Removes and returns the oldest connection if its deadline has passed. */

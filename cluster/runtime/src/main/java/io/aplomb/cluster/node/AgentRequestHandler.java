@@ -156,17 +156,16 @@ final class AgentRequestHandler implements AgentServices {
     /** Dampens a change. The first change starts the timer; later ones only replace the value. */
     private void delay(Key key, DampenedChange change, long ms) {
         if (dampened.put(key, change) == null) {
-            Thread _ =
-                    Thread.ofVirtual()
-                            .start(
-                                    () -> {
-                                        try {
-                                            TimeUnit.MILLISECONDS.sleep(ms);
-                                            flush(key);
-                                        } catch (InterruptedException interrupted) {
-                                            Thread.currentThread().interrupt();
-                                        }
-                                    });
+            Thread.ofVirtual()
+                    .start(
+                            () -> {
+                                try {
+                                    TimeUnit.MILLISECONDS.sleep(ms);
+                                    flush(key);
+                                } catch (InterruptedException interrupted) {
+                                    Thread.currentThread().interrupt();
+                                }
+                            });
         }
     }
 

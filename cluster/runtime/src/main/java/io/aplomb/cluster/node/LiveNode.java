@@ -16,7 +16,6 @@ import io.aplomb.cluster.controller.FencingRecord;
 import io.aplomb.cluster.controller.Input;
 import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.controller.Membership;
-import io.aplomb.cluster.controller.OperationRequest;
 import io.aplomb.cluster.controller.OperationResult;
 import io.aplomb.cluster.controller.Reply;
 import io.aplomb.cluster.link.Links;
@@ -128,7 +127,7 @@ final class LiveNode implements ClusterNode {
         LocalStore localStore = createLocalStore(membership);
         try (StartupComponents parts = new StartupComponents()) {
             this.watchdog = new NodeWatchdog(state, settings, self, loop::submit, emitter);
-            AutoCloseable _ = parts.add(watchdog::abandon);
+            parts.add(watchdog::abandon);
             LeaseWatchdog handle = watchdog.handle();
             StartTracker starts = new StartTracker(handle);
             this.fencing = parts.add(settings.fencing().apply(self, secrets));
@@ -163,7 +162,7 @@ final class LiveNode implements ClusterNode {
                             watchdog,
                             this::suspect);
             this.links = messages.links();
-            AutoCloseable _ = parts.add(() -> links.close(false));
+            parts.add(() -> links.close(false));
             setMembers(membership);
             this.store =
                     parts.add(
@@ -176,7 +175,7 @@ final class LiveNode implements ClusterNode {
         var _ = links.ended().whenComplete((_, error) -> linksEnded(error));
         loop.start();
         store.start();
-        Thread _ = Thread.ofPlatform().name("warmup").daemon().start(LiveNode::warmUp);
+        Thread.ofPlatform().name("warmup").daemon().start(LiveNode::warmUp);
     }
 
     private ControlLoop createLoop() {
@@ -224,7 +223,7 @@ final class LiveNode implements ClusterNode {
 
     private static void warmUp() {
         for (int i = 0; i < WARMUP_RUNS; i++) {
-            List<OperationRequest> _ = FailoverWarmup.run();
+            FailoverWarmup.run();
         }
     }
 

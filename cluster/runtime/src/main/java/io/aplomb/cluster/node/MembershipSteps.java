@@ -1,6 +1,5 @@
 package io.aplomb.cluster.node;
 
-import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.controller.Membership;
@@ -104,7 +103,7 @@ final class MembershipSteps {
 
     private Optional<Reply.Refused> awaitSessionEnd(Member member)
             throws InterruptedException, ExecutionException, TimeoutException {
-        ClusterState _ = node.currentState().get(STEP_TIMEOUT_S, TimeUnit.SECONDS);
+        node.currentState().get(STEP_TIMEOUT_S, TimeUnit.SECONDS);
         return SessionEnd.await(node, member.name(), SessionEnd.TIMEOUT);
     }
 

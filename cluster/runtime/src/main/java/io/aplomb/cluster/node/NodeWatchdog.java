@@ -184,7 +184,7 @@ final class NodeWatchdog implements LeaseWatchdog.Listener {
     /** Ends the handle after a failed start, without harming an earlier daemon's resources. */
     void abandon() {
         if (watchdog.configuration().ownSession() == 0) {
-            boolean _ = watchdog.shutDown();
+            watchdog.shutDown();
         } else {
             watchdog.detach();
         }

@@ -57,7 +57,7 @@ final class OperationGate {
 
     /** Waits for an adoption that is in progress. May be called from any thread. */
     void awaitAdoption() {
-        boolean _ = adoption.exceptionally(_ -> false).join();
+        adoption.exceptionally(_ -> false).join();
     }
 
     void submit(OperationRequest request) {
@@ -101,7 +101,7 @@ final class OperationGate {
     private void cancelRecurring(String resource) {
         for (OperationRequest request : executor.recurring()) {
             if (request.resource().equals(resource)) {
-                boolean _ = executor.cancel(resource, request.operation(), request.intervalMs());
+                executor.cancel(resource, request.operation(), request.intervalMs());
             }
         }
     }
@@ -113,7 +113,7 @@ final class OperationGate {
             return;
         }
         String operation = request.parameters().getOrDefault("CRM_meta_operation", "monitor");
-        boolean _ = executor.cancel(request.resource(), operation, request.intervalMs());
+        executor.cancel(request.resource(), operation, request.intervalMs());
         long nowS = TimeUnit.MILLISECONDS.toSeconds(System.currentTimeMillis());
         inputs.accept(
                 new Input.Finished(

@@ -102,7 +102,7 @@ final class ReplicatedClusterState {
         }
         listener.accept(change);
         if (next.term() > 0) {
-            boolean _ = bootstrapped.complete(null);
+            bootstrapped.complete(null);
         }
     }
 

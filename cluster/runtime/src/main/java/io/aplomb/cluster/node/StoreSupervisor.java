@@ -117,7 +117,7 @@ final class StoreSupervisor implements AutoCloseable {
 
     /** Starts the supervising thread. */
     void start() {
-        Thread _ = Thread.ofPlatform().daemon().name("store-supervisor").start(this::supervise);
+        Thread.ofPlatform().daemon().name("store-supervisor").start(this::supervise);
     }
 
     /**
@@ -328,7 +328,7 @@ final class StoreSupervisor implements AutoCloseable {
                         saveConfiguration();
                         store.close();
                     };
-            boolean _ = closeStore(closing);
+            closeStore(closing);
         } finally {
             replacing.unlock();
         }

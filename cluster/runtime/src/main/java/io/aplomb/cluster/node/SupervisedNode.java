@@ -67,7 +67,7 @@ final class SupervisedNode implements ClusterNode {
 
     private LiveNode start() throws IOException {
         LiveNode started = starter.start(state, settings, this::reinitialize);
-        Subscription _ = started.subscribeState(feed::publish);
+        started.subscribeState(feed::publish);
         return started;
     }
 

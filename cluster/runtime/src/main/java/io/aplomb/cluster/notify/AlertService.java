@@ -163,7 +163,7 @@ public final class AlertService implements AutoCloseable {
 
     private void deliverLocal(Recipient recipient, AlertMessage message, AlertSender sender) {
         try {
-            boolean _ = deliver(recipient, message, sender);
+            deliver(recipient, message, sender);
         } catch (InterruptedException closing) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException defect) {

@@ -122,7 +122,7 @@ final class CertificateTemplate {
                             Date.from(notAfter),
                             subject,
                             key);
-            X509v3CertificateBuilder _ = extensions.add(builder, new JcaX509ExtensionUtils());
+            extensions.add(builder, new JcaX509ExtensionUtils());
             return new JcaX509CertificateConverter()
                     .getCertificate(
                             builder.build(new JcaContentSignerBuilder(Keys.SIGNATURE).build(by)));

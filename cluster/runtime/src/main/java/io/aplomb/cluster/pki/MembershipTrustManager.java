@@ -52,12 +52,10 @@ final class MembershipTrustManager extends X509ExtendedTrustManager {
                                     .collect(Collectors.toSet()));
             parameters.setRevocationEnabled(false);
             parameters.setDate(Date.from(clock.instant()));
-            var _ =
-                    CertPathValidator.getInstance("PKIX")
-                            .validate(
-                                    CertificateFactory.getInstance("X.509")
-                                            .generateCertPath(List.of(leaf)),
-                                    parameters);
+            CertPathValidator.getInstance("PKIX")
+                    .validate(
+                            CertificateFactory.getInstance("X.509").generateCertPath(List.of(leaf)),
+                            parameters);
         } catch (CertPathValidatorException refused) {
             throw new CertificateException(refused.getMessage(), refused);
         } catch (GeneralSecurityException failure) {

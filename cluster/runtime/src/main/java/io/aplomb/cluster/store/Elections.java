@@ -127,7 +127,7 @@ final class Elections implements AutoCloseable {
                 // A late message from the suspect may have made it the leader again.
                 suspect.ifPresent(leader -> EarlyElection.forgetLeader(division, leader));
                 connect();
-                boolean _ = EarlyElection.start(division);
+                EarlyElection.start(division);
             }
             if (System.nanoTime() - endNs > 0) {
                 return;

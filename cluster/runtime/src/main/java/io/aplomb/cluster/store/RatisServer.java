@@ -284,10 +284,9 @@ final class RatisServer implements Closeable {
     /** Makes this node give up its leadership, if it has it. Blocks. */
     void stepDown(long timeoutMs) {
         try {
-            RaftClientReply _ =
-                    server.transferLeadership(
-                            new TransferLeadershipRequest(
-                                    client, self, group, calls.incrementAndGet(), null, timeoutMs));
+            server.transferLeadership(
+                    new TransferLeadershipRequest(
+                            client, self, group, calls.incrementAndGet(), null, timeoutMs));
         } catch (IOException | RuntimeException failed) {
             LOG.debug("cannot step down", failed);
         }
@@ -306,10 +305,9 @@ final class RatisServer implements Closeable {
     /** Takes a snapshot unless nothing was applied since the last one. Blocks. */
     void takeSnapshot(long timeoutMs) {
         try {
-            RaftClientReply _ =
-                    server.snapshotManagement(
-                            SnapshotManagementRequest.newCreate(
-                                    client, self, group, calls.incrementAndGet(), timeoutMs, 1));
+            server.snapshotManagement(
+                    SnapshotManagementRequest.newCreate(
+                            client, self, group, calls.incrementAndGet(), timeoutMs, 1));
         } catch (IOException | RuntimeException failed) {
             LOG.debug("cannot take a snapshot", failed);
         }

@@ -394,11 +394,10 @@ public final class Store implements AutoCloseable {
         Optional<Member> successor = responsive.stream().filter(it -> !it.isWitness()).findFirst();
         if (successor.isPresent() && responsive.size() > status.members().voters().size() / 2) {
             try {
-                RaftClientReply _ =
-                        server.transfer(
-                                RatisConversions.peerId(identity.self()),
-                                RatisConversions.peerId(successor.get().id()),
-                                timeoutMs);
+                server.transfer(
+                        RatisConversions.peerId(identity.self()),
+                        RatisConversions.peerId(successor.get().id()),
+                        timeoutMs);
             } catch (IOException failed) {
                 LOG.debug("cannot transfer leadership", failed);
             }

@@ -72,9 +72,7 @@ final class AddressResolution implements Closeable {
 
     private static void restart(Neighbours neighbours, InetSocketAddress address) {
         try {
-            boolean _ =
-                    neighbours.restartResolution(
-                            IpAddress.ofBytes(address.getAddress().getAddress()));
+            neighbours.restartResolution(IpAddress.ofBytes(address.getAddress().getAddress()));
         } catch (SystemCallException refused) {
             // There is no route or no entry yet, or the process lacks CAP_NET_ADMIN.
         }

@@ -164,7 +164,7 @@ final class DaemonEndpoint {
             daemon.flush(FLUSH_TIMEOUT_MS);
         }
         logWriter.shutdown();
-        boolean _ = logWriter.awaitTermination(FLUSH_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+        logWriter.awaitTermination(FLUSH_TIMEOUT_MS, TimeUnit.MILLISECONDS);
         Files.deleteIfExists(socket);
     }
 }

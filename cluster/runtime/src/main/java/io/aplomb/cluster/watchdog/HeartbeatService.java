@@ -138,7 +138,7 @@ final class HeartbeatService implements Closeable {
                 if (waitNs < 0) {
                     LockSupport.parkNanos(PAUSE_NS);
                 } else {
-                    int _ = selector.select(_ -> {}, Math.max(1, Math.ceilDiv(waitNs, NS_PER_MS)));
+                    selector.select(_ -> {}, Math.max(1, Math.ceilDiv(waitNs, NS_PER_MS)));
                 }
             }
         } catch (ClosedSelectorException stopped) {
@@ -199,7 +199,7 @@ final class HeartbeatService implements Closeable {
     /** Announces the final phase to the peers, and stops the thread. */
     @Override
     public synchronized void close() throws IOException {
-        long _ = exchange();
+        exchange();
         closed = true;
         resolution.close();
         sockets.close();

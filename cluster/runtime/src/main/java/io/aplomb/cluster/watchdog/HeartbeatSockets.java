@@ -123,7 +123,7 @@ final class HeartbeatSockets implements Closeable {
             DatagramChannel channel = senders.get(route);
             try {
                 if (channel != null) {
-                    int _ = channel.send(ByteBuffer.wrap(datagram), route.destination());
+                    channel.send(ByteBuffer.wrap(datagram), route.destination());
                 }
             } catch (IOException | IllegalArgumentException unreachable) {
                 // The other networks may work.

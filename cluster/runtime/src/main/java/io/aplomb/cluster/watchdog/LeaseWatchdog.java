@@ -329,7 +329,7 @@ public final class LeaseWatchdog {
         outbox.send(new WatchdogCommand.Shutdown());
         long timeoutMs = outbox.settings().stopMarginMs() + ACKNOWLEDGE_TIMEOUT_MS;
         if (!launcher.isShared(connection)) {
-            boolean _ = connection.awaitExit(timeoutMs);
+            connection.awaitExit(timeoutMs);
             connection.kill();
         } else if (connection.awaitEnd(timeoutMs)) {
             connection.close();

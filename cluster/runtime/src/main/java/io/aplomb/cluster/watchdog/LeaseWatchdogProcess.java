@@ -265,16 +265,16 @@ public final class LeaseWatchdogProcess {
     private void forward(WatchdogCommand command, HeartbeatService service) {
         switch (command) {
             case WatchdogCommand.Initialize _, WatchdogCommand.Configure _ -> {
-                var _ = updateLease(service);
+                updateLease(service);
                 configureHardwareWatchdog(core.settings().hardwareWatchdog());
             }
             case WatchdogCommand.ConfigureLease(LeaseConfiguration configuration) -> {
                 service.configure(configuration);
-                var _ = updateLease(service);
+                updateLease(service);
             }
             case WatchdogCommand.Surrender(String reason) -> {
                 service.surrender(reason);
-                var _ = updateLease(service);
+                updateLease(service);
             }
             case WatchdogCommand.ConfigureNetwork(HeartbeatNetwork network) ->
                     service.configure(network);

@@ -59,7 +59,7 @@ final class MachineActions {
 
     void killDaemon(int pid) {
         try {
-            boolean _ = Processes.signal(pid, SIGKILL);
+            Processes.signal(pid, SIGKILL);
         } catch (SystemCallException refused) {
             report("cannot kill the daemon: " + refused.getMessage());
         }
@@ -75,9 +75,7 @@ final class MachineActions {
                             rc -> new WatchdogEvent.FencingEnded(number, rc));
             case SelfFence.SysRq(char key) -> {
                 try {
-                    var _ =
-                            Files.writeString(
-                                    SYSRQ_TRIGGER, String.valueOf(key), StandardOpenOption.WRITE);
+                    Files.writeString(SYSRQ_TRIGGER, String.valueOf(key), StandardOpenOption.WRITE);
                 } catch (IOException refused) {
                     report(method + " failed: " + refused.getMessage());
                     outcomes.accept(new WatchdogEvent.FencingEnded(number, 1));
@@ -103,11 +101,8 @@ final class MachineActions {
             return;
         }
         try {
-            var _ =
-                    Files.writeString(
-                            KERNEL_LOG,
-                            "<4>aplomb-guard: " + report + "\n",
-                            StandardOpenOption.WRITE);
+            Files.writeString(
+                    KERNEL_LOG, "<4>aplomb-guard: " + report + "\n", StandardOpenOption.WRITE);
         } catch (IOException unavailable) {
             // Containers have no kernel log. The daemon still receives the report.
         }

@@ -65,7 +65,7 @@ final class ProcessHardening {
     }
 
     private static void write(String file, String text) throws IOException {
-        var _ = Files.writeString(Path.of(file), text, StandardOpenOption.WRITE);
+        Files.writeString(Path.of(file), text, StandardOpenOption.WRITE);
     }
 
     private static void attempt(StringJoiner notes, String what, Attempt attempt) {

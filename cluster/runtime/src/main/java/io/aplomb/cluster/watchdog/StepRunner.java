@@ -138,7 +138,7 @@ final class StepRunner implements Closeable {
             }
             for (int round = 0; round < KILL_PASSES; round++) {
                 for (int pid : TargetProcesses.of(targets)) {
-                    boolean _ = Processes.signal(pid, SIGKILL);
+                    Processes.signal(pid, SIGKILL);
                 }
             }
             return true;
@@ -169,7 +169,7 @@ final class StepRunner implements Closeable {
         try {
             long start = ProcessTable.status(leader).map(ProcessStatus::startTicks).orElse(0L);
             for (int pid : TargetProcesses.of(new StopStep.Session(leader, start))) {
-                boolean _ = Processes.signal(pid, SIGKILL);
+                Processes.signal(pid, SIGKILL);
             }
         } catch (IOException | RuntimeException failure) {
             killGroup(leader);
@@ -178,7 +178,7 @@ final class StepRunner implements Closeable {
 
     private static void killGroup(int leader) {
         try {
-            boolean _ = Processes.signal(-leader, SIGKILL);
+            Processes.signal(-leader, SIGKILL);
         } catch (SystemCallException refused) {
             // The group belongs to another user. The step's timeout applies regardless.
             return;
@@ -226,7 +226,7 @@ final class StepRunner implements Closeable {
                 } else if (nowNs >= pendingKill.killFromNs) {
                     TargetProcesses.killAtOnce(pendingKill.target);
                     for (int pid : remaining) {
-                        boolean _ = Processes.signal(pid, SIGKILL);
+                        Processes.signal(pid, SIGKILL);
                     }
                 }
             } catch (IOException | RuntimeException failure) {

@@ -60,7 +60,7 @@ public final class TargetProcesses {
 
     private static void killGroup(int leader, long startTicks) throws SystemCallException {
         if (leader > INIT && leader != OWN_PID && isSameLeader(leader, startTicks)) {
-            boolean _ = Processes.signal(-leader, ChildProcess.SIGKILL);
+            Processes.signal(-leader, ChildProcess.SIGKILL);
         }
     }
 

@@ -138,10 +138,9 @@ final class WatchdogConnection {
 
     /** Returns the reply to the attach command, or empty if it does not arrive in time. */
     Optional<WatchdogMessage.Hello> awaitHello(long timeoutMs) {
-        var _ =
-                CompletableFuture.anyOf(hello, ended)
-                        .completeOnTimeout(true, timeoutMs, TimeUnit.MILLISECONDS)
-                        .join();
+        CompletableFuture.anyOf(hello, ended)
+                .completeOnTimeout(true, timeoutMs, TimeUnit.MILLISECONDS)
+                .join();
         return hello.isDone() ? Optional.of(hello.join()) : Optional.empty();
     }
 

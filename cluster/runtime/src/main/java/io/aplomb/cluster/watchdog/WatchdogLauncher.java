@@ -99,11 +99,7 @@ record WatchdogLauncher(Path directory, String build, WatchdogProgram program) {
         try {
             return new WatchdogConnection(directory, pid);
         } finally {
-            Thread _ =
-                    Thread.ofPlatform()
-                            .daemon()
-                            .name("lease-watchdog-reaper")
-                            .start(() -> reap(pid));
+            Thread.ofPlatform().daemon().name("lease-watchdog-reaper").start(() -> reap(pid));
         }
     }
 

@@ -94,7 +94,7 @@ final class WatchdogSupervisor {
     }
 
     private void startThread() {
-        Thread _ = Thread.ofPlatform().daemon().name("lease-watchdog").start(this::run);
+        Thread.ofPlatform().daemon().name("lease-watchdog").start(this::run);
     }
 
     /** Returns the PID of the current process, or 0 if there is none. */
@@ -145,7 +145,7 @@ final class WatchdogSupervisor {
                     silentMs == 0 && outbox.isAtRest()
                             ? WatchdogOutbox.RESTING_INTERVAL_MS
                             : WatchdogOutbox.STATUS_INTERVAL_MS;
-            boolean _ = wakeups.tryAcquire(intervalMs, TimeUnit.MILLISECONDS);
+            wakeups.tryAcquire(intervalMs, TimeUnit.MILLISECONDS);
             if (ended.isDone()) {
                 return Optional.of("it has exited");
             }
@@ -226,7 +226,7 @@ final class WatchdogSupervisor {
         long nowNs = BootClock.nowNs();
         FallbackStop.run(outbox.toKill(nowNs));
         outbox.expireIfRunOut(nowNs);
-        boolean _ = wakeups.tryAcquire(START_POLL_MS, TimeUnit.MILLISECONDS);
+        wakeups.tryAcquire(START_POLL_MS, TimeUnit.MILLISECONDS);
     }
 
     /** Starts a successor unless there is one, and returns whether it is ready. */

@@ -60,7 +60,7 @@ final class WatchdogWarmup {
             decide(state);
             removals.remove(resource.removals());
         }
-        boolean _ = StepRunner.kill(resource.processes());
+        StepRunner.kill(resource.processes());
         runner.start(0, command, 0, rc -> new WatchdogEvent.StepEnded(0, rc));
         runner.start(1, kill, 0, rc -> new WatchdogEvent.StepEnded(1, rc));
         int ends = 0;
@@ -128,7 +128,7 @@ final class WatchdogWarmup {
                                 new Heartbeat.Grant(1, 1));
                 service.receive(ByteBuffer.wrap(other.encode("a", heartbeat)));
                 service.keepalive(true);
-                long _ = service.exchange();
+                service.exchange();
                 encode(
                         new WatchdogMessage.Status(
                                 service.snapshot().status(), 1, false, Set.of(), false));

@@ -45,7 +45,7 @@ class AddressAgentTest {
     @BeforeEach
     void requirePrivileges() {
         RequiredPrivileges.root();
-        var _ = RequiredTool.path("ip");
+        RequiredTool.path("ip");
     }
 
     private static NetworkThread machine() throws Exception {
@@ -247,22 +247,21 @@ class AddressAgentTest {
                                                         RawSocket.SOCK_RAW,
                                                         ETHERTYPE_ARP << 8 & 0xff00
                                                                 | ETHERTYPE_ARP >> 8)) {
-                                    var _ =
-                                            agent(arpSender)
-                                                    .perform(
-                                                            new AgentCall(
-                                                                    "vip",
-                                                                    NAME,
-                                                                    "start",
-                                                                    20_000,
-                                                                    Map.of(
-                                                                            "ip",
-                                                                            "192.0.2.80",
-                                                                            "arp_count",
-                                                                            "3",
-                                                                            "arp_interval",
-                                                                            "1")),
-                                                            new Interruption());
+                                    agent(arpSender)
+                                            .perform(
+                                                    new AgentCall(
+                                                            "vip",
+                                                            NAME,
+                                                            "start",
+                                                            20_000,
+                                                            Map.of(
+                                                                    "ip",
+                                                                    "192.0.2.80",
+                                                                    "arp_count",
+                                                                    "3",
+                                                                    "arp_interval",
+                                                                    "1")),
+                                                    new Interruption());
                                     return frames(poller, socket, 3);
                                 }
                             });
@@ -276,7 +275,7 @@ class AddressAgentTest {
             throws Exception {
         List<String> frames = new ArrayList<>();
         while (frames.size() < count) {
-            List<Integer> _ = poller.await(List.of(socket.fd()), TimeUnit.SECONDS.toNanos(60));
+            poller.await(List.of(socket.fd()), TimeUnit.SECONDS.toNanos(60));
             Optional<Datagram> frame = socket.receive();
             frame.ifPresent(one -> frames.add(HexFormat.of().formatHex(one.bytes())));
         }

@@ -74,7 +74,7 @@ class AdoptionTest {
     void close() throws IOException {
         for (String resource : List.of("a", "b")) {
             for (int pid : MarkedProcesses.of(first.paths(), resource).keySet()) {
-                boolean _ = Processes.signal(pid, ChildProcess.SIGKILL);
+                Processes.signal(pid, ChildProcess.SIGKILL);
             }
         }
         fixtures.forEach(ExecutorFixture::close);

@@ -128,7 +128,7 @@ class AgentAccountTest {
 
     @Test
     void processWithThePublicVariables_isNotTakenForTheResources() throws Exception {
-        int _ = start();
+        start();
         ProcessBuilder builder = new ProcessBuilder("sleep", "1000");
         builder.environment().put("APLOMB_STATE", fixture.paths().state().toString());
         builder.environment().put("APLOMB_RESOURCE", "p");
@@ -153,7 +153,7 @@ class AgentAccountTest {
                 "[ $1 -lt 3000 ] || exit; echo >>%s; setsid env -i sh $0 $(($1 + 1)) &\n"
                         .formatted(count));
         parameters.put("command", "sh %s 0; exec sleep 1000".formatted(script));
-        int _ = start();
+        start();
         ControlGroup group = new ProcessRecord(fixture.paths(), "p").controlGroup().orElseThrow();
         Polling.await("the program forks", () -> count.toFile().length() > 10, count::toString);
 
@@ -166,7 +166,7 @@ class AgentAccountTest {
     @Test
     void deniedPorts_cannotBeBound_butOthersCan() throws Exception {
         assumeTrue(ControlGroup.belowOwn("test").isPresent(), "needs control groups");
-        Path _ = RequiredTool.path("python3");
+        RequiredTool.path("python3");
         Files.writeString(
                 own.resolve("bind.py"),
                 """
@@ -186,7 +186,7 @@ class AgentAccountTest {
         parameters.put("health", "test -e done");
         parameters.put("denied_ports", "9471 9473");
 
-        int _ = start();
+        start();
 
         assertThat(Files.readAllLines(own.resolve("bound"))).containsOnly("9472");
     }
@@ -255,7 +255,7 @@ class AgentAccountTest {
 
     @Test
     void tomcatThatAnswersByteByByte_failsItsMonitorInTime() throws Exception {
-        int _ = start();
+        start();
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Thread.ofPlatform().daemon().start(() -> answerSlowly(server));
             Map<String, String> tomcat = Map.of("home", "/", "port", "" + server.getLocalPort());

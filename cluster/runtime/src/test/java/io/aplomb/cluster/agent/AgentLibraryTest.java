@@ -117,8 +117,8 @@ class AgentLibraryTest {
     @Test
     @SystemTest
     void debiansAgents_describeThemselves() throws Exception {
-        var _ = RequiredTool.path("ocf-tester");
-        var _ = RequiredTool.path("fence_virsh");
+        RequiredTool.path("ocf-tester");
+        RequiredTool.path("fence_virsh");
         AgentLibrary library = new AgentLibrary(AgentPaths.of("node", home.resolve("state")));
         assertThat(library.names())
                 .contains("ocf:heartbeat:IPaddr2", "ocf:heartbeat:Dummy", "stonith:fence_virsh");

@@ -26,7 +26,7 @@ class DebianAgentsTest {
 
     @BeforeEach
     void agents() {
-        var _ = RequiredTool.path("ocf-tester"); // from the same package, and on PATH
+        RequiredTool.path("ocf-tester"); // from the same package, and on PATH
     }
 
     @Test

@@ -80,7 +80,7 @@ class ExecutorTest {
         fixture.close();
         for (String resource : new String[] {"a", "d"}) {
             for (int pid : MarkedProcesses.of(fixture.paths(), resource).keySet()) {
-                boolean _ = Processes.signal(pid, ChildProcess.SIGKILL);
+                Processes.signal(pid, ChildProcess.SIGKILL);
             }
         }
     }
@@ -164,7 +164,7 @@ class ExecutorTest {
         for (int pid : MarkedProcesses.of(fixture.paths(), "a").keySet()) {
             Optional<ProcessHandle> dying = ProcessHandle.of(pid);
             if (dying.isPresent()) {
-                var _ = dying.get().onExit().get(60, SECONDS);
+                dying.get().onExit().get(60, SECONDS);
             }
         }
         assertThat(MarkedProcesses.of(fixture.paths(), "a")).isEmpty();

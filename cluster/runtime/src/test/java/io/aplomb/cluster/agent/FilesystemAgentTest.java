@@ -45,7 +45,7 @@ class FilesystemAgentTest {
     @AfterEach
     void close() throws Exception {
         if (mountPoint != null) {
-            var _ = run("stop");
+            run("stop");
             fixture.close();
         }
     }

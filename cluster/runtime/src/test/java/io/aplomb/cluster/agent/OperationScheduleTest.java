@@ -363,7 +363,7 @@ class OperationScheduleTest {
                     case 3 -> take(schedule.monitorNow(resource(), now()));
                     default -> {
                         List<ScheduleEffect> effects = new ArrayList<>();
-                        boolean _ = schedule.cancel(resource(), "monitor", 1_000, now(), effects);
+                        schedule.cancel(resource(), "monitor", 1_000, now(), effects);
                         take(effects);
                     }
                 }

@@ -52,13 +52,13 @@ class TomcatAgentTest {
         fixture.close();
         for (String resource : List.of("one", "two")) {
             for (int pid : MarkedProcesses.of(fixture.paths(), resource).keySet()) {
-                boolean _ = Processes.signal(pid, ChildProcess.SIGKILL);
+                Processes.signal(pid, ChildProcess.SIGKILL);
             }
         }
     }
 
     private Map<String, String> instance(String route, Path application) throws IOException {
-        Path _ = RequiredTool.built(TOMCAT.resolve("bin/catalina.sh"));
+        RequiredTool.built(TOMCAT.resolve("bin/catalina.sh"));
         Map<String, String> parameters = new HashMap<>();
         parameters.put("home", TOMCAT.toString());
         parameters.put("address", "127.0.0.1");
@@ -72,10 +72,9 @@ class TomcatAgentTest {
 
     private Path application() throws IOException {
         Path application = Files.createDirectories(home.resolve("application"));
-        Path _ = Files.writeString(application.resolve("page.txt"), "well\n");
-        Path _ =
-                Files.writeString(
-                        application.resolve("session.jsp"), "<%= System.getProperty(\"words\") %>");
+        Files.writeString(application.resolve("page.txt"), "well\n");
+        Files.writeString(
+                application.resolve("session.jsp"), "<%= System.getProperty(\"words\") %>");
         return application;
     }
 
@@ -130,7 +129,7 @@ class TomcatAgentTest {
         String changed =
                 Files.readString(server)
                         .replace("<Connector ", "<Connector server=\"of its owner\" ");
-        Path _ = Files.writeString(server, changed);
+        Files.writeString(server, changed);
 
         assertThat(fixture.run("one", NAME, "start", one).succeeded()).isTrue();
         assertThat(get(one, "/page.txt").headers().firstValue("Server")).hasValue("of its owner");

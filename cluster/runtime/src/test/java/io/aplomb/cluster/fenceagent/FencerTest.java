@@ -76,7 +76,7 @@ class FencerTest {
     @Test
     @SystemTest
     void fenceDummy_ofTheDistribution_switchesOff_andOn() throws Exception {
-        var _ = RequiredTool.path("fence_dummy");
+        RequiredTool.path("fence_dummy");
         Path status = directory.resolve("status");
         Files.writeString(status, "on");
         Map<String, String> parameters =
@@ -109,7 +109,7 @@ class FencerTest {
             })
     @SystemTest
     void metadataOfTheDistribution_isUnderstood(String agent) throws Exception {
-        var _ = RequiredTool.path(agent);
+        RequiredTool.path(agent);
         FenceAgentResult result =
                 FenceAgents.ofThisMachine().run(agent, Map.of("action", "metadata"), LIMIT_MS);
         assertThat(result.succeeded()).as(result.text()).isTrue();

@@ -505,31 +505,27 @@ class EnrolTest {
 
         MachineInTheMiddle(Path state, InetSocketAddress target) throws Exception {
             var context = EnrolTls.context(io.aplomb.cluster.pki.HostIdentity.of(state));
-            Thread _ =
-                    Thread.ofVirtual()
-                            .start(
-                                    () -> {
-                                        try {
-                                            Socket in = listening.accept();
-                                            var client =
-                                                    (javax.net.ssl.SSLSocket)
-                                                            context.getSocketFactory()
-                                                                    .createSocket(in, null, true);
-                                            client.setNeedClientAuth(true);
-                                            Socket server =
+            Thread.ofVirtual()
+                    .start(
+                            () -> {
+                                try {
+                                    Socket in = listening.accept();
+                                    var client =
+                                            (javax.net.ssl.SSLSocket)
                                                     context.getSocketFactory()
-                                                            .createSocket(
-                                                                    target.getAddress(),
-                                                                    target.getPort());
-                                            open.addAll(List.of(client, server));
-                                            Thread _ =
-                                                    Thread.ofVirtual()
-                                                            .start(() -> copy(client, server));
-                                            copy(server, client);
-                                        } catch (IOException ended) {
-                                            throw new java.io.UncheckedIOException(ended);
-                                        }
-                                    });
+                                                            .createSocket(in, null, true);
+                                    client.setNeedClientAuth(true);
+                                    Socket server =
+                                            context.getSocketFactory()
+                                                    .createSocket(
+                                                            target.getAddress(), target.getPort());
+                                    open.addAll(List.of(client, server));
+                                    Thread.ofVirtual().start(() -> copy(client, server));
+                                    copy(server, client);
+                                } catch (IOException ended) {
+                                    throw new java.io.UncheckedIOException(ended);
+                                }
+                            });
         }
 
         InetSocketAddress address() {

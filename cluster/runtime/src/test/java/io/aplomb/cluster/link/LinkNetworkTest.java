@@ -48,7 +48,7 @@ class LinkNetworkTest {
     @BeforeEach
     void machines() throws Exception {
         RequiredPrivileges.root();
-        var _ = RequiredTool.path("ip");
+        RequiredTool.path("ip");
         authority = ClusterAuthority.create("demo", Instant.now());
         here = opened(new NetworkThread());
         there = opened(new NetworkThread());
@@ -88,7 +88,7 @@ class LinkNetworkTest {
 
     @Test
     void cutInOneDirection_isNoticedByBoth() throws Exception {
-        var _ = RequiredTool.path("nft");
+        RequiredTool.path("nft");
         RecordingLinkListener a = start(here, "a", hereId);
         RecordingLinkListener b = start(there, "b", thereId);
         a.awaitAll("up b", "link b 0 up", "link b 1 up");

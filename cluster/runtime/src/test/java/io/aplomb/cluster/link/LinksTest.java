@@ -300,7 +300,7 @@ class LinksTest {
     private static void sendWhenThereIsRoom(Node from, String to, byte[] message) throws Exception {
         while (!from.links().send(to, message)) {
             // the report is produced by the thread that frees queue space
-            var _ = from.links().report().get(60, SECONDS);
+            from.links().report().get(60, SECONDS);
         }
     }
 

@@ -36,7 +36,7 @@ class LeaseFileTest {
     @Test
     void shorterDuration_isPersistedOnlyAfterLongerGrantsExpire() {
         LeaseFile file = new LeaseFile(state, 0);
-        int _ = file.use(5000, S);
+        file.use(5000, S);
         assertThat(file.use(3000, 10 * S)).isEqualTo(3000);
         file.poll(15 * S);
         assertThat(new LeaseFile(state, 0).longestMs()).isEqualTo(5000);

@@ -138,12 +138,11 @@ class LiveNodeTest {
         assertThat(first.awaitIdle(Duration.ofSeconds(60)).get(70, TimeUnit.SECONDS)).isTrue();
         for (ClusterNode node : nodes) {
             CompletableFuture<Route> started = new CompletableFuture<>();
-            var _ =
-                    node.subscribeRoutes(
-                            routes ->
-                                    routes.stream()
-                                            .filter(route -> route.role() == Route.Role.STARTED)
-                                            .forEach(started::complete));
+            node.subscribeRoutes(
+                    routes ->
+                            routes.stream()
+                                    .filter(route -> route.role() == Route.Role.STARTED)
+                                    .forEach(started::complete));
             assertThat(started.get(60, TimeUnit.SECONDS))
                     .extracting(Route::resource, Route::address)
                     .containsExactly("d1", "127.0.0.1");
@@ -176,7 +175,7 @@ class LiveNodeTest {
                 .contains("the cluster has version " + next.highest(), "upgrade Aplomb");
         assertThat(set(first, currentState(first), Map.of())).isInstanceOf(Reply.Accepted.class);
         for (ClusterNode node : nodes.subList(0, 2).reversed()) {
-            boolean _ = node.stop(Duration.ofSeconds(1)); // the last one has no majority
+            node.stop(Duration.ofSeconds(1)); // the last one has no majority
         }
     }
 
@@ -203,7 +202,7 @@ class LiveNodeTest {
                     () -> node.view().toString());
             return node.view().lackOfQuorum().orElseThrow();
         } finally {
-            boolean _ = node.stop(Duration.ZERO);
+            node.stop(Duration.ZERO);
         }
     }
 
@@ -212,7 +211,7 @@ class LiveNodeTest {
         ClusterNode node = started(1).getFirst();
         ClusterState before = currentState(node);
         Path dog = Files.createFile(directory.resolve("dog"));
-        Reply _ = set(node, before, Map.of("watchdog-device", dog.toString(), "lease-time", "3s"));
+        set(node, before, Map.of("watchdog-device", dog.toString(), "lease-time", "3s"));
 
         await(node, state -> "true".equals(state.property("have-watchdog")));
         assertThat(Watchdogs.isFed(node.state(), "node1")).isTrue();
@@ -220,7 +219,7 @@ class LiveNodeTest {
         Reply refused = set(node, before, Map.of("beat-interval", "100ms", "beat-silence", "5s"));
 
         assertThat(((Reply.Refused) refused).reason()).contains("lease-time (2500ms)");
-        Reply _ = set(node, before, Map.of());
+        set(node, before, Map.of());
         await(node, state -> "false".equals(state.property("have-watchdog")));
         assertThat(Files.readString(dog)).matches("\\.+V");
         assertThat(node.stop(Duration.ofSeconds(60))).isTrue();
@@ -230,11 +229,11 @@ class LiveNodeTest {
     void lostMajority_isRecoveredFrom_andAReturningNodeRegainsItsVote() throws Exception {
         List<ClusterNode> nodes = started(3);
         ClusterState before = currentState(nodes.getFirst());
-        Reply _ = set(nodes.getFirst(), before, Map.of("stonith-enabled", "false"));
+        set(nodes.getFirst(), before, Map.of("stonith-enabled", "false"));
         for (ClusterNode node : nodes.reversed()) {
             // Without a majority the stop may not be graceful, as in a cluster that has fallen
             // apart.
-            boolean _ = node.stop(Duration.ofSeconds(2));
+            node.stop(Duration.ofSeconds(2));
         }
         LiveNodeFactory machines = new LiveNodeFactory(NodeSettings.defaults(Path.of("aplomb")));
         Path state = directory.resolve("node1");
@@ -259,7 +258,7 @@ class LiveNodeTest {
         List<ClusterNode> nodes = started(4);
         ClusterState before = currentState(nodes.getFirst());
         for (ClusterNode node : nodes.reversed()) {
-            boolean _ = node.stop(Duration.ofSeconds(2));
+            node.stop(Duration.ofSeconds(2));
         }
         LiveNodeFactory machines = new LiveNodeFactory(NodeSettings.defaults(Path.of("aplomb")));
         List<Member> left = before.membership().members().subList(0, 2);
@@ -271,7 +270,7 @@ class LiveNodeTest {
         await(first, now -> now.membership().voters() == 2 && now.isUp("node2"));
         await(second, now -> now.membership().voters() == 2 && now.isUp("node2"));
         assertThat(second.stop(Duration.ofSeconds(60))).isTrue();
-        boolean _ = first.stop(Duration.ofSeconds(2));
+        first.stop(Duration.ofSeconds(2));
     }
 
     @Test
@@ -289,7 +288,7 @@ class LiveNodeTest {
                     .isAfter(Instant.now());
         }
         for (ClusterNode node : nodes.reversed()) {
-            boolean _ = node.stop(Duration.ofSeconds(2));
+            node.stop(Duration.ofSeconds(2));
         }
     }
 
@@ -311,7 +310,7 @@ class LiveNodeTest {
     @Test
     void node_whoseStoreIsGone_doesNotVoteAgain() throws Exception {
         ClusterNode node = started(1).getFirst();
-        ClusterState _ = currentState(node);
+        currentState(node);
         assertThat(node.stop(Duration.ofSeconds(60))).isTrue();
         Path store = directory.resolve("node1/store");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(store)))
@@ -352,7 +351,7 @@ class LiveNodeTest {
         assertThat(SessionEnd.await(first, "node3", Duration.ZERO).orElseThrow().reason())
                 .contains("aplomb cluster stop node3");
         CompletableFuture<Reply> change = first.changeMembership(before, after);
-        Reply _ = set(first, first.state(), Map.of("stonith-enabled", "false"));
+        set(first, first.state(), Map.of("stonith-enabled", "false"));
         assertThat(currentState(first).membership()).isEqualTo(before);
         assertThat(nodes.getLast().stop(Duration.ofSeconds(60))).isTrue();
         long rejoinedMs = System.currentTimeMillis();
@@ -364,7 +363,7 @@ class LiveNodeTest {
         assertThat(nodes.get(1).stop(Duration.ofSeconds(60))).isTrue();
         assertThat(currentState(first).isUp("node3")).as("the new node votes").isTrue();
         for (ClusterNode node : List.of(rejoined, first)) {
-            boolean _ = node.stop(Duration.ofSeconds(2));
+            node.stop(Duration.ofSeconds(2));
         }
     }
 
@@ -374,7 +373,7 @@ class LiveNodeTest {
         ClusterNode survivor = nodes.getFirst();
         await(survivor, now -> now.isUp("node1") && now.isUp("node2"));
         Membership both = currentState(survivor).membership();
-        boolean _ = nodes.getLast().stop(Duration.ofSeconds(2));
+        nodes.getLast().stop(Duration.ofSeconds(2));
         await(survivor, now -> now.membership().generation() > 1 && now.isUp("node1"));
         assertThat(survivor.stop(Duration.ofSeconds(60))).isTrue();
         // Simulate a crash between the store's new generation and the update of this file.
@@ -402,9 +401,8 @@ class LiveNodeTest {
                                 attributes,
                                 node -> node.withChild(attributes));
         Element changed = configuration.withChanged(each -> each.is("nodes"), before, _ -> before);
-        Reply _ =
-                survivor.submit(new Command.ReplaceConfiguration(changed, null, "test", "", 0))
-                        .get(60, TimeUnit.SECONDS);
+        survivor.submit(new Command.ReplaceConfiguration(changed, null, "test", "", 0))
+                .get(60, TimeUnit.SECONDS);
         assertThat(nodes.getLast().stop(Duration.ofSeconds(60))).isTrue();
         await(survivor, now -> now.membership().voters() == 1);
 
@@ -416,8 +414,8 @@ class LiveNodeTest {
         await(survivor, now -> now.membership().voters() == 2 && now.isUp("node2"));
 
         Element after = currentState(survivor).configuration().childOrEmpty("nodes");
-        boolean _ = returned.stop(Duration.ofSeconds(60));
-        boolean _ = survivor.stop(Duration.ofSeconds(60));
+        returned.stop(Duration.ofSeconds(60));
+        survivor.stop(Duration.ofSeconds(60));
         assertThat(after.children("node").getLast().children("instance_attributes")).hasSize(1);
     }
 
@@ -430,9 +428,9 @@ class LiveNodeTest {
             LiveNode node =
                     LiveNode.start(
                             state, settings, first.andThen(superseded).andThen(ended::complete));
-            long _ = begun.orTimeout(60, TimeUnit.SECONDS).join();
+            begun.orTimeout(60, TimeUnit.SECONDS).join();
             // This gives it the time to go wrong. It should not end before this start does.
-            long _ = ended.completeOnTimeout(0L, 200, TimeUnit.MILLISECONDS).join();
+            ended.completeOnTimeout(0L, 200, TimeUnit.MILLISECONDS).join();
             return node;
         };
     }
@@ -453,7 +451,7 @@ class LiveNodeTest {
                 () -> Ports.isFree(port) || alone.holds(),
                 () -> eventLog(nodes));
 
-        boolean _ = survivor.stop(Duration.ZERO);
+        survivor.stop(Duration.ZERO);
 
         assertThat(alone.holds()).as("the new generation is on the disk").isTrue();
         assertThat(Ports.isFree(port)).as("no store listens").isTrue();
@@ -520,9 +518,8 @@ class LiveNodeTest {
                                 child -> child.is("resources"),
                                 Element.of("resources", Map.of()),
                                 section -> section.withChild(sleeper));
-        Reply _ =
-                node.submit(new Command.ReplaceConfiguration(configuration, null, "test", "", 0))
-                        .get(60, TimeUnit.SECONDS);
+        node.submit(new Command.ReplaceConfiguration(configuration, null, "test", "", 0))
+                .get(60, TimeUnit.SECONDS);
         assertThat(node.awaitIdle(Duration.ofSeconds(60)).get(70, TimeUnit.SECONDS)).isTrue();
         Path process = directory.resolve("node1/run/aplomb-process/sleeper.pid");
         assertThat(process).exists();

@@ -150,7 +150,7 @@ class StoreSupervisorTest {
 
         Node restarted = open("node1");
         assertThat(comment(restarted.state.state())).isEqualTo("latest");
-        Node _ = open("node2");
+        open("node2");
         await("contact", restarted.store::hasLeaderContact);
 
         assertThat(restarted.published).allMatch(state -> comment(state).equals("latest"));
@@ -208,7 +208,7 @@ class StoreSupervisorTest {
         membership = new Membership("test", "id", 1, members);
         authority = ClusterAuthority.create("test", Instant.now());
         for (Member member : members) {
-            Node _ = open(member.name());
+            open(member.name());
         }
         commit(nodes.getFirst(), new Command.BecomeLeader("node1", 1, membership));
         for (Node node : nodes) {

@@ -89,17 +89,16 @@ class TrapAlertsTest {
             PDU answer = new PDU(event.getPDU());
             answer.setType(PDU.RESPONSE);
             try {
-                int _ =
-                        event.getMessageDispatcher()
-                                .returnResponsePdu(
-                                        event.getMessageProcessingModel(),
-                                        event.getSecurityModel(),
-                                        event.getSecurityName(),
-                                        event.getSecurityLevel(),
-                                        answer,
-                                        event.getMaxSizeResponsePDU(),
-                                        event.getStateReference(),
-                                        new StatusInformation());
+                event.getMessageDispatcher()
+                        .returnResponsePdu(
+                                event.getMessageProcessingModel(),
+                                event.getSecurityModel(),
+                                event.getSecurityName(),
+                                event.getSecurityLevel(),
+                                answer,
+                                event.getMaxSizeResponsePDU(),
+                                event.getStateReference(),
+                                new StatusInformation());
             } catch (MessageException failure) {
                 throw new IllegalStateException(failure);
             }

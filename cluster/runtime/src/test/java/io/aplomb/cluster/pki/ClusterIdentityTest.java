@@ -43,7 +43,7 @@ class ClusterIdentityTest {
         ClusterAuthority authority = ClusterAuthority.create("demo", NOW);
         authority.save(state);
         authority.identity(NODE, List.of(), NOW).save(state);
-        var _ = HostIdentity.of(state);
+        HostIdentity.of(state);
         try (Stream<Path> files = Files.list(state.resolve("pki"))) {
             assertThat(files.toList())
                     .hasSize(4)

@@ -67,7 +67,7 @@ class SubmissionsTest {
 
     private void submit(int count) {
         for (int i = 0; i < count; i++) {
-            var _ = submissions.mark(DEADLINE);
+            submissions.mark(DEADLINE);
         }
     }
 

@@ -154,7 +154,7 @@ final class DaemonProcess implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        var _ = process.destroyForcibly().onExit().join();
-        boolean _ = Processes.signal(watchdogPid, SIGKILL);
+        process.destroyForcibly().onExit().join();
+        Processes.signal(watchdogPid, SIGKILL);
     }
 }

@@ -171,7 +171,7 @@ class HeartbeatServiceTest {
     }
 
     private Heartbeat request() throws IOException {
-        long _ = service.exchange();
+        service.exchange();
         DatagramPacket packet = new DatagramPacket(new byte[1_500], 1_500);
         socket.receive(packet);
         return new HeartbeatCodec(ofB)
@@ -188,7 +188,7 @@ class HeartbeatServiceTest {
 
     private void deliver(byte[] datagram) throws IOException {
         socket.send(new DatagramPacket(datagram, datagram.length, a.addresses().getFirst()));
-        long _ = service.exchange();
+        service.exchange();
     }
 
     private void awaitLease() throws Exception {

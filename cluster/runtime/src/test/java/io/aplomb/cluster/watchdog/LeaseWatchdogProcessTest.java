@@ -52,7 +52,7 @@ class LeaseWatchdogProcessTest {
     @BeforeEach
     void network() throws Exception {
         RequiredPrivileges.root();
-        var _ = RequiredTool.path("ip");
+        RequiredTool.path("ip");
         machine = new NetworkThread();
         machine.ip("link add left type veth peer name right");
         machine.ip("link set left up");
@@ -105,7 +105,7 @@ class LeaseWatchdogProcessTest {
         boolean route = false;
         try (Poller poller = Poller.open()) {
             while (!(address && route) && System.nanoTime() < limitNs) {
-                var _ = poller.await(List.of(events.fd()), limitNs - System.nanoTime());
+                poller.await(List.of(events.fd()), limitNs - System.nanoTime());
                 for (NetworkEvent event : events.take()) {
                     address |=
                             event instanceof NetworkEvent.AddressGone(var gone)
@@ -154,7 +154,7 @@ class LeaseWatchdogProcessTest {
             daemon.register(
                     new LeasedResource(
                             "db", Set.of(), List.of(), List.of(first, second), List.of()));
-            long _ = daemon.expireIn(0);
+            daemon.expireIn(0);
             assertThat(daemon.await(WatchdogReport.Stopped.class))
                     .matches(report -> succeeded(report, "db"));
             assertThat(done).exists();
@@ -164,7 +164,7 @@ class LeaseWatchdogProcessTest {
             DaemonProcess.awaitExit(inItsSession);
             for (String pid : started) {
                 // A process that started its own session is out of reach, as for any supervisor.
-                boolean _ = Processes.signal(Integer.parseInt(pid), SIGKILL);
+                Processes.signal(Integer.parseInt(pid), SIGKILL);
             }
         }
     }
@@ -185,7 +185,7 @@ class LeaseWatchdogProcessTest {
             long start = ProcessTable.status(leader).map(ProcessStatus::startTicks).orElseThrow();
             StopStep kill = new StopStep.Kill(new StopStep.Session(leader, start), 300, LIMIT_MS);
             daemon.register(new LeasedResource("p", Set.of(), List.of(), List.of(kill), List.of()));
-            long _ = daemon.expireIn(0);
+            daemon.expireIn(0);
             assertThat(daemon.await(WatchdogReport.Stopped.class))
                     .matches(report -> succeeded(report, "p"));
             assertThat(stubborn.waitFor(LIMIT_S, TimeUnit.SECONDS)).isTrue();
@@ -214,7 +214,7 @@ class LeaseWatchdogProcessTest {
                     new LeasedResource(
                             "db", Set.of(), List.of(), List.of(stop), List.of(), List.of(mark)));
             assertThat(started.inputReader().readLine()).isEqualTo("ready");
-            long _ = daemon.expireIn(0);
+            daemon.expireIn(0);
             assertThat(daemon.await(WatchdogReport.Stopped.class))
                     .matches(report -> succeeded(report, "db"));
             assertThat(cleaned).exists();
@@ -234,7 +234,7 @@ class LeaseWatchdogProcessTest {
             StopStep kill =
                     new StopStep.Kill(new StopStep.Group((int) innocent.pid(), 1), 0, LIMIT_MS);
             daemon.register(new LeasedResource("p", Set.of(), List.of(), List.of(kill), List.of()));
-            long _ = daemon.expireIn(0);
+            daemon.expireIn(0);
             assertThat(daemon.await(WatchdogReport.Stopped.class))
                     .matches(report -> succeeded(report, "p"));
             assertThat(innocent.isAlive()).isTrue();
@@ -252,7 +252,7 @@ class LeaseWatchdogProcessTest {
             assertThat(daemon.await(WatchdogReport.Message.class).text()).contains("has exited");
             daemon.register(stopping("db", Set.of(), "true"));
             assertThat(machine.ip("addr show dev left")).contains(ADDRESS);
-            long _ = daemon.expireIn(0);
+            daemon.expireIn(0);
             assertThat(daemon.await(WatchdogReport.AllStopped.class).failed()).isZero();
             assertThat(machine.ip("addr show dev left")).doesNotContain(ADDRESS);
         }
@@ -280,7 +280,7 @@ class LeaseWatchdogProcessTest {
         try (DaemonProcess daemon = DaemonProcess.start(machine, directory, LENIENT_SETTINGS)) {
             daemon.send(new WatchdogCommand.Starting(Set.of("db")));
             daemon.register(stopping("db", Set.of(), "true"));
-            long _ = daemon.expireIn(1_000);
+            daemon.expireIn(1_000);
 
             daemon.suspend();
 
@@ -302,7 +302,7 @@ class LeaseWatchdogProcessTest {
                         Optional.of(new HardwareWatchdogSettings(watchdog, 1)));
         try (DaemonProcess daemon = DaemonProcess.start(machine, directory, settings)) {
             daemon.register(stopping("db", Set.of(), "exit 1"));
-            long _ = daemon.expireIn(0);
+            daemon.expireIn(0);
             assertThat(daemon.await(WatchdogReport.AllStopped.class))
                     .matches(
                             report ->
@@ -313,9 +313,7 @@ class LeaseWatchdogProcessTest {
             assertThat(daemon.await(WatchdogReport.SelfFencing.class))
                     .isInstanceOf(WatchdogReport.SelfFencing.class);
             try (var watch = directory.getFileSystem().newWatchService()) {
-                var _ =
-                        directory.register(
-                                watch, java.nio.file.StandardWatchEventKinds.ENTRY_CREATE);
+                directory.register(watch, java.nio.file.StandardWatchEventKinds.ENTRY_CREATE);
                 while (Files.notExists(reset)) {
                     assertThat(watch.poll(LIMIT_S, TimeUnit.SECONDS)).isNotNull();
                 }
@@ -335,9 +333,7 @@ class LeaseWatchdogProcessTest {
                         Optional.of(new HardwareWatchdogSettings(watchdog, 1)));
         try (DaemonProcess daemon = DaemonProcess.start(machine, directory, settings)) {
             try (var watch = directory.getFileSystem().newWatchService()) {
-                var _ =
-                        directory.register(
-                                watch, java.nio.file.StandardWatchEventKinds.ENTRY_MODIFY);
+                directory.register(watch, java.nio.file.StandardWatchEventKinds.ENTRY_MODIFY);
                 while (Files.size(watchdog) < 4) {
                     var key = watch.poll(LIMIT_S, TimeUnit.SECONDS);
                     assertThat(key).isNotNull();

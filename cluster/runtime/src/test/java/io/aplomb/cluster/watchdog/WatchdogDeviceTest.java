@@ -27,7 +27,7 @@ class WatchdogDeviceTest {
     @Test
     void kernel_survivesFeedingAndShutdown_andResetsWhenTheWatchdogIsKilled() throws Exception {
         try (Guest guest = boot(directory)) {
-            String _ = ask(guest, "start");
+            ask(guest, "start");
             assertThat(guest.run(STATE_LATER)).isEqualTo("active\n");
 
             assertThat(ask(guest, "shut-down")).isEqualTo("true");
@@ -41,8 +41,7 @@ class WatchdogDeviceTest {
         int pid = Integer.parseInt(ask(guest, "start"));
 
         // The daemon is stopped too, because it would replace the watchdog.
-        String _ =
-                guest.run("kill -STOP $(cat /run/driver.pid); kill -%s %d".formatted(signal, pid));
+        guest.run("kill -STOP $(cat /run/driver.pid); kill -%s %d".formatted(signal, pid));
 
         assertThat(guest.stopsWithin(Duration.ofMinutes(2))).as("the guest resets").isTrue();
         assertThat(guest.kernelLog()).contains("softdog: Initiating system reboot");

@@ -29,10 +29,8 @@ final class WatchdogTestDaemon implements LeaseWatchdog.Listener {
                         SoleVoter.NAME,
                         () -> 0,
                         new WatchdogTestDaemon());
-        var _ =
-                Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().factory())
-                        .scheduleAtFixedRate(
-                                () -> watchdog.keepalive(true), 0, 100, TimeUnit.MILLISECONDS);
+        Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().factory())
+                .scheduleAtFixedRate(() -> watchdog.keepalive(true), 0, 100, TimeUnit.MILLISECONDS);
         for (WatchdogProto.Command next = WatchdogProto.Command.parseDelimitedFrom(System.in);
                 next != null;
                 next = WatchdogProto.Command.parseDelimitedFrom(System.in)) {

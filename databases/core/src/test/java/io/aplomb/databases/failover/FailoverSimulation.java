@@ -314,7 +314,7 @@ final class FailoverSimulation {
 
     private void perform(SimulatedNode node, Step step) {
         if (step instanceof Step.Commit(Change change)) {
-            boolean _ = commit(node, change, false);
+            commit(node, change, false);
         } else if ((faults && random.nextInt(30) == 0) || !isPossible(node, step)) {
             node.planner.failed(step, "a failure", nowMs);
         } else {

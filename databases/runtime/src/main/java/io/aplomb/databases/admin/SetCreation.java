@@ -352,7 +352,7 @@ final class SetCreation {
 
     static boolean isServing(ReplicaSet set) throws CommandFailure {
         if (set.phase() instanceof Phase.Initializing) {
-            boolean _ = Members.isDone(set.member(set.primary()));
+            Members.isDone(set.member(set.primary()));
         } else if (set.phase() instanceof Phase.Electing electing) {
             throw CommandFailure.because(set.primary() + ": " + electing.reason());
         }

@@ -72,7 +72,7 @@ final class MemberCommands {
     private static void request(
             DatabaseCall call, SetStore store, String node, Member.Request request)
             throws CommandFailure, RefusedException, IOException, InterruptedException {
-        boolean _ = store.commit(new Change.Request(node, request));
+        store.commit(new Change.Request(node, request));
         call.admin().await(store, Members.CLONE_LIMIT, set -> Members.isDone(set.member(node)));
         call.admin().await(store, SETTLE_LIMIT, set -> Members.isSettled(set, set.member(node)));
     }

@@ -51,7 +51,7 @@ final class RoleCommands {
                 force = true;
             }
         }
-        boolean _ = store.commit(new Change.Failover(set.epoch(), target, force));
+        store.commit(new Change.Failover(set.epoch(), target, force));
         call.admin()
                 .await(
                         store,

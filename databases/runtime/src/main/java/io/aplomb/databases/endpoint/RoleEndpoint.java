@@ -70,7 +70,7 @@ public final class RoleEndpoint implements AutoCloseable {
         ServerSocket listener =
                 new ServerSocket(address.getPort(), 2 * MAX_CONNECTIONS, address.getAddress());
         RoleEndpoint endpoint = new RoleEndpoint(listener, engine, role, metrics);
-        Thread _ = Thread.ofVirtual().name("db-role-endpoint").start(endpoint::accept);
+        Thread.ofVirtual().name("db-role-endpoint").start(endpoint::accept);
         return endpoint;
     }
 
@@ -79,7 +79,7 @@ public final class RoleEndpoint implements AutoCloseable {
             try {
                 Socket client = listener.accept();
                 admit(client);
-                Thread _ = Thread.startVirtualThread(() -> serve(client));
+                Thread.startVirtualThread(() -> serve(client));
             } catch (IOException failed) {
                 LOG.debug("cannot accept a health check: {}", failed.getMessage());
                 LockSupport.parkNanos(ACCEPT_PAUSE.toNanos());

@@ -150,7 +150,7 @@ final class Follower {
                 && data.has(Marker.PRIMARY)
                 && !step.voter()
                 && !dialect.truncationOptions().isEmpty()) {
-            boolean _ = saveDivergence(Optional.empty(), primary);
+            saveDivergence(Optional.empty(), primary);
             try {
                 instance.start(dialect.truncationOptions());
             } catch (IOException failed) {

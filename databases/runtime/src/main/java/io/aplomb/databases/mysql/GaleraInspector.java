@@ -59,8 +59,8 @@ record GaleraInspector(Instance instance, List<String> errors, List<String> warn
         try {
             Path provider = GaleraProcess.provider(installation);
             overridden("wsrep-provider", provider.toString());
-            String _ = installation.program("mariadb-backup");
-            String _ = installation.program("socat");
+            installation.program("mariadb-backup");
+            installation.program("socat");
         } catch (IOException missing) {
             errors.add(String.valueOf(missing.getMessage()));
         }

@@ -80,7 +80,7 @@ final class GaleraProbe implements AutoCloseable {
                             this::write, Thread.ofPlatform().daemon().name("db-disk-probe")::start);
         }
         try {
-            var _ = diskWrite.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+            diskWrite.get(limit.toMillis(), TimeUnit.MILLISECONDS);
             return true;
         } catch (ExecutionException _) {
             return true;
@@ -100,7 +100,7 @@ final class GaleraProbe implements AutoCloseable {
                         LinkOption.NOFOLLOW_LINKS);
         try (FileChannel channel =
                 instance.data().account().system().call(() -> FileChannel.open(file, options))) {
-            int _ = channel.write(ByteBuffer.allocate(1), 0);
+            channel.write(ByteBuffer.allocate(1), 0);
             channel.force(false);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);

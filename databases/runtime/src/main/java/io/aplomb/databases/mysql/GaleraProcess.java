@@ -199,7 +199,7 @@ final class GaleraProcess {
         instance.createSocketDirectory();
         command.addAll(List.of("--wsrep-recover", "--skip-networking", "--log-error=" + log));
         try {
-            String _ = account.run(command, Map.of(), "", Instance.LONG_LIMIT);
+            account.run(command, Map.of(), "", Instance.LONG_LIMIT);
         } catch (IOException failed) {
             String error =
                     account.read(log)

@@ -231,7 +231,7 @@ public final class GaleraServer implements DatabaseServer {
                                 .formatted(position.text(), floor.text()));
             }
             process.bootstrap(Optional.of(position));
-            Session _ = awaitPrimaryComponent();
+            awaitPrimaryComponent();
         }
         instance.data().remove(Marker.IDENTITY);
         beginEpoch(epoch);

@@ -208,7 +208,7 @@ final class Instance {
         command.addAll(tlsOptions(data.path()));
         command.addAll(additionalOptions);
         launch(command);
-        Session _ = await(this::session);
+        await(this::session);
     }
 
     /** Starts the server with a complete command line, and returns at once. */

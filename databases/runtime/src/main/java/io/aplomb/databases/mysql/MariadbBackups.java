@@ -158,18 +158,17 @@ public final class MariadbBackups implements BackupEngine {
             throws IOException, InterruptedException {
         List<BinlogReplay> parts = BinlogReplay.until(plan(data, replay), replay.targetMs());
         // A table with DATA DIRECTORY is copied into its database, with a link to the live file.
-        String _ = account.run("find", data + "/", "-name", "*.isl", "-delete");
-        String _ =
-                account.run(
-                        List.of(
-                                backupProgram("mariadb-backup"),
-                                "--defaults-file=" + data.resolve("backup-my.cnf"),
-                                "--prepare",
-                                "--target-dir=" + data,
-                                "--tmpdir=" + work),
-                        Map.of(),
-                        "",
-                        Instance.LONG_LIMIT);
+        account.run("find", data + "/", "-name", "*.isl", "-delete");
+        account.run(
+                List.of(
+                        backupProgram("mariadb-backup"),
+                        "--defaults-file=" + data.resolve("backup-my.cnf"),
+                        "--prepare",
+                        "--target-dir=" + data,
+                        "--tmpdir=" + work),
+                Map.of(),
+                "",
+                Instance.LONG_LIMIT);
         List<String> options =
                 List.of(
                         "--skip-slave-start",

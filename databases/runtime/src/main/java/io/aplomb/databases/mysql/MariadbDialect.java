@@ -72,7 +72,7 @@ record MariadbDialect(Installation installation, DataDirectory data) implements 
                         "--skip-name-resolve",
                         "--skip-log-bin",
                         "--auth-root-socket-user=" + installation.account().name()));
-        String _ = installation.account().run(command, Map.of(), "", Instance.LONG_LIMIT);
+        installation.account().run(command, Map.of(), "", Instance.LONG_LIMIT);
     }
 
     @Override
@@ -337,14 +337,9 @@ record MariadbDialect(Installation installation, DataDirectory data) implements 
                         installation.program("mariadb"),
                         scratch.socket().toString(),
                         installation.account().name());
-        String _ =
-                installation
-                        .account()
-                        .run(
-                                command,
-                                Map.of("MYSQL_PWD", upstream.password()),
-                                "",
-                                Instance.LONG_LIMIT);
+        installation
+                .account()
+                .run(command, Map.of("MYSQL_PWD", upstream.password()), "", Instance.LONG_LIMIT);
         try (Session copy = scratch.connect();
                 Session source = upstream.connect()) {
             String position =

@@ -75,7 +75,7 @@ record MysqlDialect(Installation installation, DataDirectory data) implements Di
                         "--datadir=" + directory,
                         "--skip-log-bin",
                         "--innodb-flush-log-at-trx-commit=0"));
-        String _ = installation.account().run(command, Map.of(), "", Instance.LONG_LIMIT);
+        installation.account().run(command, Map.of(), "", Instance.LONG_LIMIT);
         String administrator = Session.literal(installation.administrator()) + "@localhost";
         Path script = directory.resolve("aplomb-first-start.sql");
         installation
@@ -90,16 +90,14 @@ record MysqlDialect(Installation installation, DataDirectory data) implements Di
                 """
                                 .formatted(administrator));
         List<String> start = new ScratchServer(installation, directory).command(commonOptions());
-        String _ =
-                installation
-                        .account()
-                        .run(
-                                Stream.concat(start.stream(), Stream.of("--init-file=" + script))
-                                        .toList(),
-                                Map.of(),
-                                "",
-                                Instance.LONG_LIMIT);
-        String _ = installation.account().run("rm", script.toString());
+        installation
+                .account()
+                .run(
+                        Stream.concat(start.stream(), Stream.of("--init-file=" + script)).toList(),
+                        Map.of(),
+                        "",
+                        Instance.LONG_LIMIT);
+        installation.account().run("rm", script.toString());
     }
 
     @Override

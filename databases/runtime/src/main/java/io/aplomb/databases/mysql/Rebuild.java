@@ -53,7 +53,7 @@ final class Rebuild {
                                     "sh",
                                     file.toString()));
             command.addAll(divergence.command());
-            String _ = account.run(command, Map.of(), "", Instance.LONG_LIMIT);
+            account.run(command, Map.of(), "", Instance.LONG_LIMIT);
             environment.diverged(
                     "the transactions %s are not on the primary, and were saved in %s"
                             .formatted(divergence.gtids(), file));
@@ -109,7 +109,7 @@ final class Rebuild {
             account.createDirectory(replaced);
             List<String> copy =
                     List.of("cp", "-aT", "--", installation.data().toString(), replaced.toString());
-            String _ = account.run(copy, Map.of(), "", Instance.LONG_LIMIT);
+            account.run(copy, Map.of(), "", Instance.LONG_LIMIT);
             remove(installation.data());
         }
     }
@@ -117,7 +117,7 @@ final class Rebuild {
     private Path copy(Upstream upstream, Session primary) throws IOException, InterruptedException {
         ScratchServer scratch = instance.scratch();
         Dialect dialect = instance.dialect();
-        String _ = account.run("mkdir", "-m", "700", scratch.data().toString());
+        account.run("mkdir", "-m", "700", scratch.data().toString());
         dialect.createSystemTables(scratch.data());
         environment.processes().start(account, scratch.command(dialect.commonOptions()));
         instance.await(scratch::connect).close();

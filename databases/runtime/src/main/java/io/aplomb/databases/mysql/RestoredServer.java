@@ -66,7 +66,7 @@ final class RestoredServer implements AutoCloseable {
         command.add("--start-position=" + part.start());
         part.stop().ifPresent(offset -> command.add("--stop-position=" + offset));
         command.add(part.file().toString());
-        String _ = account.run(command, Map.of(), "", Instance.LONG_LIMIT);
+        account.run(command, Map.of(), "", Instance.LONG_LIMIT);
     }
 
     /** Queries the server, runs a last statement, and shuts the server down. */

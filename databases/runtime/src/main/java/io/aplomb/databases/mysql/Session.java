@@ -154,7 +154,7 @@ final class Session implements AutoCloseable {
 
     void execute(String... statements) throws IOException {
         for (String each : statements) {
-            List<Row> _ = rows(each);
+            rows(each);
         }
     }
 

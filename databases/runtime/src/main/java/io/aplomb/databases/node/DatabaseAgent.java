@@ -61,7 +61,7 @@ public final class DatabaseAgent implements ResourceAgent {
                     Failure.Kind.NOT_INSTALLED,
                     "this node is no member of a set '%s'; see aplomb db setup".formatted(name));
         }
-        boolean _ = Files.deleteIfExists(promotedMarker(context));
+        Files.deleteIfExists(promotedMarker(context));
         databases.start(name);
         return ActionResult.DONE;
     }
@@ -81,13 +81,13 @@ public final class DatabaseAgent implements ResourceAgent {
 
     @Override
     public ActionResult promote(AgentContext context) throws IOException {
-        Path _ = Files.writeString(promotedMarker(context), "");
+        Files.writeString(promotedMarker(context), "");
         return ActionResult.DONE;
     }
 
     @Override
     public ActionResult demote(AgentContext context) throws IOException {
-        boolean _ = Files.deleteIfExists(promotedMarker(context));
+        Files.deleteIfExists(promotedMarker(context));
         return ActionResult.DONE;
     }
 

@@ -74,7 +74,7 @@ public final class Databases implements AutoCloseable {
         caughtUp = false;
         node = started;
         arbitrators = new Arbitrators(started, AgentPaths.of(started.self(), state));
-        var _ = started.subscribeState(now -> changed(started, now));
+        started.subscribeState(now -> changed(started, now));
     }
 
     private void changed(ClusterNode source, ClusterState now) {
@@ -83,7 +83,7 @@ public final class Databases implements AutoCloseable {
         Optional.ofNullable(arbitrators).ifPresent(Arbitrators::wake);
         long session = now.isUp(source.self()) ? now.sessionId(source.self()) : 0;
         if (resumedSession.getAndSet(session) != session) {
-            Thread _ = Thread.ofVirtual().start(() -> SetStore.names(now).forEach(this::resume));
+            Thread.ofVirtual().start(() -> SetStore.names(now).forEach(this::resume));
         }
     }
 
@@ -214,24 +214,18 @@ public final class Databases implements AutoCloseable {
 
     /** Adds the handlers of the requests that {@link MemberClient} sends. */
     public void addHandlers(Operations operations) {
-        var _ =
-                operations
-                        .on(MemberClient.STATUS, set -> member(set).status())
-                        .on(MemberClient.LOAD, set -> new MemberClient.Load(member(set).load()))
-                        .on(
-                                MemberClient.INSPECT,
-                                set ->
-                                        inspect(
-                                                ReplicaSetCodec.decode(
-                                                        ByteString.copyFrom(set.toArray()))))
-                        .onVoid(MemberClient.PREPARE, set -> member(set).prepareHandOver())
-                        .onVoid(
-                                MemberClient.CREATE,
-                                request -> member(request.set()).createDatabase(request.database()))
-                        .on(
-                                MemberClient.COPY,
-                                request -> member(request.set()).copyData(request.id()))
-                        .onVoid(MemberClient.REMOVE_COPY, set -> member(set).removeCopy());
+        operations
+                .on(MemberClient.STATUS, set -> member(set).status())
+                .on(MemberClient.LOAD, set -> new MemberClient.Load(member(set).load()))
+                .on(
+                        MemberClient.INSPECT,
+                        set -> inspect(ReplicaSetCodec.decode(ByteString.copyFrom(set.toArray()))))
+                .onVoid(MemberClient.PREPARE, set -> member(set).prepareHandOver())
+                .onVoid(
+                        MemberClient.CREATE,
+                        request -> member(request.set()).createDatabase(request.database()))
+                .on(MemberClient.COPY, request -> member(request.set()).copyData(request.id()))
+                .onVoid(MemberClient.REMOVE_COPY, set -> member(set).removeCopy());
     }
 
     private LocalMember member(String name) throws IOException {

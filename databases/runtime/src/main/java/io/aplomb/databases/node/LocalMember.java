@@ -263,7 +263,7 @@ final class LocalMember {
     /** Commits a change whose failure needs no handling, because it is repeated or optional. */
     private void tryCommit(Change change) throws InterruptedException {
         try {
-            boolean _ = store.commit(change);
+            store.commit(change);
         } catch (IOException | RefusedException failed) {
             LOG.debug("{}: cannot commit {}: {}", store.set().name(), change, failed.getMessage());
         }

@@ -227,7 +227,7 @@ final class Worker {
                 result.completeExceptionally(new IOException("the member has been stopped"));
             }
         } finally {
-            boolean _ = end();
+            end();
         }
     }
 
@@ -267,15 +267,15 @@ final class Worker {
             }
             return !(step instanceof Step.Kill);
         } finally {
-            boolean _ = end();
+            end();
         }
         if (!(step instanceof Step.CommitWhenReplicated)) {
             LOG.info("{}: {} took {} ms", set.name(), step, SystemClock.nowMs() - startMs);
-            long _ = steps.incrementAndGet();
+            steps.incrementAndGet();
         }
         planner.succeeded(step, SystemClock.nowMs());
         if (result.isPresent()) {
-            boolean _ = store.commit(result.get());
+            store.commit(result.get());
         }
         return true;
     }
@@ -325,7 +325,7 @@ final class Worker {
         busyThread = null;
         busyTerm = null;
         environment.progress("");
-        boolean _ = Thread.interrupted();
+        Thread.interrupted();
         return uninterrupted;
     }
 

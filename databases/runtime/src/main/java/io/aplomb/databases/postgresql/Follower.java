@@ -65,7 +65,7 @@ final class Follower {
             // This work overlaps with the promotion.
             standby.ensureRunning();
             if (!isStreaming()) {
-                Lsn _ = standby.detach();
+                standby.detach();
             }
         }
         try (Session primary = awaitPrimary()) {
@@ -148,7 +148,7 @@ final class Follower {
             }
             case TimelineHistory.Forked(Lsn fork) -> {
                 // pg_rewind reads the primary's timeline from its last checkpoint.
-                var _ = primary.rowsWithin(Duration.ofHours(1), "SELECT aplomb.checkpoint()");
+                primary.rowsWithin(Duration.ofHours(1), "SELECT aplomb.checkpoint()");
                 rebuild.rewind(timeline, fork, end, source.segmentBytes());
             }
             case TimelineHistory.Unrelated _ -> rebuild.cloneData(true);

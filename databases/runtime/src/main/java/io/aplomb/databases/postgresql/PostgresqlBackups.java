@@ -188,7 +188,7 @@ public final class PostgresqlBackups implements BackupEngine {
         account.write(work.resolve("postgresql.conf"), "");
         account.write(work.resolve("pg_hba.conf"), "local all all trust\n");
         account.write(data.resolve("recovery.signal"), "");
-        String _ = account.run("rm", "-f", "--", data.resolve("standby.signal").toString());
+        account.run("rm", "-f", "--", data.resolve("standby.signal").toString());
         try (TemporaryServer server =
                 new TemporaryServer(account, command(work, data, replay), work)) {
             Recovered recovered;
@@ -208,13 +208,12 @@ public final class PostgresqlBackups implements BackupEngine {
                                                 "SELECT count(*) FROM pg_database WHERE NOT datistemplate AND datname <> 'postgres'")),
                                 Long.parseLong(session.text("SELECT at_ms FROM aplomb.heartbeat")));
             }
-            String _ =
-                    account.run(
-                            installation.program("pg_ctl"),
-                            "stop",
-                            "--no-wait",
-                            "--mode=fast",
-                            "--pgdata=" + data);
+            account.run(
+                    installation.program("pg_ctl"),
+                    "stop",
+                    "--no-wait",
+                    "--mode=fast",
+                    "--pgdata=" + data);
             server.awaitShutdown();
             return recovered;
         }

@@ -132,7 +132,7 @@ final class Primary {
                                 return true;
                             });
             checkpoint = task;
-            Thread _ = Thread.ofVirtual().start(task);
+            Thread.ofVirtual().start(task);
         }
         try {
             return task.get(limit.toMillis(), TimeUnit.MILLISECONDS);

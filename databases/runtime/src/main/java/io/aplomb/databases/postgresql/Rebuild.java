@@ -204,11 +204,11 @@ final class Rebuild {
     }
 
     private void run(String... program) throws IOException, InterruptedException {
-        String _ = account.run(List.of(program), Map.of(), "", Instance.LONG_LIMIT);
+        account.run(List.of(program), Map.of(), "", Instance.LONG_LIMIT);
     }
 
     private void runWithPassword(String... program) throws IOException, InterruptedException {
         Map<String, String> password = Map.of("PGPASSWORD", upstream.password());
-        String _ = account.run(List.of(program), password, "", Instance.LONG_LIMIT);
+        account.run(List.of(program), password, "", Instance.LONG_LIMIT);
     }
 }

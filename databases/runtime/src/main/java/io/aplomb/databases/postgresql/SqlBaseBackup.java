@@ -42,12 +42,8 @@ record SqlBaseBackup(Upstream upstream, Account account, Path target) {
             throws IOException, InterruptedException {
         account.createDirectory(destination);
         new SqlBaseBackup(upstream, account, destination).copyAll();
-        String _ =
-                account.run(
-                        List.of("sync", "-f", destination.toString()),
-                        Map.of(),
-                        "",
-                        Instance.LONG_LIMIT);
+        account.run(
+                List.of("sync", "-f", destination.toString()), Map.of(), "", Instance.LONG_LIMIT);
     }
 
     private void copyAll() throws IOException, InterruptedException {
@@ -55,9 +51,7 @@ record SqlBaseBackup(Upstream upstream, Account account, Path target) {
             if (primary.holds("EXISTS (SELECT FROM pg_tablespace WHERE oid >= 16384)")) {
                 throw new IOException("cloning tablespaces needs pg_basebackup; install it");
             }
-            var _ =
-                    primary.rowsWithin(
-                            Duration.ofHours(1), "SELECT pg_backup_start('aplomb', true)");
+            primary.rowsWithin(Duration.ofHours(1), "SELECT pg_backup_start('aplomb', true)");
             copyDirectory(primary, ".");
             String label = primary.text("SELECT labelfile FROM pg_backup_stop(false)");
             account.write(target.resolve("backup_label"), label);

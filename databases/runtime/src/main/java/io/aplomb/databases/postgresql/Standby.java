@@ -120,7 +120,7 @@ final class Standby {
         if (!instance.data().isServerProcess(process.get())) {
             throw new IOException("process %d does not belong to the server".formatted(pid));
         }
-        boolean _ = Processes.signal(pid, ChildProcess.SIGTERM);
+        Processes.signal(pid, ChildProcess.SIGTERM);
     }
 
     /** Ends the recovery. */

@@ -98,12 +98,11 @@ public record Account(String name, SystemAccount system) {
             if (SystemAccount.isRootOnly(directory)) {
                 own(directory);
             }
-            String _ =
-                    run(
-                            List.of("find", directory.toString(), "-mindepth", "1", "-delete"),
-                            Map.of(),
-                            "",
-                            limit);
+            run(
+                    List.of("find", directory.toString(), "-mindepth", "1", "-delete"),
+                    Map.of(),
+                    "",
+                    limit);
             actingOn(directory).run(() -> Files.delete(directory));
         }
     }
@@ -154,11 +153,6 @@ public record Account(String name, SystemAccount system) {
         String script =
                 "umask 077 && dd of=\"$1.new\" conv=fsync status=none && mv \"$1.new\" \"$1\""
                         + " && sync \"${1%/*}\"";
-        String _ =
-                run(
-                        List.of("sh", "-c", script, "sh", file.toString()),
-                        Map.of(),
-                        text,
-                        SHORT_LIMIT);
+        run(List.of("sh", "-c", script, "sh", file.toString()), Map.of(), text, SHORT_LIMIT);
     }
 }

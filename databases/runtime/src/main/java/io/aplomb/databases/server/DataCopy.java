@@ -38,7 +38,7 @@ public record DataCopy(Account account, Path data) {
                         "the data cannot be copied, because it has the symbolic link "
                                 + links.strip());
             }
-            String _ = run("cp", "-aT", "--reflink=auto", "--", data + "/", path().toString());
+            run("cp", "-aT", "--reflink=auto", "--", data + "/", path().toString());
             return path();
         } catch (IOException failed) {
             remove(); // the disk may be full

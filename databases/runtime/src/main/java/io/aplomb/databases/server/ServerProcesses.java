@@ -91,10 +91,10 @@ public final class ServerProcesses {
 
     /** Starts the server in the foreground of a new session, and returns at once. */
     public void start(Account account, List<String> program) throws IOException {
-        Path _ = Files.createDirectories(Objects.requireNonNull(log().getParent()));
+        Files.createDirectories(Objects.requireNonNull(log().getParent()));
         if (Files.isRegularFile(log()) && Files.size(log()) > MAX_LOG_BYTES) {
             Path older = log().resolveSibling(name + ".log.1");
-            Path _ = Files.move(log(), older, StandardCopyOption.REPLACE_EXISTING);
+            Files.move(log(), older, StandardCopyOption.REPLACE_EXISTING);
         }
         Map<String, String> environment = new HashMap<>(SystemPrograms.ENVIRONMENT);
         environment.put(SET_VARIABLE, name);
@@ -160,7 +160,7 @@ public final class ServerProcesses {
     public void signal(int signal) throws IOException {
         OptionalInt pid = pid();
         if (pid.isPresent()) {
-            boolean _ = Processes.signal(pid.getAsInt(), signal);
+            Processes.signal(pid.getAsInt(), signal);
         }
     }
 
@@ -213,11 +213,10 @@ public final class ServerProcesses {
         } catch (IOException failed) {
             LOG.warn("{}: cannot write {}: {}", name, pidFile(), failed.getMessage());
         }
-        Thread _ =
-                Thread.ofPlatform()
-                        .daemon()
-                        .name("db-" + name + "-exit")
-                        .start(() -> awaitAndReap(process, child));
+        Thread.ofPlatform()
+                .daemon()
+                .name("db-" + name + "-exit")
+                .start(() -> awaitAndReap(process, child));
     }
 
     private void awaitAndReap(ProcessStatus process, @Nullable ChildProcess child) {
@@ -225,7 +224,7 @@ public final class ServerProcesses {
                 ProcessDescriptor descriptor = ProcessDescriptor.open(process.pid())) {
             descriptor.awaitExit();
             if (child != null) {
-                var _ = child.reap();
+                child.reap();
             }
         } catch (IOException gone) {
             LOG.debug("{}: process {}: {}", name, process.pid(), gone.getMessage());
@@ -237,7 +236,7 @@ public final class ServerProcesses {
     private synchronized void forget(ProcessStatus process) {
         try {
             if (process.equals(main)) {
-                boolean _ = Files.deleteIfExists(pidFile());
+                Files.deleteIfExists(pidFile());
             }
         } catch (IOException failed) {
             LOG.warn("{}: cannot remove {}: {}", name, pidFile(), failed.getMessage());

@@ -52,7 +52,7 @@ public final class TemporaryServer implements AutoCloseable {
 
     private void run(List<String> command) {
         try {
-            String _ = account.run(command, Map.of(), "", LIMIT);
+            account.run(command, Map.of(), "", LIMIT);
             exitedCleanly = true;
         } catch (IOException | InterruptedException _) {
             // The waiting thread reports the error from the log.

@@ -46,7 +46,7 @@ final class UnixSocket extends Socket {
             channel.configureBlocking(false);
             if (!channel.connect(UnixDomainSocketAddress.of(path))) {
                 await(SelectionKey.OP_CONNECT);
-                boolean _ = channel.finishConnect();
+                channel.finishConnect();
             }
             requireServerAccount();
         } catch (IOException failed) {
@@ -79,7 +79,7 @@ final class UnixSocket extends Socket {
     }
 
     private void await(int operation) throws IOException {
-        SelectionKey _ = channel.register(selector, operation);
+        channel.register(selector, operation);
         long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         while (selector.select(_ -> {}, timeoutMs) == 0) {
             if (Thread.currentThread().isInterrupted()) {

@@ -48,7 +48,7 @@ final class BinlogRecoverySoak {
 
     @Test
     void mariadb_isRecoveredAcrossAFailover(@TempDir Path directory) throws Exception {
-        Path _ = RequiredTool.path("mariadb-backup");
+        RequiredTool.path("mariadb-backup");
         start(directory, new Settings("db", Engine.MARIADB, Map.of()));
         String archived = recoverAcrossAFailover(directory);
 
@@ -152,9 +152,7 @@ final class BinlogRecoverySoak {
     }
 
     private void start(Path directory, Settings engine) throws Exception {
-        Path _ =
-                Files.setPosixFilePermissions(
-                        directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
         Settings settings =
                 engine.with(Option.LISTEN, "cluster")
                         .with(Option.PORT, Integer.toString(Ports.free()))

@@ -69,9 +69,7 @@ abstract class EngineScenarios {
 
     @BeforeAll
     void setUp(@TempDir Path directory) throws Exception {
-        Path _ =
-                Files.setPosixFilePermissions(
-                        directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
         Settings settings =
                 settings()
                         .with(Option.LISTEN, "cluster")
@@ -185,7 +183,7 @@ abstract class EngineScenarios {
     void aReplicaOutsideTheQuorumCannotAcknowledge() throws Exception {
         TestNode other = nodes.get(2);
         primary().server().setQuorum(quorum(List.of(nodes.get(1))));
-        Position _ = nodes.get(1).server().freeze();
+        nodes.get(1).server().freeze();
         try (Session session = other.administrator()) {
             session.execute(spell("STOP REPLICA IO_THREAD"), spell("START REPLICA IO_THREAD"));
         }
@@ -204,7 +202,7 @@ abstract class EngineScenarios {
     @Test
     void aReplicaThatWasKilledBeforeApplyingKeepsWhatItAcknowledged() throws Exception {
         TestNode winner = nodes.get(1);
-        Position _ = nodes.get(2).server().freeze();
+        nodes.get(2).server().freeze();
         Position before = observed().position();
         try (Session reader = winner.administrator()) {
             Polling.await("the last row", () -> rows(winner).containsAll(acknowledged), () -> "");
@@ -228,7 +226,7 @@ abstract class EngineScenarios {
     void aReaderDoesNotDelayAPromotionAndAWaitingCommitIsSaved() throws Exception {
         TestNode former = primary();
         TestNode winner = nodes.get(1);
-        Position _ = nodes.get(2).server().freeze();
+        nodes.get(2).server().freeze();
         try (Session reader = winner.client()) {
             reader.execute("LOCK TABLES app.t READ");
             write();
@@ -247,7 +245,7 @@ abstract class EngineScenarios {
     void aPartlyReceivedTransactionDoesNotDelayAPromotion() throws Exception {
         TestNode former = primary();
         TestNode winner = nodes.get(1);
-        Position _ = nodes.get(2).server().freeze();
+        nodes.get(2).server().freeze();
         Position position;
         try (Session writer = former.administrator();
                 Session replica = winner.administrator()) {
@@ -265,7 +263,7 @@ abstract class EngineScenarios {
                     () -> "");
             position = winner.server().freeze();
             former.kill();
-            boolean _ = commit.get();
+            commit.get();
         }
         promote(winner, position, List.of(nodes.get(2)));
         follow(former, false);
@@ -303,7 +301,7 @@ abstract class EngineScenarios {
     @Test
     void aRestartedPrimaryGivesItsUnacknowledgedCommitToTheReplicas() throws Exception {
         for (TestNode each : replicas()) {
-            Position _ = each.server().freeze();
+            each.server().freeze();
         }
         CompletableFuture<Boolean> waiting = waitingInsert(-9);
         primary().kill();

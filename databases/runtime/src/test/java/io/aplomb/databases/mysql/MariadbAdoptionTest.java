@@ -47,10 +47,8 @@ final class MariadbAdoptionTest {
 
     @Test
     void aSetMadeByHandIsDiagnosedAndAdoptedWithoutAClone() throws Exception {
-        Path _ = RequiredTool.path("mariadbd");
-        Path _ =
-                Files.setPosixFilePermissions(
-                        directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+        RequiredTool.path("mariadbd");
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
         Settings settings =
                 new Settings("db", Engine.MARIADB, Map.of())
                         .with(Option.LISTEN, "cluster")
@@ -112,10 +110,9 @@ final class MariadbAdoptionTest {
     }
 
     private TestNode configure(String name, String options) throws Exception {
-        Path _ =
-                Files.writeString(
-                        directory.resolve(name + ".cnf"),
-                        """
+        Files.writeString(
+                directory.resolve(name + ".cnf"),
+                """
                 [mysqld]
                 datadir = %1$s
                 socket = %1$s/mysqld.sock
@@ -126,8 +123,7 @@ final class MariadbAdoptionTest {
                 skip-name-resolve
                 %4$s
                 """
-                                .formatted(
-                                        directory.resolve(name), name.substring(1), port, options));
+                        .formatted(directory.resolve(name), name.substring(1), port, options));
         return new TestNode(name, set, directory);
     }
 

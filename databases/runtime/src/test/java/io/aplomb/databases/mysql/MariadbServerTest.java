@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Phase;
-import io.aplomb.databases.model.Position;
 import io.aplomb.databases.model.Settings;
 import io.aplomb.databases.server.Health;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +20,7 @@ import org.junit.jupiter.api.Test;
 final class MariadbServerTest extends EngineScenarios {
     @Override
     Settings settings() {
-        Path _ = RequiredTool.path("mariadbd");
+        RequiredTool.path("mariadbd");
         return new Settings("db", Engine.MARIADB, Map.of());
     }
 
@@ -30,7 +28,7 @@ final class MariadbServerTest extends EngineScenarios {
     @Test
     void killQueryReportsSuccessForACommitThatNoReplicaHas() throws Exception {
         for (TestNode each : replicas()) {
-            Position _ = each.server().freeze();
+            each.server().freeze();
         }
         CompletableFuture<Boolean> waiting = waitingInsert(-4);
         try (Session session = primary().administrator()) {
@@ -49,7 +47,7 @@ final class MariadbServerTest extends EngineScenarios {
     @Test
     void aSwitchoverThatCutsSessionsReleasesNoWaitingCommit() throws Exception {
         for (TestNode each : replicas()) {
-            Position _ = each.server().freeze();
+            each.server().freeze();
         }
         List<CompletableFuture<Boolean>> group = new ArrayList<>();
         try (Session session = primary().administrator()) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Option;
-import io.aplomb.databases.model.Position;
 import io.aplomb.databases.model.Settings;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
@@ -28,7 +27,7 @@ final class MysqlServerSoak extends EngineScenarios {
                         "/var/cache/aplomb-tests/mysql-"
                                 + System.getProperty("aplomb.mysql", "8.4"),
                         "bin");
-        Path _ = RequiredTool.built(programs.resolve("mysqld"));
+        RequiredTool.built(programs.resolve("mysqld"));
         return new Settings("db", Engine.MYSQL, Map.of())
                 .with(Option.PROGRAM_DIRECTORY, programs.toString());
     }
@@ -37,7 +36,7 @@ final class MysqlServerSoak extends EngineScenarios {
     @Test
     void killQueryLeavesACommitWaitingForAReplica() throws Exception {
         for (TestNode each : replicas()) {
-            Position _ = each.server().freeze();
+            each.server().freeze();
         }
         CompletableFuture<Boolean> waiting = waitingInsert(-4);
         try (Session session = primary().administrator()) {
@@ -52,7 +51,7 @@ final class MysqlServerSoak extends EngineScenarios {
         for (TestNode each : replicas()) {
             follow(each, true);
         }
-        boolean _ = waiting.get();
+        waiting.get();
     }
 
     /** The receiver is likely to stop inside a transaction in one of the rounds. */
@@ -76,7 +75,7 @@ final class MysqlServerSoak extends EngineScenarios {
                             }
                             return true;
                         });
-        Thread _ = Thread.ofVirtual().start(load);
+        Thread.ofVirtual().start(load);
         try {
             for (int round = 0; round < 5; round++) {
                 follow(replicas().getFirst(), true);

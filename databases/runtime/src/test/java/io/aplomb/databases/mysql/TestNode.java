@@ -35,7 +35,7 @@ final class TestNode implements Environment {
         this.name = name;
         this.set = set;
         this.state = directory.resolve(name + "-state");
-        Path _ = Files.createDirectories(state.resolve("run"));
+        Files.createDirectories(state.resolve("run"));
         this.processes = new ServerProcesses("db", AgentPaths.of(name, state), () -> {});
         this.installation = Installation.find(this);
         this.server = MysqlServer.open(this);
@@ -106,7 +106,7 @@ final class TestNode implements Environment {
 
     @Override
     public void rebuilding() {
-        int _ = clones.incrementAndGet();
+        clones.incrementAndGet();
     }
 
     @Override

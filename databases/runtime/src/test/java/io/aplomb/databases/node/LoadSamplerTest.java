@@ -24,7 +24,7 @@ final class LoadSamplerTest {
     private Optional<DatabaseLoad> measure(long atS, long counter) {
         nowS.set(atS);
         total.set(counter);
-        var _ = sampler.latest();
+        sampler.latest();
         pending.removeFirst().run();
         return sampler.latest();
     }
@@ -39,7 +39,7 @@ final class LoadSamplerTest {
 
     @Test
     void hungServer_isAskedOnce_andItsLoadBecomesUnknown() {
-        var _ = measure(0, 1_000);
+        measure(0, 1_000);
         nowS.set(5);
         assertThat(sampler.latest()).isPresent();
         nowS.set(60);

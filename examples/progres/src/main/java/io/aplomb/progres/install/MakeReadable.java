@@ -26,11 +26,9 @@ public final class MakeReadable {
                 boolean executable =
                         Files.getPosixFilePermissions(path)
                                 .contains(PosixFilePermission.OWNER_EXECUTE);
-                Path _ =
-                        Files.setPosixFilePermissions(
-                                path,
-                                PosixFilePermissions.fromString(
-                                        executable ? "rwxr-xr-x" : "rw-r--r--"));
+                Files.setPosixFilePermissions(
+                        path,
+                        PosixFilePermissions.fromString(executable ? "rwxr-xr-x" : "rw-r--r--"));
             }
         }
     }

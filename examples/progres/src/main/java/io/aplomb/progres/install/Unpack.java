@@ -44,7 +44,7 @@ public final class Unpack {
                 write(tar, entry, inside(target, entry.getName()));
             }
         }
-        Path _ = Files.writeString(done, archive.getFileName() + "\n");
+        Files.writeString(done, archive.getFileName() + "\n");
     }
 
     private static Path only(Path directory) throws IOException {
@@ -68,23 +68,23 @@ public final class Unpack {
     private static void write(TarArchiveInputStream tar, TarArchiveEntry entry, Path path)
             throws IOException {
         if (entry.isDirectory()) {
-            Path _ = Files.createDirectories(path);
+            Files.createDirectories(path);
             return;
         }
-        Path _ = Files.createDirectories(path.resolveSibling("."));
+        Files.createDirectories(path.resolveSibling("."));
         if (entry.isSymbolicLink()) {
-            boolean _ = Files.deleteIfExists(path);
-            Path _ = Files.createSymbolicLink(path, Path.of(entry.getLinkName()));
+            Files.deleteIfExists(path);
+            Files.createSymbolicLink(path, Path.of(entry.getLinkName()));
             return;
         }
-        long _ = Files.copy(tar, path, StandardCopyOption.REPLACE_EXISTING);
+        Files.copy(tar, path, StandardCopyOption.REPLACE_EXISTING);
         if ((entry.getMode() & EXECUTE_BITS) != 0) {
             Set<PosixFilePermission> permissions =
                     EnumSet.copyOf(Files.getPosixFilePermissions(path));
             permissions.add(PosixFilePermission.OWNER_EXECUTE);
             permissions.add(PosixFilePermission.GROUP_EXECUTE);
             permissions.add(PosixFilePermission.OTHERS_EXECUTE);
-            Path _ = Files.setPosixFilePermissions(path, permissions);
+            Files.setPosixFilePermissions(path, permissions);
         }
     }
 }

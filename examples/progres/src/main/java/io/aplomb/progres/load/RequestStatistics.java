@@ -42,7 +42,7 @@ final class RequestStatistics {
     }
 
     synchronized void requested(int student) {
-        var _ = waits.putIfAbsent(student, new Wait(System.nanoTime()));
+        waits.putIfAbsent(student, new Wait(System.nanoTime()));
         requests++;
     }
 

@@ -37,7 +37,7 @@ final class Student {
      *     response
      */
     Acknowledged register() throws InterruptedException, UnexpectedResponseException {
-        var _ = expect(browser.open("/"), 200);
+        expect(browser.open("/"), 200);
         pauseToRead();
         String form = "/register/" + degree;
         Matcher key = KEY.matcher(expect(browser.open(form), 200).body());
@@ -70,13 +70,12 @@ final class Student {
                     "number=%d&email=%s"
                             .formatted(
                                     own.number(), URLEncoder.encode(email, StandardCharsets.UTF_8));
-            var _ =
-                    expect(
-                            browser.send(
-                                    "/status",
-                                    "application/x-www-form-urlencoded",
-                                    form.getBytes(StandardCharsets.UTF_8)),
-                            303);
+            expect(
+                    browser.send(
+                            "/status",
+                            "application/x-www-form-urlencoded",
+                            form.getBytes(StandardCharsets.UTF_8)),
+                    303);
         }
     }
 

@@ -255,7 +255,7 @@ final class Registry {
         try (Connection connection = open();
                 Statement statement = connection.createStatement()) {
             statement.setQueryTimeout(HEALTH_LIMIT_S);
-            boolean _ = statement.execute("SELECT 1 FROM registration LIMIT 1");
+            statement.execute("SELECT 1 FROM registration LIMIT 1");
         }
     }
 
@@ -277,10 +277,10 @@ final class Registry {
         connection.setAutoCommit(false);
         try (Statement statement = connection.createStatement()) {
             if (connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")) {
-                boolean _ = statement.execute(SCHEMA_LOCK);
-                boolean _ = statement.execute(schema("postgresql.sql"));
+                statement.execute(SCHEMA_LOCK);
+                statement.execute(schema("postgresql.sql"));
             } else {
-                boolean _ = statement.execute(schema("mariadb.sql"));
+                statement.execute(schema("mariadb.sql"));
             }
             connection.commit();
             hasTables = true;

@@ -19,7 +19,7 @@ record Visitor(long number, String email) {
     static void remember(HttpServletRequest request, long number, String email) {
         HttpSession session = request.getSession();
         if (!session.isNew()) {
-            String _ = request.changeSessionId(); // Prevents session fixation.
+            request.changeSessionId(); // Prevents session fixation.
         }
         session.setAttribute(NUMBER, number);
         session.setAttribute(EMAIL, email);

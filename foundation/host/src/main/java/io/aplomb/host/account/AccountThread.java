@@ -56,7 +56,7 @@ final class AccountThread<T> {
         } catch (InterruptedException interrupted) {
             thread.interrupt();
             try {
-                boolean _ = thread.join(INTERRUPT_LIMIT);
+                thread.join(INTERRUPT_LIMIT);
             } catch (InterruptedException again) {
                 interrupted.addSuppressed(again);
             }

@@ -179,11 +179,10 @@ public record SystemAccount(User user, List<Integer> groups, boolean switched) {
 
     private static void createIfMissing(Path directory, String permissions) throws IOException {
         try {
-            Path _ =
-                    Files.createDirectory(
-                            directory,
-                            PosixFilePermissions.asFileAttribute(
-                                    PosixFilePermissions.fromString(permissions)));
+            Files.createDirectory(
+                    directory,
+                    PosixFilePermissions.asFileAttribute(
+                            PosixFilePermissions.fromString(permissions)));
         } catch (FileAlreadyExistsException exists) {
             if (!Files.isDirectory(directory)) {
                 throw exists;
@@ -246,12 +245,11 @@ public record SystemAccount(User user, List<Integer> groups, boolean switched) {
 
     /** Like {@link #call}, for work without a result. */
     public void run(Action action) throws IOException {
-        Boolean _ =
-                call(
-                        () -> {
-                            action.run();
-                            return true;
-                        });
+        call(
+                () -> {
+                    action.run();
+                    return true;
+                });
     }
 
     /**
@@ -330,8 +328,8 @@ public record SystemAccount(User user, List<Integer> groups, boolean switched) {
                     "does not belong to %s, and another account controls it; change its owner"
                             .formatted(name()));
         }
-        Path _ = Files.setAttribute(file, "unix:gid", gid(), LinkOption.NOFOLLOW_LINKS);
-        Path _ = Files.setAttribute(file, "unix:uid", uid(), LinkOption.NOFOLLOW_LINKS);
+        Files.setAttribute(file, "unix:gid", gid(), LinkOption.NOFOLLOW_LINKS);
+        Files.setAttribute(file, "unix:uid", uid(), LinkOption.NOFOLLOW_LINKS);
     }
 
     /**
@@ -351,7 +349,7 @@ public record SystemAccount(User user, List<Integer> groups, boolean switched) {
         run(
                 () -> {
                     if (!Files.isDirectory(directory)) {
-                        Path _ = Files.createDirectories(parent);
+                        Files.createDirectories(parent);
                         createIfMissing(directory, permissions);
                     }
                 });
@@ -361,13 +359,11 @@ public record SystemAccount(User user, List<Integer> groups, boolean switched) {
     private void createAsRoot(Path parent, Path directory, String permissions) throws IOException {
         Path fresh = Files.createTempDirectory(parent, ".aplomb-");
         try {
-            Path _ =
-                    Files.setPosixFilePermissions(
-                            fresh, PosixFilePermissions.fromString(permissions));
+            Files.setPosixFilePermissions(fresh, PosixFilePermissions.fromString(permissions));
             own(fresh);
-            Path _ = Files.move(fresh, directory, StandardCopyOption.ATOMIC_MOVE);
+            Files.move(fresh, directory, StandardCopyOption.ATOMIC_MOVE);
         } finally {
-            boolean _ = Files.deleteIfExists(fresh);
+            Files.deleteIfExists(fresh);
         }
     }
 }

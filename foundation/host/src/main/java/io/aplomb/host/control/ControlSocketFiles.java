@@ -55,7 +55,7 @@ final class ControlSocketFiles {
         for (Path socket : sockets(directory)) {
             if (component(socket).equals(component) && isStale(socket)) {
                 try {
-                    boolean _ = Files.deleteIfExists(socket);
+                    Files.deleteIfExists(socket);
                 } catch (IOException notAllowed) {
                     LOG.debug("cannot remove {}: {}", socket, notAllowed.getMessage());
                 }

@@ -40,7 +40,7 @@ public final class ParallelCalls {
             }
         } finally {
             // Do not wait for calls that are still running.
-            List<Runnable> _ = threads.shutdownNow();
+            threads.shutdownNow();
         }
         return results;
     }

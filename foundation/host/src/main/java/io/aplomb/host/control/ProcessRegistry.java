@@ -108,7 +108,7 @@ public final class ProcessRegistry {
     private static void removeEnded(Path directory) throws IOException {
         for (Path file : files(directory)) {
             if (read(file).filter(Entry::hasEnded).isPresent()) {
-                boolean _ = Files.deleteIfExists(file);
+                Files.deleteIfExists(file);
             }
         }
     }

@@ -56,7 +56,7 @@ final class EventFile implements Closeable {
      * @throws IOException if the directory cannot be created or written, or all pairs are taken
      */
     static EventFile open(Path directory, String component) throws IOException {
-        Path _ = Files.createDirectories(directory);
+        Files.createDirectories(directory);
         for (int i = 1; i <= MAX_PROCESSES; i++) {
             String name = i == 1 ? component : component + '-' + i;
             FileChannel lock = locked(directory.resolve(name + ".lock"));
@@ -104,13 +104,13 @@ final class EventFile implements Closeable {
     void append(String event) throws IOException {
         if (files.get(current).size() >= MAX_BYTES) {
             current = 1 - current;
-            FileChannel _ = files.get(current).truncate(0);
+            files.get(current).truncate(0);
         }
         String line = (partialLine ? "\n" : "") + event;
         ByteBuffer bytes = ByteBuffer.wrap(line.getBytes(StandardCharsets.UTF_8));
         partialLine = true;
         while (bytes.hasRemaining()) {
-            int _ = files.get(current).write(bytes);
+            files.get(current).write(bytes);
         }
         partialLine = false;
     }

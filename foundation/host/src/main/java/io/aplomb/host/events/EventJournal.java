@@ -190,7 +190,7 @@ public final class EventJournal implements EventSink, AutoCloseable {
         }
         LockSupport.unpark(writer);
         try {
-            boolean _ = writer.join(FLUSH_TIMEOUT);
+            writer.join(FLUSH_TIMEOUT);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }

@@ -83,15 +83,15 @@ public final class AtomicFile {
                 setAttributes(temporary, target, mode, chosen);
                 ByteBuffer rest = ByteBuffer.wrap(content);
                 while (rest.hasRemaining()) {
-                    int _ = channel.write(rest);
+                    channel.write(rest);
                 }
                 if (sync) {
                     channel.force(true);
                 }
             }
-            Path _ = Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
+            Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
         } finally {
-            boolean _ = Files.deleteIfExists(temporary);
+            Files.deleteIfExists(temporary);
         }
         if (sync && !chosen.contains(Option.NO_DIRECTORY_SYNC)) {
             syncDirectory(directory);
@@ -102,14 +102,14 @@ public final class AtomicFile {
     public static void writeSecret(Path file, byte[] content) throws IOException {
         Path directory = directoryOf(file);
         if (!Files.isDirectory(directory)) {
-            Path _ = Files.createDirectories(directory, attribute("rwx------"));
+            Files.createDirectories(directory, attribute("rwx------"));
         }
         write(file, content, Mode.PRIVATE);
     }
 
     /** Renames a file durably within its directory, replacing the target. */
     public static void rename(Path from, Path to) throws IOException {
-        Path _ = Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
         syncDirectory(directoryOf(to));
     }
 
@@ -151,16 +151,15 @@ public final class AtomicFile {
                 copyAttribute("posix:permissions", target, temporary);
             }
         } else if (mode == Mode.READABLE || mode == Mode.EXECUTABLE) {
-            Path _ =
-                    Files.setPosixFilePermissions(
-                            temporary, PosixFilePermissions.fromString(mode.permissions));
+            Files.setPosixFilePermissions(
+                    temporary, PosixFilePermissions.fromString(mode.permissions));
         }
     }
 
     private static void copyAttribute(String name, Path from, Path to) throws IOException {
         Object value = Files.getAttribute(from, name);
         if (!value.equals(Files.getAttribute(to, name))) {
-            Path _ = Files.setAttribute(to, name, value);
+            Files.setAttribute(to, name, value);
         }
     }
 

@@ -124,7 +124,7 @@ public final class NamedFiles {
         } catch (ExecutionException failed) {
             throw failed.getCause() instanceof IOException cause ? cause : new IOException(failed);
         } finally {
-            boolean _ = result.cancel(true);
+            result.cancel(true);
         }
     }
 

@@ -75,7 +75,7 @@ public final class SystemdJournal {
     private static void killAfterTimeout(Process journal) {
         try {
             if (!journal.waitFor(TIMEOUT_S, TimeUnit.SECONDS)) {
-                Process _ = journal.destroyForcibly();
+                journal.destroyForcibly();
             }
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();

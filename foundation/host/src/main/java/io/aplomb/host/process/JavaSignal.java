@@ -50,9 +50,7 @@ final class JavaSignal {
     private static void set(String name, Object listener) throws ReflectiveOperationException {
         Class<?> signal = Class.forName("sun.misc.Signal");
         Object number = signal.getConstructor(String.class).newInstance(name);
-        var _ =
-                signal.getMethod("handle", signal, Class.forName(HANDLER))
-                        .invoke(null, number, listener);
+        signal.getMethod("handle", signal, Class.forName(HANDLER)).invoke(null, number, listener);
     }
 
     private static IllegalStateException unsupported(String name, Exception cause) {

@@ -15,16 +15,15 @@ public final class ParentDeathWatcher {
 
     /** Starts watching standard input. Child processes do not inherit this. */
     public static void watch() {
-        Thread _ =
-                Thread.ofPlatform()
-                        .daemon()
-                        .name("parent-death-watcher")
-                        .start(ParentDeathWatcher::exitOnEndOfInput);
+        Thread.ofPlatform()
+                .daemon()
+                .name("parent-death-watcher")
+                .start(ParentDeathWatcher::exitOnEndOfInput);
     }
 
     private static void exitOnEndOfInput() {
         try {
-            var _ = System.in.transferTo(OutputStream.nullOutputStream());
+            System.in.transferTo(OutputStream.nullOutputStream());
         } catch (IOException gone) {
             // Treat an error as end of input.
         }

@@ -12,7 +12,7 @@ public final class PidFile {
 
     /** Writes this process's PID, replacing the file's content. */
     public static void write(Path file) throws IOException {
-        var _ = Files.write(file, content());
+        Files.write(file, content());
     }
 
     /**

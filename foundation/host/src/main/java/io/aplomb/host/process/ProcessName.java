@@ -40,7 +40,7 @@ public final class ProcessName {
             return;
         }
         try {
-            var _ = Files.writeString(COMMAND, name);
+            Files.writeString(COMMAND, name);
             overwriteFirstArgument(name.getBytes(StandardCharsets.UTF_8));
         } catch (IOException refused) {
             LOG.debug("cannot set the process name: {}", refused.toString());

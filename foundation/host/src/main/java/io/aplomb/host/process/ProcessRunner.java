@@ -172,8 +172,7 @@ public final class ProcessRunner {
         CompletableFuture<RunningProcess> started = new CompletableFuture<>();
         // Native calls would block a virtual thread's carrier, and no_new_privs is irreversible
         // for the thread that sets it.
-        Thread _ =
-                Thread.ofPlatform().daemon().name("process-runner").start(() -> execute(started));
+        Thread.ofPlatform().daemon().name("process-runner").start(() -> execute(started));
         RunningProcess process;
         try {
             process = started.join();
@@ -225,7 +224,7 @@ public final class ProcessRunner {
         try (RunningProcess process =
                 RunningProcess.start(this::spawn, () -> OutputBuffer.first(keptBytes))) {
             started.complete(process);
-            Result _ = process.collect(input, () -> false, drainMs);
+            process.collect(input, () -> false, drainMs);
             process.drain(BACKGROUND_OUTPUT_MS);
         } catch (SystemCallException | RuntimeException | Error failure) {
             // After the start, the caller receives the failure from awaitResult instead.

@@ -198,7 +198,7 @@ public final class ProcessSignals {
         }
         if (!requests.offer(request)) {
             requests.clear();
-            boolean _ = requests.offer(request);
+            requests.offer(request);
         }
     }
 

@@ -89,7 +89,7 @@ final class RunningProcess implements AutoCloseable {
         try {
             transferUntilExit(input);
             if (killsGroup.getAsBoolean()) {
-                boolean _ = child.signal(ChildProcess.SIGKILL);
+                child.signal(ChildProcess.SIGKILL);
             }
             Termination termination = reap();
             drain(drainMs);
@@ -134,11 +134,10 @@ final class RunningProcess implements AutoCloseable {
         } catch (SystemCallException refused) {
             LOG.warn("cannot signal process {}: {}", child.pid(), refused.getMessage());
         }
-        var _ =
-                completion
-                        .handle((_, _) -> true)
-                        .completeOnTimeout(false, waitMs, TimeUnit.MILLISECONDS)
-                        .join();
+        completion
+                .handle((_, _) -> true)
+                .completeOnTimeout(false, waitMs, TimeUnit.MILLISECONDS)
+                .join();
     }
 
     /** Excludes {@link #reap}, after which the PID may belong to another process. */
@@ -147,7 +146,7 @@ final class RunningProcess implements AutoCloseable {
             return;
         }
         if (!kill) {
-            boolean _ = Processes.signal(child.pid(), ChildProcess.SIGTERM);
+            Processes.signal(child.pid(), ChildProcess.SIGTERM);
             return;
         }
         // Descendants may have left the group, and can be found only while their parents live.
@@ -161,7 +160,7 @@ final class RunningProcess implements AutoCloseable {
             LOG.debug("cannot list processes: {}", unreadable.getMessage());
         }
         try {
-            boolean _ = child.signal(ChildProcess.SIGKILL);
+            child.signal(ChildProcess.SIGKILL);
         } finally {
             descendants.forEach(ProcessHandle::destroyForcibly);
         }

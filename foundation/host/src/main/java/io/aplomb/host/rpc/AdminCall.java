@@ -62,7 +62,7 @@ final class AdminCall {
         public synchronized void write(byte[] bytes, int from, int length) throws IOException {
             ByteBuffer buffer = ByteBuffer.wrap(bytes, from, length);
             while (buffer.hasRemaining()) {
-                int _ = channel.write(buffer);
+                channel.write(buffer);
             }
         }
     }
@@ -114,7 +114,7 @@ final class AdminCall {
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
         }
-        boolean _ = replies.offer(DISCONNECTED);
+        replies.offer(DISCONNECTED);
         Thread waiting = worker.get();
         if (waiting != null) {
             waiting.interrupt();
@@ -186,7 +186,7 @@ final class AdminCall {
         @Override
         public void writeFile(String path, byte[] content) throws IOException {
             Frame.of(Frame.Kind.WRITE, path).write(toCaller);
-            Frame _ = ask(new Frame(Frame.Kind.CONTENT, content));
+            ask(new Frame(Frame.Kind.CONTENT, content));
         }
 
         @Override

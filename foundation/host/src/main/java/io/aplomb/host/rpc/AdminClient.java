@@ -80,7 +80,7 @@ public final class AdminClient {
     private static SocketChannel open(Path socket) throws IOException {
         SocketChannel channel = SocketChannel.open(java.net.StandardProtocolFamily.UNIX);
         try {
-            boolean _ = channel.connect(UnixDomainSocketAddress.of(socket));
+            channel.connect(UnixDomainSocketAddress.of(socket));
             return channel;
         } catch (ConnectException notListening) {
             channel.close();

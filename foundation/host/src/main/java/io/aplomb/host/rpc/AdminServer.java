@@ -200,6 +200,6 @@ public final class AdminServer implements AutoCloseable {
     public void close() throws IOException {
         listener.close();
         callers.values().forEach(Thread::interrupt);
-        boolean _ = Files.deleteIfExists(path);
+        Files.deleteIfExists(path);
     }
 }

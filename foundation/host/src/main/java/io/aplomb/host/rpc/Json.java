@@ -119,7 +119,7 @@ public final class Json {
         return new TypeAdapter<T>() {
             @Override
             public void write(JsonWriter out, T value) throws IOException {
-                JsonWriter _ = out.value(format.apply(value));
+                out.value(format.apply(value));
             }
 
             @Override
@@ -154,7 +154,7 @@ public final class Json {
                     if (value.isPresent()) {
                         inner.write(out, value.get());
                     } else {
-                        JsonWriter _ = out.nullValue();
+                        out.nullValue();
                     }
                 }
 

@@ -23,7 +23,7 @@ public interface Transport {
     /** Calls an operation that has no response. */
     default <Q> void run(String machine, Operation<Q, Empty> operation, Q request)
             throws IOException {
-        Empty _ = call(machine, operation, request);
+        call(machine, operation, request);
     }
 
     /** Returns a transport that puts the machine's name before the message of each failure. */

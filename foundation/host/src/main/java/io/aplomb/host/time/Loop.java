@@ -185,7 +185,7 @@ public final class Loop {
 
     private void pause(long durationMs) {
         try {
-            boolean _ = wakeUps.tryAcquire(durationMs, TimeUnit.MILLISECONDS);
+            wakeUps.tryAcquire(durationMs, TimeUnit.MILLISECONDS);
         } catch (InterruptedException _) {
             LOG.debug("{} was interrupted", name);
         }

@@ -113,7 +113,7 @@ class EventJournalTest {
         Path file = directory.resolve("proxy.1" + EventFile.SUFFIX);
         String newer = Files.readString(file).replace("server-down", "server-is-older");
         String cut = newer.substring(0, newer.length() / 2);
-        Path _ = Files.writeString(file, newer + "{}\n[]\n7\n\n" + cut, StandardOpenOption.APPEND);
+        Files.writeString(file, newer + "{}\n[]\n7\n\n" + cut, StandardOpenOption.APPEND);
         assertThat(read()).hasSize(1);
     }
 

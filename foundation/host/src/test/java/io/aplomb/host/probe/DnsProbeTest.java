@@ -75,7 +75,7 @@ class DnsProbeTest {
             server.setSoTimeout(30_000);
             Endpoint endpoint = Endpoint.of("127.0.0.1", server.getLocalPort(), 30_000);
             FutureTask<Reply> client = new FutureTask<>(() -> DnsProbe.query(endpoint, name, SOA));
-            Thread _ = Thread.ofVirtual().start(client);
+            Thread.ofVirtual().start(client);
             DatagramPacket packet = new DatagramPacket(new byte[512], 512);
             server.receive(packet);
             String query = HEX.formatHex(packet.getData(), 0, packet.getLength());

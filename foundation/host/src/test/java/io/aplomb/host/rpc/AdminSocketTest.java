@@ -92,7 +92,7 @@ class AdminSocketTest {
                         caller -> {
                             try {
                                 caller.writeFile("copy", caller.readFile("original"));
-                                byte[] _ = caller.readFile("missing");
+                                caller.readFile("missing");
                                 return 0;
                             } catch (IOException missing) {
                                 caller.err().print(missing.getMessage());
@@ -195,7 +195,7 @@ class AdminSocketTest {
                             new byte[] {0, 0, 0, 0, 1, 99},
                             new byte[] {1, 0, 0, 0, 0})) {
                 try (SocketChannel channel = SocketChannel.open(address())) {
-                    int _ = channel.write(ByteBuffer.wrap(garbage));
+                    channel.write(ByteBuffer.wrap(garbage));
                     channel.shutdownOutput();
                     byte[] answer = Channels.newInputStream(channel).readAllBytes();
                     assertThat(answer.length).isLessThan(200);

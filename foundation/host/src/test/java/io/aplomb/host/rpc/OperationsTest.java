@@ -175,7 +175,7 @@ class OperationsTest {
 
     private static boolean isForeign(Path socket) {
         try {
-            var _ = RpcClient.of(socket).call(ECHO, new Text(""));
+            RpcClient.of(socket).call(ECHO, new Text(""));
             return false;
         } catch (IOException refused) {
             return String.valueOf(refused.getMessage())

@@ -104,7 +104,7 @@ public final class Ipvs implements Closeable {
     }
 
     private void execute(NetlinkMessage message) throws SystemCallException {
-        List<NetlinkReply> _ = socket.request(message);
+        socket.request(message);
     }
 
     @Override

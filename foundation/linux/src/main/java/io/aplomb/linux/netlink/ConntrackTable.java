@@ -45,7 +45,7 @@ public final class ConntrackTable implements Closeable {
 
     private boolean delete(boolean v6, NetlinkReply entry) throws SystemCallException {
         try {
-            var _ = socket.request(FlowCodec.delete(v6, entry.body()));
+            socket.request(FlowCodec.delete(v6, entry.body()));
             return true;
         } catch (SystemCallException e) {
             if (e.errno() == SystemCallException.ENOENT) {

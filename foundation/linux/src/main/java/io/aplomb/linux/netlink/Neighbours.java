@@ -7,7 +7,6 @@ import io.aplomb.linux.netlink.NetlinkReply.Attributes;
 import java.io.Closeable;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -54,8 +53,7 @@ public final class Neighbours implements Closeable {
         if (hop.isEmpty() || !isIncomplete(hop.get())) {
             return false;
         }
-        List<NetlinkReply> _ =
-                socket.request(message(RTM_NEWNEIGH, Rtnetlink.NLM_F_REPLACE, hop.get()));
+        socket.request(message(RTM_NEWNEIGH, Rtnetlink.NLM_F_REPLACE, hop.get()));
         return true;
     }
 

@@ -59,7 +59,7 @@ public final class NetlinkSocket implements Closeable {
         while (System.nanoTime() < deadlineNs) {
             Optional<Datagram> next = socket.receive();
             if (next.isEmpty()) {
-                List<Integer> _ = poller.await(List.of(socket.fd()), TIMEOUT_NS);
+                poller.await(List.of(socket.fd()), TIMEOUT_NS);
                 continue;
             }
             for (NetlinkReply reply : NetlinkReply.parse(next.get().bytes())) {

@@ -70,13 +70,13 @@ public final class Network implements Closeable {
      */
     public void setAddress(InterfaceAddress address, AddressOptions options, long lifetimeS)
             throws SystemCallException {
-        List<NetlinkReply> _ = execute(AddressCodec.set(address, options, lifetimeS));
+        execute(AddressCodec.set(address, options, lifetimeS));
     }
 
     /** Removes an address. Succeeds if it is already absent. */
     public void removeAddress(InterfaceAddress address) throws SystemCallException {
         try {
-            List<NetlinkReply> _ = execute(AddressCodec.remove(address));
+            execute(AddressCodec.remove(address));
         } catch (SystemCallException e) {
             if (e.errno() != SystemCallException.EADDRNOTAVAIL
                     && e.errno() != SystemCallException.ENODEV) {
@@ -101,17 +101,14 @@ public final class Network implements Closeable {
         message.attribute(Rtnetlink.IFLA_INFO_KIND, "macvlan");
         int data = message.beginNested(Rtnetlink.IFLA_INFO_DATA);
         message.attribute(Rtnetlink.IFLA_MACVLAN_MODE, Rtnetlink.MACVLAN_MODE_PRIVATE);
-        List<NetlinkReply> _ = execute(message.endNested(data).endNested(info));
+        execute(message.endNested(data).endNested(info));
     }
 
     /** Removes an interface. */
     public void removeLink(int index) throws SystemCallException {
-        List<NetlinkReply> _ =
-                execute(
-                        new NetlinkMessage(
-                                Rtnetlink.RTM_DELLINK,
-                                Rtnetlink.NLM_F_ACK,
-                                linkHeader(index, 0, 0)));
+        execute(
+                new NetlinkMessage(
+                        Rtnetlink.RTM_DELLINK, Rtnetlink.NLM_F_ACK, linkHeader(index, 0, 0)));
     }
 
     private static byte[] linkHeader(int index, int flags, int change) {

@@ -133,7 +133,7 @@ public final class ProcessEvents implements Closeable {
             while (System.nanoTime() - deadlineNs < 0) {
                 Optional<Datagram> next = socket.receive();
                 if (next.isEmpty()) {
-                    List<Integer> _ = poller.await(List.of(socket.fd()), TIMEOUT_NS);
+                    poller.await(List.of(socket.fd()), TIMEOUT_NS);
                     continue;
                 }
                 for (NetlinkReply reply : NetlinkReply.parse(next.get().bytes())) {

@@ -38,8 +38,7 @@ public final class Routes implements Closeable {
                         | Rtnetlink.NLM_F_CREATE
                         | (append ? Rtnetlink.NLM_F_APPEND : 0);
         try {
-            List<NetlinkReply> _ =
-                    socket.request(RouteCodec.message(Rtnetlink.RTM_NEWROUTE, flags, route));
+            socket.request(RouteCodec.message(Rtnetlink.RTM_NEWROUTE, flags, route));
             return true;
         } catch (SystemCallException e) {
             if (e.errno() == SystemCallException.EEXIST) {
@@ -52,9 +51,7 @@ public final class Routes implements Closeable {
     /** Removes a route. Succeeds if it is already absent. */
     public void remove(Route route) throws SystemCallException {
         try {
-            List<NetlinkReply> _ =
-                    socket.request(
-                            RouteCodec.message(Rtnetlink.RTM_DELROUTE, Rtnetlink.NLM_F_ACK, route));
+            socket.request(RouteCodec.message(Rtnetlink.RTM_DELROUTE, Rtnetlink.NLM_F_ACK, route));
         } catch (SystemCallException e) {
             if (e.errno() != SystemCallException.ESRCH && e.errno() != SystemCallException.ENODEV) {
                 throw e;

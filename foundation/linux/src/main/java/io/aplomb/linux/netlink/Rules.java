@@ -43,10 +43,7 @@ public final class Rules implements Closeable {
 
     /** Removes a rule. Succeeds if it is already absent. */
     public void remove(Rule rule) throws SystemCallException {
-        boolean _ =
-                request(
-                        message(RTM_DELRULE, Rtnetlink.NLM_F_ACK, rule),
-                        SystemCallException.ENOENT);
+        request(message(RTM_DELRULE, Rtnetlink.NLM_F_ACK, rule), SystemCallException.ENOENT);
     }
 
     /**
@@ -86,7 +83,7 @@ public final class Rules implements Closeable {
     /** Returns false if the request fails with the given error. */
     private boolean request(NetlinkMessage message, int expectedErrno) throws SystemCallException {
         try {
-            List<NetlinkReply> _ = socket.request(message);
+            socket.request(message);
             return true;
         } catch (SystemCallException e) {
             if (e.errno() == expectedErrno) {

@@ -223,7 +223,7 @@ public final class Batch {
             }
             message.endNested(at);
         }
-        Batch _ = add("elements of " + set, message.endNested(list));
+        add("elements of " + set, message.endNested(list));
     }
 
     private Batch add(String text, NetlinkMessage message) {

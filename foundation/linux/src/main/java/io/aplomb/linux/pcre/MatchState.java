@@ -44,8 +44,8 @@ final class MatchState {
         context = allocated(Pcre2.call("match_context_create", 0, 0, 0));
         // Null if the library has no JIT compiler.
         long stack = Pcre2.call("jit_stack_create", MIN_STACK_BYTES, MAX_STACK_BYTES, 0);
-        long _ = Pcre2.call("jit_stack_assign", context, 0, stack);
-        long _ = Pcre2.call("set_heap_limit", context, MAX_HEAP_KIB, 0);
+        Pcre2.call("jit_stack_assign", context, 0, stack);
+        Pcre2.call("set_heap_limit", context, MAX_HEAP_KIB, 0);
         offsets =
                 MemorySegment.ofAddress(Pcre2.call("get_ovector_pointer", data, 0, 0))
                         .reinterpret(2L * RegexEngine.GROUPS * Long.BYTES);
@@ -61,9 +61,9 @@ final class MatchState {
 
     private static Runnable freeing(long data, long context, long stack) {
         return () -> {
-            long _ = Pcre2.call("match_data_free", data, 0, 0);
-            long _ = Pcre2.call("match_context_free", context, 0, 0);
-            long _ = Pcre2.call("jit_stack_free", stack, 0, 0);
+            Pcre2.call("match_data_free", data, 0, 0);
+            Pcre2.call("match_context_free", context, 0, 0);
+            Pcre2.call("jit_stack_free", stack, 0, 0);
         };
     }
 

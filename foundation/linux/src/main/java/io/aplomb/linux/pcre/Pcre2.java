@@ -70,19 +70,19 @@ final class Pcre2 {
                         (int) offset.get(JAVA_LONG, 0));
             }
             // If this fails, pcre2_match interprets the expression.
-            long _ = call("jit_compile", code, JIT_COMPLETE, 0);
+            call("jit_compile", code, JIT_COMPLETE, 0);
             return code;
         }
     }
 
     private static String message(int error, Arena arena) {
         MemorySegment buffer = arena.allocate(MESSAGE_BYTES);
-        long _ = call("get_error_message", error, buffer.address(), MESSAGE_BYTES);
+        call("get_error_message", error, buffer.address(), MESSAGE_BYTES);
         return buffer.getString(0);
     }
 
     static void free(long code) {
-        long _ = call("code_free", code, 0, 0);
+        call("code_free", code, 0, 0);
     }
 
     /** Returns whether a match can start at one position only. */
@@ -101,16 +101,16 @@ final class Pcre2 {
 
     private static MemorySegment info(long code, int what, Arena arena) {
         MemorySegment value = arena.allocate(ADDRESS);
-        long _ = call("pattern_info", code, what, value.address());
+        call("pattern_info", code, what, value.address());
         return value;
     }
 
     static void setMatchLimit(long context, long steps) {
-        long _ = call(SET_MATCH_LIMIT, context, steps, 0);
+        call(SET_MATCH_LIMIT, context, steps, 0);
     }
 
     static void setOffsetLimit(long context, long lastStart) {
-        long _ = call(SET_OFFSET_LIMIT, context, lastStart, 0);
+        call(SET_OFFSET_LIMIT, context, lastStart, 0);
     }
 
     /** Returns the number of groups that are set, 0 if they did not all fit, or an error code. */

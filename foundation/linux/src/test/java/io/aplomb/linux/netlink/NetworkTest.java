@@ -35,7 +35,7 @@ class NetworkTest {
     @BeforeEach
     void tools() {
         RequiredPrivileges.root();
-        var _ = RequiredTool.path("ip");
+        RequiredTool.path("ip");
     }
 
     @Test
@@ -116,7 +116,7 @@ class NetworkTest {
                                 List<NetworkEvent> all = new ArrayList<>();
                                 while (all.stream()
                                         .noneMatch(e -> e instanceof NetworkEvent.AddressGone)) {
-                                    var _ = poller.await(List.of(events.fd()), SECONDS.toNanos(30));
+                                    poller.await(List.of(events.fd()), SECONDS.toNanos(30));
                                     all.addAll(events.take());
                                 }
                                 return all;

@@ -98,7 +98,7 @@ class ProcessEventsTest {
             ProcessEvent wanted, ProcessEvents events, Poller poller) throws Exception {
         List<ProcessEvent> all = new ArrayList<>();
         while (!all.contains(wanted)) {
-            var _ = poller.await(List.of(events.fd()), SECONDS.toNanos(30));
+            poller.await(List.of(events.fd()), SECONDS.toNanos(30));
             all.addAll(events.take());
         }
         return all;

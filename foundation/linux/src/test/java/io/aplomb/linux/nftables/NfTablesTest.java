@@ -26,7 +26,7 @@ class NfTablesTest {
     @BeforeEach
     void tools() {
         RequiredPrivileges.root();
-        var _ = RequiredTool.path("nft");
+        RequiredTool.path("nft");
     }
 
     @Test

@@ -48,7 +48,7 @@ public final class SharedAddress implements Closeable {
             for (int port : plan.ports()) {
                 ServerSocket listener = new ServerSocket(port, BACKLOG, inet(plan.address()));
                 shared.listeners.add(listener);
-                Thread _ = Thread.ofVirtual().start(() -> shared.accept(listener));
+                Thread.ofVirtual().start(() -> shared.accept(listener));
             }
             return shared;
         } catch (IOException refused) {
@@ -79,7 +79,7 @@ public final class SharedAddress implements Closeable {
         while (!listener.isClosed()) {
             try {
                 Socket client = listener.accept();
-                Thread _ = Thread.ofVirtual().start(() -> serve(client, listener.getLocalPort()));
+                Thread.ofVirtual().start(() -> serve(client, listener.getLocalPort()));
             } catch (IOException closed) {
                 // The lab is shutting down.
             }

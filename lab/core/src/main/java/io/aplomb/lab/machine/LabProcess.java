@@ -132,7 +132,7 @@ public final class LabProcess {
     /** Waits for a process to exit. Returns false on timeout. */
     static boolean waitFor(Process process, Duration timeout) throws IOException {
         try {
-            var _ = process.onExit().get(timeout.toMillis(), MILLISECONDS);
+            process.onExit().get(timeout.toMillis(), MILLISECONDS);
             return true;
         } catch (TimeoutException late) {
             return false;

@@ -89,11 +89,10 @@ final class LoopbackSandbox implements Sandbox {
 
     private static void install(String script, Path target) throws IOException {
         try (InputStream in = LoopbackSandbox.class.getResourceAsStream(script)) {
-            long _ =
-                    Files.copy(
-                            Objects.requireNonNull(in, script),
-                            target,
-                            StandardCopyOption.REPLACE_EXISTING);
+            Files.copy(
+                    Objects.requireNonNull(in, script),
+                    target,
+                    StandardCopyOption.REPLACE_EXISTING);
         }
         Files.setPosixFilePermissions(target, PosixFilePermissions.fromString("rwxr-xr-x"));
     }

@@ -49,11 +49,10 @@ final class NamespaceSandbox implements Sandbox {
     public long open() throws IOException {
         Path script = directory.resolve("boot");
         try (InputStream in = NamespaceSandbox.class.getResourceAsStream("boot")) {
-            long _ =
-                    Files.copy(
-                            Objects.requireNonNull(in, "boot"),
-                            script,
-                            StandardCopyOption.REPLACE_EXISTING);
+            Files.copy(
+                    Objects.requireNonNull(in, "boot"),
+                    script,
+                    StandardCopyOption.REPLACE_EXISTING);
         }
         List<String> command = new ArrayList<>(List.of("unshare", "--net", "--mount", "--uts"));
         command.addAll(List.of("--ipc", "--pid", "--fork", "--kill-child", "--mount-proc"));

@@ -30,7 +30,7 @@ public enum Signal {
     /** Sends the signal, ignoring processes that no longer exist. */
     void send(Collection<Long> pids) throws SystemCallException {
         for (long pid : pids) {
-            boolean _ = Processes.signal((int) pid, number);
+            Processes.signal((int) pid, number);
         }
     }
 }

@@ -78,7 +78,7 @@ final class DelayLine implements AutoCloseable {
         List<Integer> descriptors = List.of(left.socket().fd(), right.socket().fd());
         while (!closed) {
             try {
-                List<Integer> _ = poller.await(descriptors, waitNs());
+                poller.await(descriptors, waitNs());
                 receive(left);
                 receive(right);
                 sendDue(left, right);

@@ -25,7 +25,7 @@ public final class NetworkThread implements AutoCloseable {
                 Executors.newSingleThreadExecutor(
                         Thread.ofPlatform().daemon().name("machine-" + name).factory());
         try {
-            Object _ = call(enter);
+            call(enter);
         } catch (IOException refused) {
             executor.shutdownNow();
             throw refused;

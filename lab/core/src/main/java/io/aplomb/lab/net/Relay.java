@@ -24,7 +24,7 @@ public final class Relay {
         try {
             InputStream in = from.getInputStream();
             OutputStream out = to.getOutputStream();
-            long _ = in.transferTo(out);
+            in.transferTo(out);
             to.shutdownOutput();
         } catch (IOException broken) {
             closeQuietly(from);

@@ -37,7 +37,7 @@ public sealed interface FileSource {
                     if (in == null) {
                         throw new IOException("missing bundled file " + name);
                     }
-                    long _ = Files.copy(in, target, StandardCopyOption.REPLACE_EXISTING);
+                    Files.copy(in, target, StandardCopyOption.REPLACE_EXISTING);
                 }
             }
         }

@@ -24,7 +24,7 @@ final class NetworkNamespaceTest {
     @BeforeEach
     void needs() {
         RequiredPrivileges.root();
-        var _ = RequiredTool.path("ip");
+        RequiredTool.path("ip");
     }
 
     @Test

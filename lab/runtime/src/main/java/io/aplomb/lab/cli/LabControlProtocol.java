@@ -50,8 +50,8 @@ final class LabControlProtocol {
     static ServerSocketChannel serve(Path socket, Function<List<String>, LabReply> handler)
             throws IOException {
         ServerSocketChannel listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
-        var _ = listener.bind(UnixDomainSocketAddress.of(socket));
-        Thread _ = Thread.ofVirtual().name("lab-orders").start(() -> accept(listener, handler));
+        listener.bind(UnixDomainSocketAddress.of(socket));
+        Thread.ofVirtual().name("lab-orders").start(() -> accept(listener, handler));
         return listener;
     }
 
@@ -60,7 +60,7 @@ final class LabControlProtocol {
         while (listener.isOpen()) {
             try {
                 SocketChannel channel = listener.accept();
-                Thread _ = Thread.ofVirtual().start(() -> handle(channel, handler));
+                Thread.ofVirtual().start(() -> handle(channel, handler));
             } catch (IOException closed) {
                 // The lab is shutting down, or the client has disconnected.
             }

@@ -49,7 +49,7 @@ public final class PublishedPorts implements Closeable {
                 for (PublishedPort plan : machine.published()) {
                     Port port = new Port(lab.machine(machine.name()), plan, listen(plan.port()));
                     all.ports.add(port);
-                    Thread _ = Thread.ofVirtual().name("published").start(() -> accept(port));
+                    Thread.ofVirtual().name("published").start(() -> accept(port));
                 }
             }
             return all;
@@ -78,7 +78,7 @@ public final class PublishedPorts implements Closeable {
         while (!port.listener().isClosed()) {
             try {
                 Socket client = port.listener().accept();
-                Thread _ = Thread.ofVirtual().start(() -> relay(port, client));
+                Thread.ofVirtual().start(() -> relay(port, client));
             } catch (IOException closed) {
                 // The lab is shutting down.
             }

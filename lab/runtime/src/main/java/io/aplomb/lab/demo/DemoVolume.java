@@ -52,9 +52,8 @@ final class DemoVolume {
     /** Writes the example's platform file with the {@link #SECTION} to a directory. */
     static Path writePlatformFile(Path directory) throws IOException {
         // The file's relative paths begin with this name.
-        var _ =
-                Files.createSymbolicLink(
-                        directory.resolve("target"), DemoFiles.example().resolve("target"));
+        Files.createSymbolicLink(
+                directory.resolve("target"), DemoFiles.example().resolve("target"));
         return Files.writeString(
                 directory.resolve("platform.yaml"),
                 Files.readString(DemoFiles.platform()).stripTrailing() + "\n" + SECTION + "\n");

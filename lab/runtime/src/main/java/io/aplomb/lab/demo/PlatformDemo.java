@@ -88,7 +88,7 @@ final class PlatformDemo {
     private static void stop(Process demo) {
         try {
             demo.getOutputStream().close();
-            boolean _ = demo.waitFor(END_LIMIT_S, TimeUnit.SECONDS);
+            demo.waitFor(END_LIMIT_S, TimeUnit.SECONDS);
         } catch (IOException gone) {
             // It has already exited.
         } catch (InterruptedException interrupted) {

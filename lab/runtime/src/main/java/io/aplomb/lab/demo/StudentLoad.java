@@ -62,7 +62,7 @@ final class StudentLoad implements AutoCloseable {
 
     /** Resets the statistics. */
     void resetStatistics() throws IOException {
-        var _ = send("begin");
+        send("begin");
     }
 
     LoadStatistics statistics() throws IOException {

@@ -68,7 +68,7 @@ final class DisabledItems {
             List<String> members = config.hosts(group);
             known |= members.contains(host);
             if (members.equals(List.of(host))) {
-                boolean _ = enableWatch(group, enabled);
+                enableWatch(group, enabled);
             }
         }
         if (enabled) {

@@ -58,7 +58,7 @@ final class TimePeriodTest {
     @Test
     @SystemTest
     void period_anyInstant_matchesPerl() throws IOException, InvalidLineException {
-        var _ = RequiredTool.path("mon");
+        RequiredTool.path("mon");
         Random random = new Random(7);
         List<String> queries = new ArrayList<>();
         List<String> ours = new ArrayList<>();

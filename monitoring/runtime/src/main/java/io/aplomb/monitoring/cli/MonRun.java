@@ -174,7 +174,7 @@ public final class MonRun {
                     return;
                 }
                 case RELOAD -> {
-                    var _ = reload.reload();
+                    reload.reload();
                 }
                 case DETACH,
                         DRAIN,

@@ -168,16 +168,15 @@ final class BuiltInAlerts implements AutoCloseable {
     private static void deliver(RetryPolicy.Attempt attempt)
             throws IOException, InterruptedException {
         try {
-            boolean _ =
-                    RetryPolicy.DEFAULT.run(
-                            attempt,
-                            (failure, delay) -> {
-                                LOG.warn("retrying an alert: {}", failure.getMessage());
-                                // Each alert has its own virtual thread, which its owner interrupts
-                                // on shutdown.
-                                Thread.sleep(delay);
-                                return true;
-                            });
+            RetryPolicy.DEFAULT.run(
+                    attempt,
+                    (failure, delay) -> {
+                        LOG.warn("retrying an alert: {}", failure.getMessage());
+                        // Each alert has its own virtual thread, which its owner interrupts
+                        // on shutdown.
+                        Thread.sleep(delay);
+                        return true;
+                    });
         } catch (UndeliveredException failure) {
             throw new IOException(failure.getMessage(), failure);
         }
@@ -228,7 +227,7 @@ final class BuiltInAlerts implements AutoCloseable {
         Path file =
                 Path.of(arguments.options().getOrDefault("-d", ""))
                         .resolve(arguments.to().getFirst());
-        var _ = Files.writeString(file, text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        Files.writeString(file, text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 
     @Override

@@ -39,9 +39,7 @@ final class DowntimeLog {
                                 recovery.summary());
         Path file = MonPaths.of(locations).logs().resolve(locations.downtimeLog());
         try {
-            var _ =
-                    Files.writeString(
-                            file, line, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            Files.writeString(file, line, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         } catch (IOException e) {
             LOG.error("cannot write to {}: {}", file, e.toString());
         }

@@ -201,7 +201,7 @@ final class MonProgramRunner implements AutoCloseable {
     /** Interrupts the monitors and gives running alerts a short time to finish. */
     @Override
     public void close() {
-        var _ = monitors.shutdownNow();
+        monitors.shutdownNow();
         alerts.shutdown();
         try {
             if (!alerts.awaitTermination(CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
@@ -210,7 +210,7 @@ final class MonProgramRunner implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            var _ = alerts.shutdownNow();
+            alerts.shutdownNow();
         }
     }
 }

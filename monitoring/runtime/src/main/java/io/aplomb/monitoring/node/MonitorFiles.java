@@ -92,7 +92,7 @@ public final class MonitorFiles implements Closeable {
     private void write(String text) throws IOException {
         ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
         while (bytes.hasRemaining()) {
-            int _ = ledger.write(bytes);
+            ledger.write(bytes);
         }
         ledger.force(false);
     }
@@ -100,12 +100,11 @@ public final class MonitorFiles implements Closeable {
     /** Records that the ledger is valid up to the given time. */
     void markValidUntil(long nowMs) throws IOException {
         // Overwrite in place with a fixed length, so that a reader never sees a partial value.
-        var _ =
-                Files.writeString(
-                        directory.resolve(MEASURED),
-                        "%015d%n".formatted(nowMs),
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.WRITE);
+        Files.writeString(
+                directory.resolve(MEASURED),
+                "%015d%n".formatted(nowMs),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.WRITE);
     }
 
     private static long measuredMs(Path directory) throws IOException {

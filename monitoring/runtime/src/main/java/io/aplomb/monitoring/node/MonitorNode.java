@@ -177,28 +177,24 @@ public final class MonitorNode implements AutoCloseable {
 
     /** Applies a new configuration, keeping the state of the services that remain. */
     public void reload(MonitorConfig next) {
-        boolean _ =
-                callOnThread(
-                        () -> {
-                            runner.close();
-                            traps.ifPresent(TrapSocket::close);
-                            monitoring =
-                                    new Monitoring(
-                                            next,
-                                            monitoring.state(),
-                                            now(),
-                                            new SecureRandom().nextLong());
-                            config = next;
-                            runner = runner(next);
-                            try {
-                                traps = traps(next);
-                            } catch (IOException e) {
-                                traps = Optional.empty();
-                                LOG.error("{}", e.getMessage());
-                            }
-                            activate(next.settings().startupAlertsOnReset());
-                            return true;
-                        });
+        callOnThread(
+                () -> {
+                    runner.close();
+                    traps.ifPresent(TrapSocket::close);
+                    monitoring =
+                            new Monitoring(
+                                    next, monitoring.state(), now(), new SecureRandom().nextLong());
+                    config = next;
+                    runner = runner(next);
+                    try {
+                        traps = traps(next);
+                    } catch (IOException e) {
+                        traps = Optional.empty();
+                        LOG.error("{}", e.getMessage());
+                    }
+                    activate(next.settings().startupAlertsOnReset());
+                    return true;
+                });
     }
 
     private <T> T callOnThread(Supplier<T> task) {
@@ -263,7 +259,7 @@ public final class MonitorNode implements AutoCloseable {
                 task.run();
             }
             if (!closing && monitoring.nextMs() <= now().tickMs()) {
-                ActionOutcome _ = on(new Input.Tick());
+                on(new Input.Tick());
             }
             if (now().tickMs() >= nextCheckpointMs) {
                 checkpoint();

@@ -59,7 +59,7 @@ final class TrapSocket implements AutoCloseable {
                         : new InetSocketAddress(settings.address(), port);
         try {
             TrapSocket traps = new TrapSocket(new DatagramSocket(address), senders, listener);
-            Thread _ = Thread.ofVirtual().name("traps").start(traps::listen);
+            Thread.ofVirtual().name("traps").start(traps::listen);
             return traps;
         } catch (IOException e) {
             throw new IOException(

@@ -108,7 +108,7 @@ record JdbcQuery(
         String url = "jdbc:%s://%s:%d/%s".formatted(kind, address, port, database);
         try (Connection connection = driver.connect(url, login);
                 Statement statement = connection.createStatement()) {
-            boolean _ = statement.execute(query);
+            statement.execute(query);
             return "'%s' succeeded".formatted(query);
         } catch (SQLException failure) {
             throw new UnexpectedResponseException(String.valueOf(failure.getMessage()));

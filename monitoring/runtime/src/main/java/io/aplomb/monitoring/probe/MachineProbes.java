@@ -220,7 +220,7 @@ final class MachineProbes {
             List<String> problems = new ArrayList<>();
             for (String each : wanted) {
                 Matcher matcher = PROCESS.matcher(each);
-                boolean _ = matcher.matches();
+                matcher.matches();
                 int count = running.getOrDefault(matcher.group(1), 0);
                 boolean few = !matcher.group(2).isEmpty() && count < count(matcher.group(2));
                 boolean many = !matcher.group(3).isEmpty() && count > count(matcher.group(3));

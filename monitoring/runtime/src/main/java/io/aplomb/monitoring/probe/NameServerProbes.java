@@ -34,7 +34,7 @@ final class NameServerProbes {
                 ParallelHostCheck.check(
                         hosts,
                         host -> {
-                            Reply _ = query(Endpoint.of(host, port, timeoutMs), name, TYPE_A);
+                            query(Endpoint.of(host, port, timeoutMs), name, TYPE_A);
                             return name + " was found";
                         });
     }

@@ -148,12 +148,12 @@ public final class ProbeCommand {
             while (TimeUnit.NANOSECONDS.toMillis(nextNs - startNs) < durationMs) {
                 if (series.waiting() < MAX_WAITING) {
                     ProbeSeries.Attempt attempt = series.begin(System.nanoTime());
-                    Thread _ = Thread.ofVirtual().start(() -> probe(attempt));
+                    Thread.ofVirtual().start(() -> probe(attempt));
                 }
                 nextNs = Math.max(nextNs + everyMs * 1_000_000, System.nanoTime());
                 TimeUnit.NANOSECONDS.sleep(nextNs - System.nanoTime());
             }
-            boolean _ = Runtime.getRuntime().removeShutdownHook(shutdownHook);
+            Runtime.getRuntime().removeShutdownHook(shutdownHook);
             journal.emit(EventKind.PROBE_STOPPED, target.name(), "");
         }
 

@@ -101,20 +101,20 @@ final class MonComparisonTest {
                                         "--state",
                                         ours.directory().resolve("kept").toString()))) {
             for (MonSite site : List.of(theirs, ours)) {
-                var _ = site.state().register(changes, StandardWatchEventKinds.ENTRY_MODIFY);
+                site.state().register(changes, StandardWatchEventKinds.ENTRY_MODIFY);
             }
             long endNs = System.nanoTime() + TIMEOUT_NS;
             while (!(isComplete(theirs) && isComplete(ours)) && System.nanoTime() < endNs) {
                 assertThat(running.outputIfExited()).isEmpty();
                 WatchKey changed = changes.poll(5, TimeUnit.SECONDS);
                 if (changed != null) {
-                    var _ = changed.pollEvents();
-                    boolean _ = changed.reset();
+                    changed.pollEvents();
+                    changed.reset();
                 }
             }
         } finally {
             process.destroy();
-            boolean _ = process.waitFor(10, TimeUnit.SECONDS);
+            process.waitFor(10, TimeUnit.SECONDS);
             LeftoverProcesses.killAll(directory);
         }
 

@@ -48,6 +48,6 @@ final class RunningMon implements AutoCloseable {
 
     @Override
     public void close() {
-        int _ = stop();
+        stop();
     }
 }

@@ -88,7 +88,7 @@ final class ProbesTest {
     }
 
     private static void page(Wire wire, String status) {
-        String _ = wire.readMessage();
+        wire.readMessage();
         wire.send("HTTP/1.0 %s\r\n\r\nthe shop\n".formatted(status));
         wire.close();
     }
@@ -163,7 +163,7 @@ final class ProbesTest {
     void nameServer_withoutTheName_fails() throws Exception {
         try (DatagramSocket server =
                 new DatagramSocket(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
-            Thread _ = Thread.ofVirtual().start(() -> answerNames(server));
+            Thread.ofVirtual().start(() -> answerNames(server));
             String line = "dns-query.monitor -t 5 -p %d -n ".formatted(server.getLocalPort());
             assertGood(runProbe(line + "shop.example", HOST));
             assertBad(runProbe(line + "none.example", HOST), "no such name (none.example)");
@@ -177,8 +177,8 @@ final class ProbesTest {
                 DatagramSocket other =
                         new DatagramSocket(
                                 new InetSocketAddress("127.0.0.2", master.getLocalPort()))) {
-            Thread _ = Thread.ofVirtual().start(() -> answerZones(master, 7));
-            Thread _ = Thread.ofVirtual().start(() -> answerZones(other, 5));
+            Thread.ofVirtual().start(() -> answerZones(master, 7));
+            Thread.ofVirtual().start(() -> answerZones(other, 5));
             String line =
                     "dns.monitor -zone shop.example -master %s -port %d"
                             .formatted(HOST, master.getLocalPort());

@@ -122,8 +122,8 @@ class ProbeTest {
         try (ScriptedServer server =
                 ScriptedServer.running(
                         wire -> {
-                            var _ = wire.readHead();
-                            var _ = wire.send(answer);
+                            wire.readHead();
+                            wire.send(answer);
                         })) {
             return ProbeTarget.parse("http://127.0.0.1:" + server.port() + "/").probe(10_000);
         }

@@ -58,7 +58,7 @@ final class InitCommand {
         }
         Files.writeString(Path.of(file), ask().file());
         out.printf("Wrote %s.%n", file);
-        Source _ = Source.read(file);
+        Source.read(file);
         out.printf(
                 "See what it means: aplomb plan %s%nBuild it:          aplomb apply %s%n",
                 file, file);

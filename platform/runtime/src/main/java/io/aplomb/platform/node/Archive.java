@@ -51,7 +51,7 @@ public final class Archive {
 
     static String digestOfArchive(Path archive) throws IOException {
         DigestOutputStream out = digesting();
-        long _ = Files.copy(archive, out);
+        Files.copy(archive, out);
         return text(out);
     }
 

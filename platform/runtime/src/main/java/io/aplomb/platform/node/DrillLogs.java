@@ -56,24 +56,23 @@ final class DrillLogs {
     void append(Path directory, boolean mounted, String machine, String line)
             throws IOException, InterruptedException {
         Path file = file(directory, machine);
-        String _ =
-                call(
-                        () -> {
-                            if (mounted
-                                    && Files.getAttribute(directory, "unix:dev")
-                                            .equals(
-                                                    Files.getAttribute(
-                                                            directory.resolve(".."), "unix:dev"))) {
-                                throw new IOException(directory + " is not mounted");
-                            }
-                            SystemAccount owner = SystemAccount.controlling(directory);
-                            try (FileChannel channel = owner.call(() -> openForAppend(file))) {
-                                Channels.newOutputStream(channel)
-                                        .write((line + "\n").getBytes(StandardCharsets.UTF_8));
-                                channel.force(true);
-                            }
-                            return "";
-                        });
+        call(
+                () -> {
+                    if (mounted
+                            && Files.getAttribute(directory, "unix:dev")
+                                    .equals(
+                                            Files.getAttribute(
+                                                    directory.resolve(".."), "unix:dev"))) {
+                        throw new IOException(directory + " is not mounted");
+                    }
+                    SystemAccount owner = SystemAccount.controlling(directory);
+                    try (FileChannel channel = owner.call(() -> openForAppend(file))) {
+                        Channels.newOutputStream(channel)
+                                .write((line + "\n").getBytes(StandardCharsets.UTF_8));
+                        channel.force(true);
+                    }
+                    return "";
+                });
     }
 
     /** Returns the text of a machine's file, which is empty if there is none. */
@@ -96,18 +95,17 @@ final class DrillLogs {
     void clear(Path directory, String machine, boolean delete)
             throws IOException, InterruptedException {
         Path file = file(directory, machine);
-        String _ =
-                call(
-                        () -> {
-                            SystemAccount.controlling(directory)
-                                    .run(
-                                            () -> {
-                                                if (Files.deleteIfExists(file) && !delete) {
-                                                    Files.createFile(file);
-                                                }
-                                            });
-                            return "";
-                        });
+        call(
+                () -> {
+                    SystemAccount.controlling(directory)
+                            .run(
+                                    () -> {
+                                        if (Files.deleteIfExists(file) && !delete) {
+                                            Files.createFile(file);
+                                        }
+                                    });
+                    return "";
+                });
     }
 
     private static FileChannel openForAppend(Path file) throws IOException {

@@ -21,60 +21,51 @@ public final class PlatformService implements DaemonService {
         JournalStore journal = new JournalStore(state, daemon.node());
         Releases releases = new Releases(Path.of(Artifact.RELEASES));
         DrillLogs logs = new DrillLogs();
-        var _ =
-                operations
-                        .on(MachineClient.STATE, _ -> journal.state())
-                        .onVoid(
-                                MachineClient.RECORD,
-                                bytes -> journal.record(MachineClient.decode(bytes)))
-                        .on(MachineClient.DATABASE_PASSWORD, _ -> journal.databasePassword())
-                        .on(MachineClient.APPLYING, _ -> ApplyLock.isHeld(state))
-                        .on(
-                                MachineClient.SIGNS,
-                                signs -> LocalSystem.present(List.of(signs)).toArray(String[]::new))
-                        .onVoid(
-                                MachineClient.APPEND,
-                                chunk ->
-                                        releases.append(
-                                                chunk.digest(),
-                                                chunk.offset(),
-                                                chunk.content().toArray()))
-                        .onVoid(MachineClient.UNPACK, releases::unpack)
-                        .onVoid(
-                                MachineClient.PRUNE,
-                                kept -> releases.prune(Set.copyOf(List.of(kept))))
-                        .onVoid(
-                                MachineClient.ACCOUNT,
-                                account -> Accounts.create(account.name(), account.id()))
-                        .onVoid(
-                                MachineClient.OWN,
-                                request -> LocalSystem.own(request.directory(), request.accounts()))
-                        .onVoid(MachineClient.CREATE_FILE, LocalSystem::createFile)
-                        .on(
-                                MachineClient.CHECK,
-                                page ->
-                                        new MachineClient.Problem(
-                                                LocalSystem.check(page.address(), page.host())))
-                        .on(MachineClient.CONNECTIONS, TcpSockets::connections)
-                        .onVoid(MachineClient.KILL, PlatformService::kill)
-                        .onVoid(
-                                MachineClient.DRILL_APPEND,
-                                request ->
-                                        logs.append(
-                                                request.file().mount(),
-                                                request.isVolume(),
-                                                request.file().writer(),
-                                                request.line()))
-                        .on(
-                                MachineClient.DRILL_READ,
-                                file -> logs.read(file.mount(), file.writer()))
-                        .onVoid(
-                                MachineClient.DRILL_CLEAR,
-                                request ->
-                                        logs.clear(
-                                                request.file().mount(),
-                                                request.file().writer(),
-                                                request.delete()));
+        operations
+                .on(MachineClient.STATE, _ -> journal.state())
+                .onVoid(MachineClient.RECORD, bytes -> journal.record(MachineClient.decode(bytes)))
+                .on(MachineClient.DATABASE_PASSWORD, _ -> journal.databasePassword())
+                .on(MachineClient.APPLYING, _ -> ApplyLock.isHeld(state))
+                .on(
+                        MachineClient.SIGNS,
+                        signs -> LocalSystem.present(List.of(signs)).toArray(String[]::new))
+                .onVoid(
+                        MachineClient.APPEND,
+                        chunk ->
+                                releases.append(
+                                        chunk.digest(), chunk.offset(), chunk.content().toArray()))
+                .onVoid(MachineClient.UNPACK, releases::unpack)
+                .onVoid(MachineClient.PRUNE, kept -> releases.prune(Set.copyOf(List.of(kept))))
+                .onVoid(
+                        MachineClient.ACCOUNT,
+                        account -> Accounts.create(account.name(), account.id()))
+                .onVoid(
+                        MachineClient.OWN,
+                        request -> LocalSystem.own(request.directory(), request.accounts()))
+                .onVoid(MachineClient.CREATE_FILE, LocalSystem::createFile)
+                .on(
+                        MachineClient.CHECK,
+                        page ->
+                                new MachineClient.Problem(
+                                        LocalSystem.check(page.address(), page.host())))
+                .on(MachineClient.CONNECTIONS, TcpSockets::connections)
+                .onVoid(MachineClient.KILL, PlatformService::kill)
+                .onVoid(
+                        MachineClient.DRILL_APPEND,
+                        request ->
+                                logs.append(
+                                        request.file().mount(),
+                                        request.isVolume(),
+                                        request.file().writer(),
+                                        request.line()))
+                .on(MachineClient.DRILL_READ, file -> logs.read(file.mount(), file.writer()))
+                .onVoid(
+                        MachineClient.DRILL_CLEAR,
+                        request ->
+                                logs.clear(
+                                        request.file().mount(),
+                                        request.file().writer(),
+                                        request.delete()));
     }
 
     @Override

@@ -145,14 +145,13 @@ final class DrillTable implements DrillData {
 
     private void execute(DrillSite site, String text) throws IOException {
         String primary = site.primary();
-        boolean _ =
-                sql(
-                        () -> {
-                            try (Connection connection = connect(site, primary);
-                                    Statement statement = connection.createStatement()) {
-                                return statement.execute(text);
-                            }
-                        });
+        sql(
+                () -> {
+                    try (Connection connection = connect(site, primary);
+                            Statement statement = connection.createStatement()) {
+                        return statement.execute(text);
+                    }
+                });
     }
 
     private interface Access<T> {

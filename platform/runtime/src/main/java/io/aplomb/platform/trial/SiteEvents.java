@@ -53,13 +53,13 @@ record SiteEvents(DrillSite from, DrillSite to, Clients clients) {
             power.on(machine);
             Cluster booting = power.cluster(machine);
             // The trial reports a machine that does not return.
-            Optional<String> _ = booting.poll(BOOT_LIMIT, () -> daemonProblem(booting));
+            booting.poll(BOOT_LIMIT, () -> daemonProblem(booting));
         }
     }
 
     private static Optional<String> daemonProblem(Cluster booting) {
         try {
-            var _ = booting.local().present(List.of());
+            booting.local().present(List.of());
             return Optional.empty();
         } catch (IOException silent) {
             return Optional.of(String.valueOf(silent.getMessage()));
@@ -123,7 +123,7 @@ record SiteEvents(DrillSite from, DrillSite to, Clients clients) {
         }
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (Future<String> each : threads.invokeAll(calls)) {
-                String _ = each.get();
+                each.get();
             }
         } catch (ExecutionException failed) {
             throw new IOException(reason(failed), failed);

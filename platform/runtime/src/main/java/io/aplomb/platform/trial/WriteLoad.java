@@ -113,14 +113,13 @@ final class WriteLoad implements AutoCloseable {
             each.join();
         }
         DrillSite site = active.get();
-        Optional<String> _ =
-                site.cluster()
-                        .poll(
-                                VISIBILITY_LIMIT,
-                                () ->
-                                        data.ledger().isComplete(data.read(site))
-                                                ? Optional.empty()
-                                                : Optional.of("writes are missing"));
+        site.cluster()
+                .poll(
+                        VISIBILITY_LIMIT,
+                        () ->
+                                data.ledger().isComplete(data.read(site))
+                                        ? Optional.empty()
+                                        : Optional.of("writes are missing"));
         Set<Integer> stored = data.read(site);
         synchronized (this) {
             return data.ledger()

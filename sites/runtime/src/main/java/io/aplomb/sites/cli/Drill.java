@@ -87,15 +87,14 @@ final class Drill {
                                     result.passed() ? "passed" : "failed",
                                     seconds(result.rpoMs()),
                                     seconds(result.rtoMs()));
-            Pairing _ =
-                    call.store()
-                            .commit(
-                                    known ->
-                                            known.withEvent(
-                                                    System.currentTimeMillis(),
-                                                    SiteEvent.Kind.DRILL,
-                                                    summary));
-            int _ = call.print(result, text(result));
+            call.store()
+                    .commit(
+                            known ->
+                                    known.withEvent(
+                                            System.currentTimeMillis(),
+                                            SiteEvent.Kind.DRILL,
+                                            summary));
+            call.print(result, text(result));
             return result.passed() ? 0 : 1;
         } finally {
             if (call.arguments().has("--keep")) {
@@ -141,7 +140,7 @@ final class Drill {
      */
     private List<Start> copy() throws CommandFailure, IOException, InterruptedException {
         FutureTask<List<String>> directories = new FutureTask<>(this::copyDirectories);
-        Thread _ = Thread.ofVirtual().start(directories);
+        Thread.ofVirtual().start(directories);
         try {
             List<Start> starts = new ArrayList<>();
             for (Map.Entry<String, SiteDatabase> each : items.databases().entrySet()) {

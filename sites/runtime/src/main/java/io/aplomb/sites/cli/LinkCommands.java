@@ -57,10 +57,9 @@ final class LinkCommands {
                     known -> known.withArbitration(Optional.of(wanted)),
                     wanted.machine().name() + " is the arbitrator");
         }
-        SiteReport _ =
-                call.awaitReport(
-                        "the ticket's new terms",
-                        theirs -> theirs.state().ticket().lease().isEmpty() == removes);
+        call.awaitReport(
+                "the ticket's new terms",
+                theirs -> theirs.state().ticket().lease().isEmpty() == removes);
         return call.finish();
     }
 
@@ -95,7 +94,7 @@ final class LinkCommands {
                         machine.name()
                                 + " belongs to one of the sites; the arbitrator must be in a third place");
             }
-            var _ = ForeignConnection.call(channel, Arbitrator.ENROL, Arbitrator.Pair.of(site));
+            ForeignConnection.call(channel, Arbitrator.ENROL, Arbitrator.Pair.of(site));
             return machine;
         }
     }

@@ -92,7 +92,7 @@ record LocalSiteAdmin(SiteCall call) implements SiteAdmin {
         Configuration changed = site.configuration().withOptions(options);
         requireNone(EntryPoint.problem(changed));
         if (!changed.text(SiteOption.DNS_SECRET).isEmpty()) {
-            String _ = call.sites().member().secrets().value(changed.text(SiteOption.DNS_SECRET));
+            call.sites().member().secrets().value(changed.text(SiteOption.DNS_SECRET));
         }
         call.configure(
                 known -> known.withOptions(options), "set " + String.join(", ", options.keySet()));

@@ -273,14 +273,13 @@ final class Moves {
         } else {
             confirmOff(call, site, off);
             call.progress("taking over from " + site.peerName());
-            Pairing _ =
-                    call.store()
-                            .commit(
-                                    known ->
-                                            Requests.force(
-                                                    known,
-                                                    site.ticket().epoch(),
-                                                    System.currentTimeMillis()));
+            call.store()
+                    .commit(
+                            known ->
+                                    Requests.force(
+                                            known,
+                                            site.ticket().epoch(),
+                                            System.currentTimeMillis()));
         }
         call.await(
                 START_LIMIT, "the application", () -> call.store().pairing().step() == Step.ACTIVE);
@@ -362,7 +361,7 @@ final class Moves {
                 consent,
                 "the takeover waits %d s for the end of the lease, unless you add: --confirm-off %s"
                         .formatted(waitMs / 1000, site.peerName()));
-        Pairing _ = call.store().commit(Requests::claim);
+        call.store().commit(Requests::claim);
         call.await(
                 START_LIMIT.plusMillis(waitMs),
                 "the end of the lease",

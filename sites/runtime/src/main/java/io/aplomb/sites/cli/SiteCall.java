@@ -5,7 +5,6 @@ import io.aplomb.cluster.cli.Arguments;
 import io.aplomb.cluster.cli.CommandCall;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.ResourceSetup;
-import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.databases.admin.LocalDatabaseAdmin;
 import io.aplomb.host.time.Poll;
 import io.aplomb.sites.model.Configuration;
@@ -54,7 +53,7 @@ record SiteCall(
 
     /** Returns the state, after this node has caught up with the cluster. */
     Pairing pairing() throws CommandFailure, IOException, InterruptedException {
-        ClusterState _ = tool().cluster().committedState();
+        tool().cluster().committedState();
         return store().pairing();
     }
 
@@ -65,14 +64,13 @@ record SiteCall(
     /** Commits a change of the settings, with an entry in the history. */
     void configure(UnaryOperator<Configuration> change, String description)
             throws CommandFailure, IOException, InterruptedException {
-        Pairing _ =
-                store().commit(
-                                known ->
-                                        known.with(change.apply(known.configuration()))
-                                                .withEvent(
-                                                        System.currentTimeMillis(),
-                                                        SiteEvent.Kind.CONFIGURED,
-                                                        description));
+        store().commit(
+                        known ->
+                                known.with(change.apply(known.configuration()))
+                                        .withEvent(
+                                                System.currentTimeMillis(),
+                                                SiteEvent.Kind.CONFIGURED,
+                                                description));
     }
 
     /** Prints the status, and returns the exit code 0. */

@@ -178,10 +178,10 @@ final class SiteItems {
 
     private void addText(Item item) throws CommandFailure, IOException, InterruptedException {
         if (active || item.kind() == Item.Kind.FILE) {
-            String _ = call.items().text(item);
+            call.items().text(item);
         }
         if (!active) {
-            SiteReport _ = source(item);
+            source(item);
         }
         commit(item);
         if (!active) {

@@ -5,7 +5,6 @@ import io.aplomb.api.platform.SiteStatus.SiteCopy;
 import io.aplomb.base.TextTable;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.host.metrics.PrometheusWriter;
-import io.aplomb.sites.model.Pairing;
 import io.aplomb.sites.model.SiteEvent;
 import io.aplomb.sites.ticket.Divergences;
 import java.io.IOException;
@@ -19,7 +18,7 @@ final class StatusCommands {
     private StatusCommands() {}
 
     static int status(SiteCall call) throws CommandFailure, IOException, InterruptedException {
-        Pairing _ = call.pairing();
+        call.pairing();
         if (call.arguments().has("--metrics")) {
             call.tool().print(metrics(call.sites().status()));
             return 0;
@@ -103,12 +102,7 @@ final class StatusCommands {
         if (call.pairing().writes().unacknowledged().isEmpty()) {
             call.progress("There is nothing to acknowledge.");
         }
-        Pairing _ =
-                call.store()
-                        .commit(
-                                known ->
-                                        Divergences.acknowledged(
-                                                known, System.currentTimeMillis()));
+        call.store().commit(known -> Divergences.acknowledged(known, System.currentTimeMillis()));
         return call.finish();
     }
 }

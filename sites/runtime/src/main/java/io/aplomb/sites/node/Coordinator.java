@@ -75,7 +75,7 @@ final class Coordinator {
                         round.drained(),
                         member.isComplete(site));
         Pairing next = withAlerts(withPlaces(Decisions.next(site, situation, clock.wallMs())));
-        Pairing _ = store.commit(known -> known.equals(site) ? next : known);
+        store.commit(known -> known.equals(site) ? next : known);
         if (!problems.isEmpty()) {
             throw new IOException(String.join("; ", problems));
         }

@@ -2,7 +2,6 @@ package io.aplomb.sites.node;
 
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Command;
-import io.aplomb.cluster.controller.Reply;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.ResourceStates;
 import io.aplomb.cluster.node.SecretStore;
@@ -56,10 +55,8 @@ public record LocalItems(ClusterNode node, Services services, Configuration conf
     /** Grants or revokes a ticket of the scheduler, unless it is so already. */
     public void setTicket(String ticket, boolean granted) throws IOException, InterruptedException {
         if (application().isGranted(ticket) != granted) {
-            Reply _ =
-                    ResourceStates.submit(
-                            node,
-                            new Command.SetTicket(ticket, "granted", Boolean.toString(granted)));
+            ResourceStates.submit(
+                    node, new Command.SetTicket(ticket, "granted", Boolean.toString(granted)));
         }
     }
 

@@ -52,7 +52,7 @@ public final class SiteAgent implements ResourceAgent {
     public ActionResult start(AgentContext context) throws IOException, InterruptedException {
         new Poll(Duration.ofMillis(LIMIT_MS), POLL_MS).until(this::isSettled);
         Files.createDirectories(context.paths().run());
-        Path _ = Files.writeString(marker(context), "");
+        Files.writeString(marker(context), "");
         return ActionResult.DONE;
     }
 
@@ -70,7 +70,7 @@ public final class SiteAgent implements ResourceAgent {
 
     @Override
     public ActionResult stop(AgentContext context) throws IOException {
-        boolean _ = Files.deleteIfExists(marker(context));
+        Files.deleteIfExists(marker(context));
         return ActionResult.DONE;
     }
 

@@ -26,7 +26,7 @@ public record SiteDatabase(SetStore store, MemberClient servers) {
     /** Commits a change. */
     public void commit(Change.OfSite change) throws IOException, InterruptedException {
         try {
-            boolean _ = store.commit(change);
+            store.commit(change);
         } catch (RefusedException refused) {
             throw new IOException(refused.getMessage(), refused);
         }

@@ -302,15 +302,11 @@ public final class SiteMember {
                             + " has been linked anew; unlink this site, and link it again");
         }
         learn(theirs.state().ticket());
-        Pairing _ = store.commit(known -> known.withSites(known.link().local(), theirs.site()));
+        store.commit(known -> known.withSites(known.link().local(), theirs.site()));
     }
 
     private void learn(Ticket ticket) throws IOException, InterruptedException {
-        Pairing _ =
-                store.learn(
-                        ticket,
-                        lease(store.pairing().ticket()) == LeaseState.VALID,
-                        clock.wallMs());
+        store.learn(ticket, lease(store.pairing().ticket()) == LeaseState.VALID, clock.wallMs());
     }
 
     private void receive(SiteReport theirs, long atMs) throws IOException, InterruptedException {
@@ -462,12 +458,11 @@ public final class SiteMember {
             adoptRenewals(store.current());
         }
         if (expired && lease(site.ticket()) == LeaseState.EXPIRED) {
-            Pairing _ =
-                    store.commit(
-                            known ->
-                                    known.ticket().equals(site.ticket())
-                                            ? Decisions.expired(known, clock.wallMs())
-                                            : known);
+            store.commit(
+                    known ->
+                            known.ticket().equals(site.ticket())
+                                    ? Decisions.expired(known, clock.wallMs())
+                                    : known);
         }
         if (!startForgotten
                 && (!site.step().mayWrite() || lease(site.ticket()) == LeaseState.VALID)) {

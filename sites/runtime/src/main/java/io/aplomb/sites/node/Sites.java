@@ -110,7 +110,7 @@ public final class Sites implements ForeignMachines, AutoCloseable {
         close();
         Attachment own = new Attachment(node, services);
         attachment = own;
-        var _ = node.subscribeState(now -> changed(own, now));
+        node.subscribeState(now -> changed(own, now));
     }
 
     private synchronized void changed(Attachment source, ClusterState now) {
@@ -156,7 +156,7 @@ public final class Sites implements ForeignMachines, AutoCloseable {
     public SiteMember member() throws IOException {
         SiteMember running = member;
         if (running == null) {
-            Pairing _ = new SiteStore(attachment().node()).pairing();
+            new SiteStore(attachment().node()).pairing();
             throw new IOException(
                     "this node is a witness, or has not reached its cluster; use another");
         }
@@ -204,21 +204,15 @@ public final class Sites implements ForeignMachines, AutoCloseable {
 
     /** Adds the handlers of the requests that the machines of this cluster send. */
     public void addHandlers(Operations operations) {
-        var _ =
-                operations
-                        .on(FINGERPRINT, _ -> environment.fingerprint())
-                        .on(LEASE, epoch -> member().remainingLeaseMs(epoch))
-                        .on(
-                                CONFIRMED,
-                                _ ->
-                                        new SiteGate(attachment().node(), state)
-                                                .isConfirmedAndLeased())
-                        .on(
-                                STATUS,
-                                _ ->
-                                        SiteStatuses.of(
-                                                new SiteStore(attachment().node()).pairing(),
-                                                member()));
+        operations
+                .on(FINGERPRINT, _ -> environment.fingerprint())
+                .on(LEASE, epoch -> member().remainingLeaseMs(epoch))
+                .on(CONFIRMED, _ -> new SiteGate(attachment().node(), state).isConfirmedAndLeased())
+                .on(
+                        STATUS,
+                        _ ->
+                                SiteStatuses.of(
+                                        new SiteStore(attachment().node()).pairing(), member()));
     }
 
     @Override

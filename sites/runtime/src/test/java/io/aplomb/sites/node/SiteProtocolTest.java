@@ -116,7 +116,7 @@ final class SiteProtocolTest {
     @Test
     void arbitrator_writesAndReadsTheRecordedFile() throws IOException {
         try (Sites first = new Sites(state)) {
-            String _ = first.handle("aa", true, new Call("site-link.enrol", PAIR));
+            first.handle("aa", true, new Call("site-link.enrol", PAIR));
         }
         assertThat(Files.readString(state.resolve("arbitration/" + IDENTITY + ".json")))
                 .isEqualTo(PAIR);
@@ -134,7 +134,7 @@ final class SiteProtocolTest {
             assertRefused(sites, "aa", false, new Call("site-link.enrol", PAIR));
             assertRefused(sites, "aa", false, new Call("site-link.link", NORTH));
             assertRefused(sites, "aa", true, ARBITRATE);
-            String _ = sites.handle("aa", true, new Call("site-link.enrol", PAIR));
+            sites.handle("aa", true, new Call("site-link.enrol", PAIR));
 
             assertRefused(sites, "bb", true, ARBITRATE);
             // A machine that the arbitrator knows is not a machine of this cluster's other site.

@@ -71,7 +71,7 @@ public record FileCopy(
     private static String checksum(Path file) throws IOException {
         try (DigestInputStream in =
                 new DigestInputStream(Files.newInputStream(file), Digest.SHA_256.create())) {
-            long _ = in.transferTo(OutputStream.nullOutputStream());
+            in.transferTo(OutputStream.nullOutputStream());
             return HexFormat.of().formatHex(in.getMessageDigest().digest());
         }
     }
@@ -83,11 +83,9 @@ public record FileCopy(
     public static Path keep(Path brick, String pathInBrick) throws IOException {
         Path kept = Path.of(brick + ".kept");
         FixedPath.require(kept.resolve("copy"));
-        Path _ =
-                Files.createDirectories(
-                        kept,
-                        PosixFilePermissions.asFileAttribute(
-                                PosixFilePermissions.fromString("rwx------")));
+        Files.createDirectories(
+                kept,
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         String time = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
         Path relative = Path.of(pathInBrick);
         Path above = Objects.requireNonNullElse(relative.getParent(), Path.of(""));
@@ -101,14 +99,13 @@ public record FileCopy(
             PosixFileAttributes found =
                     Files.readAttributes(file.path(), PosixFileAttributes.class);
             if (found.isRegularFile()) {
-                Path _ = Files.copy(file.path(), copy, StandardCopyOption.COPY_ATTRIBUTES);
+                Files.copy(file.path(), copy, StandardCopyOption.COPY_ATTRIBUTES);
             } else if (found.isSymbolicLink()) {
-                Path _ =
-                        Files.createSymbolicLink(
-                                copy, Files.readSymbolicLink(directory.path().resolve(name)));
+                Files.createSymbolicLink(
+                        copy, Files.readSymbolicLink(directory.path().resolve(name)));
             } else {
                 // A FIFO or a device has no contents, and opening it could block.
-                Path _ = Files.createFile(copy);
+                Files.createFile(copy);
             }
             sync(copy);
             return copy;

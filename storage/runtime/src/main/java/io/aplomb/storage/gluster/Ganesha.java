@@ -87,9 +87,9 @@ public record Ganesha(Path run, String volume) {
         if (!listens(portMapperPort)) {
             Program.RPCBIND.run();
         }
-        Path _ = Files.createDirectories(Objects.requireNonNull(LOG_FILE.getParent()));
-        Path _ = Files.createDirectories(Path.of("/var/lib/nfs/ganesha"));
-        Path _ = Files.writeString(file(".conf"), configuration(host, clients));
+        Files.createDirectories(Objects.requireNonNull(LOG_FILE.getParent()));
+        Files.createDirectories(Path.of("/var/lib/nfs/ganesha"));
+        Files.writeString(file(".conf"), configuration(host, clients));
         long start = Files.exists(LOG_FILE) ? Files.size(LOG_FILE) : 0;
         Program.GANESHA.run(
                 "-f",
@@ -139,14 +139,13 @@ public record Ganesha(Path run, String volume) {
     public void stop() throws IOException, InterruptedException {
         Poll poll = new Poll(Poll.UNTIL_INTERRUPTED, POLL_MS);
         for (Optional<RunningProcess> it = process(); it.isPresent(); it = process()) {
-            boolean _ =
-                    Processes.signal(
-                            it.get().pid(),
-                            poll.elapsed().toMillis() < STOP_GRACE_MS
-                                    ? ChildProcess.SIGTERM
-                                    : ChildProcess.SIGKILL);
+            Processes.signal(
+                    it.get().pid(),
+                    poll.elapsed().toMillis() < STOP_GRACE_MS
+                            ? ChildProcess.SIGTERM
+                            : ChildProcess.SIGKILL);
             poll.pause();
         }
-        boolean _ = Files.deleteIfExists(file(".pid"));
+        Files.deleteIfExists(file(".pid"));
     }
 }

@@ -64,10 +64,9 @@ public record Gluster(Shell shell) {
      */
     public void change(String command, String volume, List<String> arguments)
             throws IOException, InterruptedException {
-        GlusterReply _ =
-                run(
-                        Stream.concat(Stream.of("volume", command, volume), arguments.stream())
-                                .toArray(String[]::new));
+        run(
+                Stream.concat(Stream.of("volume", command, volume), arguments.stream())
+                        .toArray(String[]::new));
     }
 
     /** Returns the definition of a volume that exists. */

@@ -119,7 +119,7 @@ public record GlusterTls(Path state) {
                         "this machine uses %s without TLS, and Gluster has one setting for all volumes; see aplomb volume secure"
                                 .formatted(String.join(", ", used)));
             }
-            Path _ = Files.createDirectories(Glusterd.STATE);
+            Files.createDirectories(Glusterd.STATE);
             if (!hasOwnCertificate()) {
                 install();
             }
@@ -135,7 +135,7 @@ public record GlusterTls(Path state) {
         for (Map.Entry<String, Path> each : LINKS.entrySet()) {
             Path link = Files.createDirectories(directory()).resolve(each.getKey());
             if (!Files.exists(link, LinkOption.NOFOLLOW_LINKS)) {
-                Path _ = Files.createSymbolicLink(link, each.getValue());
+                Files.createSymbolicLink(link, each.getValue());
                 AtomicFile.syncDirectory(directory());
             }
         }

@@ -6,7 +6,6 @@ import io.aplomb.linux.ChildProcess;
 import io.aplomb.linux.Processes;
 import io.aplomb.linux.RunningProcess;
 import io.aplomb.storage.program.Program;
-import io.aplomb.storage.volume.GlusterReply;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -72,7 +71,7 @@ public final class Glusterd {
             }
             AtomicFile.write(file, new byte[0], AtomicFile.Mode.READABLE);
             if (running) {
-                boolean _ = ensureRunning();
+                ensureRunning();
             }
         }
     }
@@ -82,7 +81,7 @@ public final class Glusterd {
             Program.SYSTEMCTL.run("stop", "glusterd");
         }
         for (RunningProcess each : Program.processes("glusterd")) {
-            boolean _ = Processes.signal(each.pid(), ChildProcess.SIGTERM);
+            Processes.signal(each.pid(), ChildProcess.SIGTERM);
         }
         if (!new Poll(Duration.ofMillis(STOP_LIMIT_MS), POLL_MS).until(() -> !isRunning())) {
             throw new IOException("glusterd does not stop");
@@ -125,8 +124,7 @@ public final class Glusterd {
 
     /** Returns the UUID of the running daemon. */
     public static String id() throws IOException, InterruptedException {
-        GlusterReply _ =
-                Gluster.LOCAL.run("pool", "list"); // the UUID is generated at its first use
+        Gluster.LOCAL.run("pool", "list"); // the UUID is generated at its first use
         return storedId().orElseThrow(() -> new IOException("glusterd has no UUID"));
     }
 

@@ -114,8 +114,7 @@ public record LocalBrick(String volume, Brick brick) {
                 }
             }
         }
-        Path _ =
-                Files.setPosixFilePermissions(parent, PosixFilePermissions.fromString("rwx------"));
+        Files.setPosixFilePermissions(parent, PosixFilePermissions.fromString("rwx------"));
     }
 
     /**
@@ -167,7 +166,7 @@ public record LocalBrick(String volume, Brick brick) {
     public void kill() throws IOException {
         Optional<RunningProcess> process = process();
         if (process.isPresent()) {
-            boolean _ = Processes.signal(process.get().pid(), ChildProcess.SIGKILL);
+            Processes.signal(process.get().pid(), ChildProcess.SIGKILL);
         }
     }
 

@@ -108,12 +108,10 @@ public record MountPoint(Path directory) {
      * @param hosts the servers to ask for the definition, in order
      */
     public void mount(String volume, List<String> hosts) throws IOException, InterruptedException {
-        Path _ = Files.createDirectories(directory);
+        Files.createDirectories(directory);
         protect(true);
-        Path _ =
-                Files.setPosixFilePermissions(
-                        Files.createDirectories(STATISTICS),
-                        PosixFilePermissions.fromString("rwx------"));
+        Files.setPosixFilePermissions(
+                Files.createDirectories(STATISTICS), PosixFilePermissions.fromString("rwx------"));
         String others = String.join(":", hosts.subList(1, hosts.size()));
         try {
             Program.MOUNT_GLUSTERFS.run(
@@ -136,7 +134,7 @@ public record MountPoint(Path directory) {
                 != 0) {
             Program.UMOUNT.run("--no-canonicalize", "--lazy", directory.toString());
             if (client.isPresent()) {
-                boolean _ = Processes.signal(client.get().pid(), ChildProcess.SIGKILL);
+                Processes.signal(client.get().pid(), ChildProcess.SIGKILL);
             }
         }
         protect(true); // a volume that was mounted by hand has left it writable

@@ -57,10 +57,10 @@ public record FileRestore(Supplement supplement, Path work) {
             return merge(target, producer);
         }
         Object mode = Files.getAttribute(target.path(), "unix:mode");
-        Path _ = Files.setAttribute(target.path(), "unix:mode", 0700);
+        Files.setAttribute(target.path(), "unix:mode", 0700);
         FileNodes.removeDefaultAcl(RawNames.bytes(target.path()));
         String result = producer.writeTo(target.path());
-        Path _ = Files.setAttribute(target.path(), "unix:mode", mode);
+        Files.setAttribute(target.path(), "unix:mode", mode);
         supplement.applyTop(List.of(), target.path(), work);
         return result;
     }
@@ -80,17 +80,16 @@ public record FileRestore(Supplement supplement, Path work) {
         boolean exposed = target.isExposed() || new GuardedDirectory(copy).isExposed();
         Path live = exposed ? Files.createDirectory(work.resolve("mount")) : target.path();
         List<String> prefix = exposed ? target.mountedAt(live) : List.of();
-        String _ =
-                SystemPrograms.run(
-                        prefix,
-                        "sh",
-                        "-c",
-                        COPY,
-                        "sh",
-                        copy.toString(),
-                        live.toString(),
-                        rsync,
-                        supplement.holesBytes() > 0 ? "--sparse" : "");
+        SystemPrograms.run(
+                prefix,
+                "sh",
+                "-c",
+                COPY,
+                "sh",
+                copy.toString(),
+                live.toString(),
+                rsync,
+                supplement.holesBytes() > 0 ? "--sparse" : "");
         supplement.applyTop(prefix, live, work);
         return result;
     }

@@ -122,15 +122,14 @@ public final class GuardedDirectory {
             Path next = parent.resolve(name);
             if (!Files.exists(next, LinkOption.NOFOLLOW_LINKS)) {
                 String script = ENTER + "umask $3; mkdir -- \"$2\"";
-                String _ =
-                        SystemPrograms.run(
-                                "sh",
-                                "-c",
-                                script,
-                                "sh",
-                                parent.toString(),
-                                name.toString(),
-                                next.equals(path) ? "077" : "022");
+                SystemPrograms.run(
+                        "sh",
+                        "-c",
+                        script,
+                        "sh",
+                        parent.toString(),
+                        name.toString(),
+                        next.equals(path) ? "077" : "022");
             }
             parent = next;
         }

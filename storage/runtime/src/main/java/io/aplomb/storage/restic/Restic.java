@@ -180,7 +180,7 @@ public final class Restic implements AutoCloseable {
                 (repository.credentials().strip() + "\n").getBytes(StandardCharsets.UTF_8),
                 AtomicFile.Mode.PRIVATE,
                 AtomicFile.Option.NO_SYNC);
-        Path _ = Files.writeString(file("known_hosts"), repository.knownHosts());
+        Files.writeString(file("known_hosts"), repository.knownHosts());
         return Files.writeString(
                 file("ssh_config"),
                 String.join(
@@ -206,7 +206,7 @@ public final class Restic implements AutoCloseable {
 
     /** Creates the repository. */
     public void create() throws IOException, InterruptedException {
-        String _ = query("", "init");
+        query("", "init");
     }
 
     /** Returns the keys of the SSH server, including one that was just accepted; else nothing. */
@@ -216,7 +216,7 @@ public final class Restic implements AutoCloseable {
 
     /** Requires the repository to exist and the password to open it. */
     public void probe() throws IOException, InterruptedException {
-        String _ = query("", "cat", "config", "--no-lock");
+        query("", "cat", "config", "--no-lock");
     }
 
     /**
@@ -419,7 +419,7 @@ public final class Restic implements AutoCloseable {
         switch (location) {
             case Location.Mounted _ -> {
                 String root = environment.get("RESTIC_REPOSITORY") + "/";
-                String _ = SystemPrograms.run(guard, "mv", "-T", "--", root + name, root + aside);
+                SystemPrograms.run(guard, "mv", "-T", "--", root + name, root + aside);
             }
             case Location.Sftp server -> {
                 String root = server.path().replaceAll("[^\\w/.-]", "\\\\$0") + "/";
@@ -427,14 +427,13 @@ public final class Restic implements AutoCloseable {
                         Files.writeString(
                                 file("batch"),
                                 "rename %s %s\n".formatted(root + name, root + aside));
-                String _ =
-                        SystemPrograms.run(
-                                SystemPrograms.find("sftp", "openssh-client").toString(),
-                                "-F",
-                                file("ssh_config").toString(),
-                                "-b",
-                                batch.toString(),
-                                SSH_HOST);
+                SystemPrograms.run(
+                        SystemPrograms.find("sftp", "openssh-client").toString(),
+                        "-F",
+                        file("ssh_config").toString(),
+                        "-b",
+                        batch.toString(),
+                        SSH_HOST);
             }
             case Location.S3(String url) ->
                     new S3Objects(
@@ -497,7 +496,7 @@ public final class Restic implements AutoCloseable {
 
     /** Removes all locks. restic cannot remove a single one. */
     public void removeLocks() throws IOException, InterruptedException {
-        String _ = query("", "unlock", "--remove-all");
+        query("", "unlock", "--remove-all");
     }
 
     /** Removes snapshots, and then the data that only they use. */

@@ -66,7 +66,7 @@ public record ScratchDirectory(Path path) implements AutoCloseable {
      * the other entries by name, so they need modes of their own.
      */
     public Path share(SystemAccount account) throws IOException {
-        Path _ = Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwx--x--x"));
+        Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwx--x--x"));
         account.createDirectory(path.resolve(SHARED), "rwx------");
         return path.resolve(SHARED);
     }
@@ -123,24 +123,22 @@ public record ScratchDirectory(Path path) implements AutoCloseable {
                             && GuardedDirectory.isProtected(
                                     Objects.requireNonNull(directory.getParent()));
             if (!rootsEntry) {
-                String _ =
-                        SystemPrograms.run(
-                                account.commandPrefix(),
-                                "rm",
-                                "-rf",
-                                "--one-file-system",
-                                "--",
-                                directory.toString());
+                SystemPrograms.run(
+                        account.commandPrefix(),
+                        "rm",
+                        "-rf",
+                        "--one-file-system",
+                        "--",
+                        directory.toString());
             } else if (Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
-                String _ =
-                        SystemPrograms.run(
-                                account.commandPrefix(),
-                                "find",
-                                directory.toString(),
-                                "-xdev",
-                                "-mindepth",
-                                "1",
-                                "-delete");
+                SystemPrograms.run(
+                        account.commandPrefix(),
+                        "find",
+                        directory.toString(),
+                        "-xdev",
+                        "-mindepth",
+                        "1",
+                        "-delete");
                 Files.delete(directory);
             }
         } catch (IOException failed) {

@@ -89,8 +89,7 @@ public record Supplement(String top, long specialFiles, List<Entry> entries) {
             throws IOException, InterruptedException {
         Path top = work.resolve("top.tar");
         Path list = work.resolve("entries");
-        String _ =
-                SystemPrograms.run(inside, "sh", "-c", SCAN, "sh", top.toString(), list.toString());
+        SystemPrograms.run(inside, "sh", "-c", SCAN, "sh", top.toString(), list.toString());
         List<Entry> entries = new ArrayList<>();
         long specialFiles = 0;
         long chars = 0;
@@ -206,8 +205,8 @@ public record Supplement(String top, long specialFiles, List<Entry> entries) {
             FileTime modified = Files.getLastModifiedTime(parent);
             Path first = entry.inode.isEmpty() ? null : firstNames.putIfAbsent(entry.inode, file);
             if (first != null) {
-                boolean _ = Files.deleteIfExists(file);
-                Path _ = Files.createLink(file, first);
+                Files.deleteIfExists(file);
+                Files.createLink(file, first);
             } else if (entry.type.equals("s") || !isUtf8(entry.target)) {
                 create(entry, file);
             }
@@ -225,16 +224,16 @@ public record Supplement(String top, long specialFiles, List<Entry> entries) {
     }
 
     private static void create(Entry entry, Path file) throws IOException {
-        boolean _ = Files.deleteIfExists(file);
+        Files.deleteIfExists(file);
         if (entry.type.equals("s")) {
             FileNodes.makeSocket(RawNames.bytes(file));
         } else {
             FileNodes.makeLink(RawNames.bytes(file), bytes(entry.target));
         }
-        Path _ = Files.setAttribute(file, "unix:uid", entry.uid, NOFOLLOW_LINKS);
-        Path _ = Files.setAttribute(file, "unix:gid", entry.gid, NOFOLLOW_LINKS);
+        Files.setAttribute(file, "unix:uid", entry.uid, NOFOLLOW_LINKS);
+        Files.setAttribute(file, "unix:gid", entry.gid, NOFOLLOW_LINKS);
         if (entry.type.equals("s")) {
-            Path _ = Files.setAttribute(file, "unix:mode", entry.mode);
+            Files.setAttribute(file, "unix:mode", entry.mode);
         }
         setModified(file, FileTime.from(entry.modifiedNs, TimeUnit.NANOSECONDS));
     }
@@ -250,13 +249,12 @@ public record Supplement(String top, long specialFiles, List<Entry> entries) {
             escaped.append("\\%03o".formatted(each & 0xff));
         }
         // A file system without holes refuses, and the content is right anyway.
-        String _ =
-                SystemPrograms.run(
-                        "sh",
-                        "-c",
-                        "name=$(printf \"$1.\"); fallocate --dig-holes -- \"${name%.}\" || true",
-                        "sh",
-                        escaped.toString());
+        SystemPrograms.run(
+                "sh",
+                "-c",
+                "name=$(printf \"$1.\"); fallocate --dig-holes -- \"${name%.}\" || true",
+                "sh",
+                escaped.toString());
         setModified(file, modified);
     }
 
@@ -277,9 +275,8 @@ public record Supplement(String top, long specialFiles, List<Entry> entries) {
             Path tar = Files.write(work.resolve("top.tar"), Base64.getDecoder().decode(top));
             String script =
                     TAR + "--extract --same-permissions --no-recursion --directory=\"$2\" .";
-            String _ =
-                    SystemPrograms.run(
-                            prefix, "sh", "-c", script, "sh", tar.toString(), directory.toString());
+            SystemPrograms.run(
+                    prefix, "sh", "-c", script, "sh", tar.toString(), directory.toString());
         }
     }
 }

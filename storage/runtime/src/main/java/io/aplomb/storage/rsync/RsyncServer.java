@@ -100,7 +100,7 @@ public final class RsyncServer {
                         "--config=" + file,
                         ".");
         try (Tunnel tunnel = new Tunnel(socket, command, paths)) {
-            int _ = tunnel.await(line -> LOG.debug("{}", line));
+            tunnel.await(line -> LOG.debug("{}", line));
         } finally {
             Files.delete(file);
         }

@@ -97,7 +97,7 @@ public record TreeView(Path path, AgentPaths paths) implements AutoCloseable {
             if (Mounts.read().at(path).isPresent()) {
                 run(paths, "umount --lazy \"$1\" || ! mountpoint -q \"$1\"", path);
             }
-            boolean _ = Files.deleteIfExists(path);
+            Files.deleteIfExists(path);
         } catch (InterruptedException _) {
             interrupted = true;
             throw new InterruptedIOException("interrupted while unmounting " + path);

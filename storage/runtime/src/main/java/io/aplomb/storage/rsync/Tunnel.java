@@ -46,7 +46,7 @@ final class Tunnel implements AutoCloseable {
         this.process = builder.start();
         // Platform threads, because a pipe blocks the carrier of a virtual thread.
         this.sender = Thread.ofPlatform().daemon().name("mirror-send").start(this::send);
-        Thread _ = Thread.ofPlatform().daemon().name("mirror-receive").start(this::receive);
+        Thread.ofPlatform().daemon().name("mirror-receive").start(this::receive);
     }
 
     private void send() {
@@ -92,14 +92,14 @@ final class Tunnel implements AutoCloseable {
                             return null;
                         });
         // On another thread, so that this one can be interrupted.
-        Thread _ = Thread.ofPlatform().daemon().name("mirror-output").start(reading);
+        Thread.ofPlatform().daemon().name("mirror-output").start(reading);
         try {
             reading.get();
         } catch (ExecutionException failed) {
             throw new IOException("cannot read the output of rsync", failed);
         }
         int status = process.waitFor();
-        boolean _ = sender.join(STOP_LIMIT);
+        sender.join(STOP_LIMIT);
         return status;
     }
 
@@ -109,10 +109,9 @@ final class Tunnel implements AutoCloseable {
         List<ProcessHandle> all =
                 Stream.concat(process.descendants(), Stream.of(process.toHandle())).toList();
         process.toHandle().destroy();
-        var _ =
-                process.onExit()
-                        .completeOnTimeout(process, STOP_LIMIT.toMillis(), TimeUnit.MILLISECONDS)
-                        .join();
+        process.onExit()
+                .completeOnTimeout(process, STOP_LIMIT.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
         all.forEach(ProcessHandle::destroyForcibly);
         try {
             // Without this, closing waits for a thread that is writing to a silent peer.

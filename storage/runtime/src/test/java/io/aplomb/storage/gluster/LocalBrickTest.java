@@ -17,7 +17,7 @@ class LocalBrickTest {
     @Test
     void erase_directoryWithoutTheVolumesId_deletesNothing(@TempDir Path directory)
             throws IOException {
-        var _ = RequiredTool.path("getfattr");
+        RequiredTool.path("getfattr");
         Path file = Files.writeString(directory.resolve("precious"), "of another volume");
         LocalBrick brick =
                 new LocalBrick("files", new Brick("id", "fs1", directory.toString(), false));

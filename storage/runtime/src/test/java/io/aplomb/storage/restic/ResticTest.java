@@ -51,7 +51,7 @@ class ResticTest {
 
     @BeforeEach
     void createRepository() throws Exception {
-        Path _ = RequiredTool.path("rsync");
+        RequiredTool.path("rsync");
         sh("mkdir source run vault");
         restic = open();
         restic.create();

@@ -47,7 +47,7 @@ public final class AddressObserver implements AutoCloseable {
     /** Starts watching. */
     public static AddressObserver watch(ClusterLab lab, String address) {
         AddressObserver observer = new AddressObserver(address, lab.machines());
-        var _ = observer.poller.scheduleWithFixedDelay(observer::poll, 0, PERIOD_MS, MILLISECONDS);
+        observer.poller.scheduleWithFixedDelay(observer::poll, 0, PERIOD_MS, MILLISECONDS);
         return observer;
     }
 
@@ -73,7 +73,7 @@ public final class AddressObserver implements AutoCloseable {
         Tenure before = tenures.get(machine);
         if (!held) {
             if (before != null) {
-                var _ = tenures.put(machine, new Tenure(Long.MAX_VALUE, before.last()));
+                tenures.put(machine, new Tenure(Long.MAX_VALUE, before.last()));
             }
             return;
         }
@@ -87,7 +87,7 @@ public final class AddressObserver implements AutoCloseable {
                         violations.add("%s and %s".formatted(other, machine));
                     }
                 });
-        var _ = tenures.put(machine, new Tenure(first, pollNumber));
+        tenures.put(machine, new Tenure(first, pollNumber));
     }
 
     /** Returns the pairs of machines found holding the address at the same time, once per poll. */

@@ -84,7 +84,7 @@ public final class ClusterLab implements AutoCloseable {
             throws Exception {
         RequiredPrivileges.root();
         for (String tool : List.of("ip", "nft", "nsenter", "socat", "unshare")) {
-            var _ = RequiredTool.path(tool);
+            RequiredTool.path(tool);
         }
         List<MachinePlan> machines = new ArrayList<>();
         for (String name : names) {
@@ -235,7 +235,7 @@ public final class ClusterLab implements AutoCloseable {
 
     private static boolean responds(LabMachine machine) {
         try {
-            Result _ = AdminSocket.of(machine).ask("pcs", "cluster", "status");
+            AdminSocket.of(machine).ask("pcs", "cluster", "status");
             return true;
         } catch (IOException notYet) {
             return false;

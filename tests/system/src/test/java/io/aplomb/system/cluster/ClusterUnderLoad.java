@@ -331,7 +331,7 @@ public final class ClusterUnderLoad implements AutoCloseable {
 
     /** Waits for rest, and then forgets any resource that was active twice until now. */
     public void forgetViolations() throws Exception {
-        RestState _ = awaitRest();
+        awaitRest();
         log.forgetBefore(log.length());
         address.forgetViolations();
     }

@@ -64,7 +64,7 @@ public final class ConfigurationClient implements AutoCloseable {
     static ConfigurationClient start(
             LabMachine machine, int number, LinearizabilityChecker history) {
         ConfigurationClient client = new ConfigurationClient(machine, number, history);
-        Thread _ = Thread.ofPlatform().name(client.name).start(client::run);
+        Thread.ofPlatform().name(client.name).start(client::run);
         return client;
     }
 
@@ -124,7 +124,7 @@ public final class ConfigurationClient implements AutoCloseable {
             case 1 -> write(property);
             case 2 -> compareAndWrite(property);
             default -> {
-                Optional<String> _ = read();
+                read();
             }
         }
     }

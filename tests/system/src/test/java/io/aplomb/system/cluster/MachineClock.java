@@ -27,7 +27,7 @@ public final class MachineClock {
 
     /** Installs a clock for all programs started on a machine from now on. */
     public static MachineClock install(LabMachine machine) throws IOException {
-        var _ = RequiredTool.path("faketime");
+        RequiredTool.path("faketime");
         MachineClock clock = of(machine);
         clock.jump(0);
         machine.setVariable("LD_PRELOAD", FAKETIME);
@@ -42,8 +42,8 @@ public final class MachineClock {
     /** Offsets the clock by this many seconds. Programs see the change within a second. */
     public void jump(long seconds) throws IOException {
         Path next = directory.resolve("clock.next");
-        var _ = Files.writeString(next, "%+ds\n".formatted(seconds));
-        var _ = Files.move(next, file(), StandardCopyOption.ATOMIC_MOVE);
+        Files.writeString(next, "%+ds\n".formatted(seconds));
+        Files.move(next, file(), StandardCopyOption.ATOMIC_MOVE);
     }
 
     private Path file() {

@@ -41,7 +41,7 @@ final class WriteLoad implements AutoCloseable {
     private void run() {
         try {
             for (int turn = 0; ; turn++) {
-                boolean _ = write(machines.get(turn % machines.size()), TIMEOUT);
+                write(machines.get(turn % machines.size()), TIMEOUT);
                 Polling.pause(PAUSE_MS);
             }
         } catch (InterruptedException closed) {

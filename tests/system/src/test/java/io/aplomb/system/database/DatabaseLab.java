@@ -347,7 +347,7 @@ public final class DatabaseLab implements AutoCloseable {
     }
 
     private void checkWrites(LabMachine primary) throws Exception {
-        String _ = awaitWrite();
+        awaitWrite();
         List<WriteChecker.Write> expected = writes().acknowledged();
         Set<Long> refused = writes().refused();
         Set<Long> reference = ids(primary);

@@ -106,7 +106,7 @@ public record MysqlLab(DatabaseLab lab) {
                                 return false;
                             }
                         });
-        Thread _ = Thread.ofPlatform().daemon().start(task);
+        Thread.ofPlatform().daemon().start(task);
         return task;
     }
 
@@ -167,15 +167,14 @@ public record MysqlLab(DatabaseLab lab) {
 
     /** Requests a clone, and returns when the temporary server has started. */
     public void beginClone(LabMachine replica) throws Exception {
-        var _ =
-                replica.start(
-                        "aplomb",
-                        "db",
-                        "clone",
-                        "main",
-                        replica.name(),
-                        "--overwrite",
-                        replica.name() + ":" + DATA);
+        replica.start(
+                "aplomb",
+                "db",
+                "clone",
+                "main",
+                replica.name(),
+                "--overwrite",
+                replica.name() + ":" + DATA);
         Path socket = Path.of(DATA + ".aplomb-clone/data/mysqld.sock");
         Polling.await("the clone begins", 5, () -> replica.hasFile(socket), lab::details);
     }

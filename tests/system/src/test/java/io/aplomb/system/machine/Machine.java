@@ -37,7 +37,7 @@ public final class Machine implements Closeable {
     public static Machine start(Path directory, Collection<String> addresses) throws IOException {
         RequiredPrivileges.root();
         for (String tool : List.of("ip", "nsenter", "unshare")) {
-            var _ = RequiredTool.path(tool);
+            RequiredTool.path(tool);
         }
         BridgeNetworks none = BridgeNetworks.create(0);
         LabMachine machine =
@@ -51,9 +51,9 @@ public final class Machine implements Closeable {
         machine.boot();
         Machine started = new Machine(none, machine);
         for (String address : addresses) {
-            String _ = machine.runChecked("ip", "address", "add", address + "/32", "dev", "lo");
+            machine.runChecked("ip", "address", "add", address + "/32", "dev", "lo");
         }
-        String _ = machine.runChecked("mkdir", "-p", "/run/haproxy", "/var/lib/haproxy");
+        machine.runChecked("mkdir", "-p", "/run/haproxy", "/var/lib/haproxy");
         return started;
     }
 

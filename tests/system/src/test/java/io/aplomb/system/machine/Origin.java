@@ -44,7 +44,7 @@ public final class Origin implements Closeable {
         listener.setOption(StandardSocketOptions.SO_REUSEPORT, true);
         listener.bind(new InetSocketAddress(address, port));
         Origin origin = new Origin(name, listener, tls);
-        var _ = Thread.ofVirtual().name(name).start(origin::accept);
+        Thread.ofVirtual().name(name).start(origin::accept);
         return origin;
     }
 
@@ -52,7 +52,7 @@ public final class Origin implements Closeable {
         try {
             while (true) {
                 Socket client = listener.accept();
-                var _ = Thread.ofVirtual().start(() -> serve(client));
+                Thread.ofVirtual().start(() -> serve(client));
             }
         } catch (IOException closed) {
             // The test is over.

@@ -27,7 +27,7 @@ public final class PortForwarder implements AutoCloseable {
     public static PortForwarder to(LabMachine machine, int port) throws IOException {
         var listener = new ServerSocket(0, BACKLOG, InetAddress.getLoopbackAddress());
         PortForwarder forwarder = new PortForwarder(machine, port, listener);
-        Thread _ = Thread.ofVirtual().name("passage").start(forwarder::accept);
+        Thread.ofVirtual().name("passage").start(forwarder::accept);
         return forwarder;
     }
 
@@ -40,7 +40,7 @@ public final class PortForwarder implements AutoCloseable {
         while (!listener.isClosed()) {
             try {
                 Socket client = listener.accept();
-                Thread _ = Thread.ofVirtual().start(() -> forward(client));
+                Thread.ofVirtual().start(() -> forward(client));
             } catch (IOException closed) {
                 // the test is over
             }

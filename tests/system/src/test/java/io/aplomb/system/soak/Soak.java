@@ -34,7 +34,7 @@ public final class Soak {
         }
         try (ExecutorService threads = Executors.newFixedThreadPool(settings.labs())) {
             for (Future<SoakLab> lab : threads.invokeAll(labs)) {
-                SoakLab _ = lab.get();
+                lab.get();
             }
         } finally {
             report.printTable();

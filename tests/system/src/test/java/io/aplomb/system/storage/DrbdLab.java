@@ -69,7 +69,7 @@ public final class DrbdLab implements AutoCloseable {
      */
     public static DrbdLab boot(Path directory, Path aplomb, boolean nfsClients) throws Exception {
         List.of("drbdadm", "rpc.nfsd", "fuser", "qemu-system-x86_64").forEach(RequiredTool::path);
-        Path _ = Guest.busybox();
+        Guest.busybox();
         DrbdLab lab =
                 new DrbdLab(
                         ClusterLab.boot(directory, aplomb, MACHINES, List.of(NETWORK)), nfsClients);

@@ -55,10 +55,9 @@ public final class FileChecker implements AutoCloseable {
                                 "checked-%s-%d".formatted(writer, number),
                                 System.nanoTime());
                 try {
-                    String _ =
-                            shell.run(
-                                    "cd %s && yes %s | head -n %d | dd of=%2$s conv=fsync && sync ."
-                                            .formatted(directory, write.file, LINES));
+                    shell.run(
+                            "cd %s && yes %s | head -n %d | dd of=%2$s conv=fsync && sync ."
+                                    .formatted(directory, write.file, LINES));
                     acknowledged.add(write);
                 } catch (IOException _) {
                     // A write that is not acknowledged may or may not exist.

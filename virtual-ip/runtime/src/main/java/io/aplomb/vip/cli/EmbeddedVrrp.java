@@ -66,9 +66,9 @@ public final class EmbeddedVrrp {
                         loader,
                         vrrp.requests,
                         new NoFallback());
-        Thread _ = Thread.ofPlatform().name("vrrp-control").start(() -> vrrp.run(server, loaded));
+        Thread.ofPlatform().name("vrrp-control").start(() -> vrrp.run(server, loaded));
         try {
-            var _ = vrrp.service.join();
+            vrrp.service.join();
         } catch (CompletionException failed) {
             throw new IOException(vrrp.service.exceptionNow().getMessage(), failed);
         }
@@ -104,7 +104,7 @@ public final class EmbeddedVrrp {
     /** Resigns, removes the addresses and waits for the stop scripts. */
     public void stop() {
         requests.request(ProcessSignals.Request.STOP);
-        boolean _ = ended.join();
+        ended.join();
     }
 
     /** The proxy of {@code --lvs-fallback}. The default policy does not use it. */

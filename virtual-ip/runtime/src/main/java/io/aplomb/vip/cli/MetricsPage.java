@@ -68,6 +68,6 @@ final class MetricsPage implements Closeable {
     @Override
     public void close() {
         server.stop(0);
-        var _ = threads.shutdownNow();
+        threads.shutdownNow();
     }
 }

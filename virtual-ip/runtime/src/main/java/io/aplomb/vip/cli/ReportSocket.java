@@ -83,7 +83,7 @@ final class ReportSocket implements Closeable {
                 ScheduledFuture<?> timeout =
                         timer.schedule(() -> close(client), TIMEOUT_S, TimeUnit.SECONDS);
                 respond(client);
-                boolean _ = timeout.cancel(false);
+                timeout.cancel(false);
             } catch (ClosedChannelException e) {
                 LOG.debug("a status request was aborted");
             } catch (IOException failure) {
@@ -103,7 +103,7 @@ final class ReportSocket implements Closeable {
                 new String(request.array(), 0, request.position(), StandardCharsets.UTF_8).strip();
         ByteBuffer response = StandardCharsets.UTF_8.encode(reports.text(kind));
         while (response.hasRemaining()) {
-            int _ = client.write(response);
+            client.write(response);
         }
     }
 
@@ -124,7 +124,7 @@ final class ReportSocket implements Closeable {
         try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(path))) {
             ByteBuffer request = StandardCharsets.UTF_8.encode(kind + "\n");
             while (request.hasRemaining()) {
-                int _ = channel.write(request);
+                channel.write(request);
             }
             return new String(
                     Channels.newInputStream(channel).readAllBytes(), StandardCharsets.UTF_8);
@@ -134,7 +134,7 @@ final class ReportSocket implements Closeable {
     @Override
     public void close() throws IOException {
         listener.close();
-        var _ = timer.shutdownNow();
-        boolean _ = Files.deleteIfExists(path);
+        timer.shutdownNow();
+        Files.deleteIfExists(path);
     }
 }

@@ -175,7 +175,7 @@ record VrrpArguments(
                     if (VALUED_WITHOUT_EFFECT.indexOf(letter) < 0) {
                         throw new UsageException("unknown option -" + letter);
                     }
-                    String _ = value("-" + letter, rest);
+                    value("-" + letter, rest);
                     return true;
                 }
             }

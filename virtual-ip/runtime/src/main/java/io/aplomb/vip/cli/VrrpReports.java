@@ -58,8 +58,7 @@ final class VrrpReports {
         String name = named ? "keepalived_" + instance + ".data" : "keepalived.data";
         Layer4Report servers = layer4.report();
         if (!servers.services().isEmpty()) {
-            Path _ =
-                    write(name.replace(".data", "_check.data"), Layer4Text.keepalivedData(servers));
+            write(name.replace(".data", "_check.data"), Layer4Text.keepalivedData(servers));
         }
         return write(name, KeepalivedData.text(report, ZoneId.systemDefault()));
     }

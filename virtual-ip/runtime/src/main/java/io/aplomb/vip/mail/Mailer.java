@@ -181,7 +181,7 @@ public final class Mailer implements Closeable {
             if (!queue.offer(Optional.empty()) || !thread.join(closeTimeout)) {
                 LOG.warn("queued e-mail was not sent before shutdown");
                 thread.interrupt();
-                boolean _ = thread.join(closeTimeout);
+                thread.join(closeTimeout);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

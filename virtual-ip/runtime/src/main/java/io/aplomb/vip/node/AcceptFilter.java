@@ -98,7 +98,7 @@ final class AcceptFilter implements Closeable {
     private Batch batch(Set<BlockedAddress> all, boolean owned) {
         Batch batch = new Batch();
         if (installed) {
-            Batch _ = batch.deleteTable(Family.INET, table);
+            batch.deleteTable(Family.INET, table);
         }
         if (!all.isEmpty()) {
             Batch _ =

@@ -73,8 +73,8 @@ final class AcceptRules {
         SetSpec.Type onLink =
                 SetSpec.Type.concatenation(SetSpec.Type.IPV6, SetSpec.Type.INTERFACE_INDEX);
         addSet(batch, table, SetSpec.of(LINK_LOCAL, onLink), elements(blocked, LINK_LOCAL));
-        Batch _ = batch.addChain(Family.INET, table, "in", hook(Hook.Point.INPUT));
-        Batch _ = batch.addChain(Family.INET, table, "out", hook(Hook.Point.OUTPUT));
+        batch.addChain(Family.INET, table, "in", hook(Hook.Point.INPUT));
+        batch.addChain(Family.INET, table, "out", hook(Hook.Point.OUTPUT));
         rules(batch, table, "in", true);
         rules(batch, table, "out", false);
     }
@@ -84,8 +84,8 @@ final class AcceptRules {
     }
 
     private static void addSet(Batch batch, String table, SetSpec set, List<SetElement> elements) {
-        Batch _ = batch.addSet(Family.INET, table, set);
-        Batch _ = batch.addElements(Family.INET, table, set.name(), elements);
+        batch.addSet(Family.INET, table, set);
+        batch.addElements(Family.INET, table, set.name(), elements);
     }
 
     private static List<SetElement> elements(Collection<BlockedAddress> blocked, String set) {
@@ -125,7 +125,7 @@ final class AcceptRules {
     }
 
     private static void rule(Batch batch, String table, String chain, List<Expression> steps) {
-        Batch _ = batch.addRule(Family.INET, table, chain, steps);
+        batch.addRule(Family.INET, table, chain, steps);
     }
 
     private static List<Expression> neighbourDiscovery() {

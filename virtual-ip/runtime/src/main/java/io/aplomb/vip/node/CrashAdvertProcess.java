@@ -134,6 +134,6 @@ final class CrashAdvertProcess implements Closeable {
         } catch (SystemCallException e) {
             LOG.debug("resignation helper {}: {}", pid, e.getMessage());
         }
-        boolean _ = ended.complete(null);
+        ended.complete(null);
     }
 }

@@ -121,7 +121,7 @@ public final class GlobalScripts implements Closeable {
         try {
             if (!reader.thread().join(READER_GRACE)) {
                 reader.thread().interrupt();
-                boolean _ = reader.thread().join(READER_GRACE);
+                reader.thread().join(READER_GRACE);
             }
         } catch (InterruptedException e) {
             reader.thread().interrupt();

@@ -92,7 +92,7 @@ final class HeldRules implements Closeable {
 
     private void add(String owner, Held held) {
         try {
-            boolean _ = rules.add(held.rule());
+            rules.add(held.rule());
             refused.remove(held);
         } catch (SystemCallException e) {
             if (refused.add(held)) {

@@ -178,7 +178,7 @@ final class Notifier implements Closeable {
             if (!executor.awaitTermination(STOP_TIMEOUT_S, TimeUnit.SECONDS)) {
                 int waiting = executor.shutdownNow().size();
                 LOG.warn("a notify script took too long; {} notifications were skipped", waiting);
-                boolean _ = executor.awaitTermination(KILL_TIMEOUT_S, TimeUnit.SECONDS);
+                executor.awaitTermination(KILL_TIMEOUT_S, TimeUnit.SECONDS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -38,10 +38,10 @@ record ProxyHealthQuery(Path socket) {
             SelectionKey key = channel.register(selector, SelectionKey.OP_CONNECT);
             if (!channel.connect(UnixDomainSocketAddress.of(socket))) {
                 await(selector, deadlineNs);
-                boolean _ = channel.finishConnect();
+                channel.finishConnect();
             }
             // A line this short always fits into an empty socket buffer.
-            int _ = channel.write(StandardCharsets.US_ASCII.encode(COMMAND));
+            channel.write(StandardCharsets.US_ASCII.encode(COMMAND));
             key.interestOps(SelectionKey.OP_READ);
             ByteBuffer response = ByteBuffer.allocate(RESPONSE_BYTES);
             boolean open = true;

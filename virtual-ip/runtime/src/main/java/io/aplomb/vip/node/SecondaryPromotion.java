@@ -50,7 +50,7 @@ final class SecondaryPromotion implements Closeable {
             if (!names.contains(link.name())) {
                 handled.remove(link.index());
                 if (changed.remove(link.index()) != null) {
-                    boolean _ = set(link.name(), "0");
+                    set(link.name(), "0");
                 }
             } else if (handled.add(link.index()) && set(link.name(), "1")) {
                 changed.put(link.index(), link.name());
@@ -62,7 +62,7 @@ final class SecondaryPromotion implements Closeable {
     @Override
     public void close() {
         for (String name : changed.values()) {
-            boolean _ = set(name, "0");
+            set(name, "0");
         }
     }
 

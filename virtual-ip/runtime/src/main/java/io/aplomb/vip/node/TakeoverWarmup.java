@@ -48,11 +48,11 @@ final class TakeoverWarmup {
 
     /** Runs the warm-up. Call on the protocol thread before it holds any address. */
     void takeOver(RouterPlan.Planned planned, VrrpEffectExecutor effects) {
-        var _ = decide(planned.config());
+        decide(planned.config());
         RunningRouter router = new RunningRouter(planned);
         effects.apply(router, new Effect.AddAddresses(List.of(), true));
         effects.apply(router, new Effect.Announce(List.of(), 1));
-        var _ = RoutePlan.of(planned.instance().routes(), null, Map.of(), HeldRoutes.PROTOCOL);
+        RoutePlan.of(planned.instance().routes(), null, Map.of(), HeldRoutes.PROTOCOL);
         exerciseKernelCalls(planned.config().v6());
     }
 
@@ -68,7 +68,7 @@ final class TakeoverWarmup {
         effects.addAll(router.on(new Event.TimerExpired(Timer.MASTER_DOWN), router.nextTimerNs()));
         for (Effect effect : effects) {
             if (effect instanceof Effect.SendAdvert(var advert, var _)) {
-                byte[] _ = AdvertWriter.write(advert, self, self, config.wire().sendChecksum());
+                AdvertWriter.write(advert, self, self, config.wire().sendChecksum());
             }
         }
         return effects;

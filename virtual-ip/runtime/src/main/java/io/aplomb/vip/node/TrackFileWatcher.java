@@ -105,7 +105,7 @@ final class TrackFileWatcher implements Closeable {
             return;
         }
         try {
-            var _ = Files.writeString(each.path, initial.value() + "\n");
+            Files.writeString(each.path, initial.value() + "\n");
         } catch (IOException e) {
             LOG.error("{}: init_file: {}", each.file.position(), e.toString());
         }
@@ -115,7 +115,7 @@ final class TrackFileWatcher implements Closeable {
         try {
             while (!stopping) {
                 long timeoutNs = missing.isEmpty() ? -1 : RETRY_NS;
-                List<Integer> _ = poller.await(List.of(events.fd()), timeoutNs);
+                poller.await(List.of(events.fd()), timeoutNs);
                 events.take().forEach(this::onEvent);
                 if (watchMissing()) {
                     all.forEach(this::read);

@@ -96,7 +96,7 @@ final class TrackProcessWatcher implements Closeable {
     private void run() {
         try {
             while (!stopping) {
-                List<Integer> _ = poller.await(source.descriptors(), waitNs());
+                poller.await(source.descriptors(), waitNs());
                 source.take().forEach(this::onEvent);
                 publishChanges();
             }

@@ -83,7 +83,7 @@ final class VirtualMacLink {
     private static void set(String family, String device, String setting, String value) {
         Path file = Path.of("/proc/sys/net", family, "conf", device, setting);
         try {
-            var _ = Files.writeString(file, value);
+            Files.writeString(file, value);
         } catch (IOException e) {
             LOG.warn("cannot set {} to {}: {}", file, value, e.getMessage());
         }

@@ -162,7 +162,7 @@ public final class VrrpNode implements Closeable {
                         FrameSocket.open(),
                         timeline);
         node.trackers.start(true);
-        Thread _ = Thread.ofPlatform().name("vrrp").start(() -> node.run(plan));
+        Thread.ofPlatform().name("vrrp").start(() -> node.run(plan));
         return node;
     }
 
@@ -180,7 +180,7 @@ public final class VrrpNode implements Closeable {
         Map<String, TrackStatus> known = callOnProtocolThread(routers::trackStatuses);
         Trackers nextTrackers = createTrackers(next, runner, known);
         notifier.reconfigure(runner, next.global());
-        boolean _ = callOnProtocolThread(() -> applyReload(next, plan));
+        callOnProtocolThread(() -> applyReload(next, plan));
         trackers.close();
         trackers = nextTrackers;
         trackers.start(false);
@@ -304,7 +304,7 @@ public final class VrrpNode implements Closeable {
             routers.removeVirtualLinks(network);
             events.close();
             network.close();
-            boolean _ = ended.complete(null);
+            ended.complete(null);
         }
     }
 

@@ -373,9 +373,9 @@ final class Layer4Servers implements Closeable {
     /** Stops the checks and the state thread. No state changes afterwards. */
     void halt() {
         checks.forEach(Thread::interrupt);
-        List<Runnable> _ = thread.shutdownNow();
+        thread.shutdownNow();
         try {
-            boolean _ = thread.awaitTermination(STOP_TIMEOUT_S, TimeUnit.SECONDS);
+            thread.awaitTermination(STOP_TIMEOUT_S, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -115,7 +115,7 @@ final class ServerNotifier implements Closeable {
         executor.shutdown();
         try {
             if (!executor.awaitTermination(STOP_TIMEOUT_S, TimeUnit.SECONDS)) {
-                List<Runnable> _ = executor.shutdownNow();
+                executor.shutdownNow();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -37,7 +37,7 @@ record SmtpCheck(Checker.Smtp config) implements RealServerCheck {
             }
             try {
                 socket.getOutputStream().write("QUIT\r\n".getBytes(UTF_8));
-                String _ = readReply(in);
+                readReply(in);
             } catch (IOException e) {
                 return Result.passed("answered HELO, but not QUIT");
             }

@@ -40,8 +40,8 @@ class AcceptFilterTest {
     @BeforeEach
     void requirePrivileges() {
         RequiredPrivileges.root();
-        var _ = RequiredTool.path("ip");
-        var _ = RequiredTool.path("nft");
+        RequiredTool.path("ip");
+        RequiredTool.path("nft");
     }
 
     @Test
@@ -140,7 +140,7 @@ class AcceptFilterTest {
                             other.close();
                         }
                         assertThat(nft("list", "tables")).isEmpty();
-                        var _ = nft("add", "table", "inet", TABLE);
+                        nft("add", "table", "inet", TABLE);
                         try (AcceptFilter filter = new AcceptFilter(TABLE)) {
                             filter.prepare();
                             assertThat(nft("list", "tables")).isEmpty();

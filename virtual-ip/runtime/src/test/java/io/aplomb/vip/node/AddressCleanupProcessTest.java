@@ -37,7 +37,7 @@ class AddressCleanupProcessTest {
     @BeforeEach
     void requirePrivileges() {
         RequiredPrivileges.root();
-        var _ = RequiredTool.path("ip");
+        RequiredTool.path("ip");
     }
 
     static Stream<String> shells() {

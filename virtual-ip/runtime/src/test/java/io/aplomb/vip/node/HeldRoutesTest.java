@@ -34,7 +34,7 @@ class HeldRoutesTest {
     @BeforeEach
     void requirePrivileges() {
         RequiredPrivileges.root();
-        var _ = RequiredTool.path("ip");
+        RequiredTool.path("ip");
     }
 
     @Test
@@ -83,7 +83,7 @@ class HeldRoutesTest {
                             ip("route del 2001:db8:1::/64 dev left");
                             int gone = 0;
                             while (gone < 3) {
-                                var _ = poller.await(List.of(events.fd()), SECONDS.toNanos(30));
+                                poller.await(List.of(events.fd()), SECONDS.toNanos(30));
                                 for (NetworkEvent event : events.take()) {
                                     if (event instanceof NetworkEvent.RouteGone(RouteKey key)) {
                                         assertThat(key.protocol()).isEqualTo(HeldRoutes.PROTOCOL);

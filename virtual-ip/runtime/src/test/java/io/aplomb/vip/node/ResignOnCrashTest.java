@@ -42,7 +42,7 @@ class ResignOnCrashTest {
     @BeforeEach
     void requirePrivileges() {
         RequiredPrivileges.root();
-        var _ = RequiredTool.path("ip");
+        RequiredTool.path("ip");
     }
 
     @Test

@@ -110,7 +110,7 @@ class ScriptPolicyTest {
     }
 
     private static void permit(Path path, String mode) throws Exception {
-        var _ = Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(mode));
+        Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(mode));
     }
 
     private static void own(Path path, String owner, String group) throws Exception {

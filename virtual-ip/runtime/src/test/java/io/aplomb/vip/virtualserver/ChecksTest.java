@@ -187,7 +187,7 @@ class ChecksTest {
                                                     TIMING,
                                                     HERE))
                                     ::run);
-            Thread _ = Thread.ofVirtual().start(check);
+            Thread.ofVirtual().start(check);
             try (Socket client = server.accept()) {
                 client.getOutputStream().write(replies.getBytes(US_ASCII));
                 String received = new String(client.getInputStream().readAllBytes(), US_ASCII);
@@ -210,7 +210,7 @@ class ChecksTest {
                                                     TIMING,
                                                     HERE))
                                     ::run);
-            Thread _ = Thread.ofVirtual().start(check);
+            Thread.ofVirtual().start(check);
             DatagramPacket packet = new DatagramPacket(new byte[512], 512);
             server.receive(packet);
             server.send(packet);

@@ -140,7 +140,7 @@ class IpvsTablesTest {
         tables.serve(List.of(served(null, target(0, 1))));
         IpvsTables successor = new IpvsTables(kernel, global(false));
         successor.serve(List.of(served(null, target(0, 1))));
-        var _ = kernel.drainCommands();
+        kernel.drainCommands();
         tables.clear(List.of(successor));
         assertThat(kernel.drainCommands()).isEmpty();
     }

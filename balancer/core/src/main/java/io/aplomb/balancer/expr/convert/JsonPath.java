@@ -128,7 +128,7 @@ final class JsonPath {
                 found = find(parser, depth + 1);
                 wanted = null;
             } else {
-                var _ = parser.skipChildren();
+                parser.skipChildren();
             }
         }
         return found;

@@ -189,15 +189,14 @@ final class HeaderFetches {
     private static @Nullable Value joined(
             HttpHead head, @Nullable FieldName field, String separator) {
         StringJoiner all = new StringJoiner(separator);
-        var _ =
-                HeaderValues.any(
-                        head,
-                        field,
-                        false,
-                        line -> {
-                            all.add(line);
-                            return false;
-                        });
+        HeaderValues.any(
+                head,
+                field,
+                false,
+                line -> {
+                    all.add(line);
+                    return false;
+                });
         return all.length() == 0 ? null : Value.of(all.toString());
     }
 

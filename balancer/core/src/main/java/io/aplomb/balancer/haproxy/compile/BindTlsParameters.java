@@ -132,7 +132,7 @@ final class BindTlsParameters {
         String stored = load.global().certificates.stored.get(line.peek());
         String path = stored == null ? load.paths().resolved(base, line.peek()) : stored;
         if (stored != null || load.shared().acmeCertificates.containsKey(path)) {
-            var _ = line.take("a certificate");
+            line.take("a certificate");
             return List.of(path);
         }
         List<String> bundle =
@@ -145,7 +145,7 @@ final class BindTlsParameters {
                             .fileOrDirectory(line, base, "a certificate")
                             .replaceFirst("(?<=.)/+$", ""));
         }
-        var _ = line.take("a certificate");
+        line.take("a certificate");
         return bundle;
     }
 

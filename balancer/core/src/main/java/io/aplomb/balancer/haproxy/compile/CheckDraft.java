@@ -131,7 +131,7 @@ final class CheckDraft {
         request = specified;
         requestInherited = false;
         // Inherited rules belong to the option line in the defaults section, so discard them.
-        var _ = ownHttpSteps();
+        ownHttpSteps();
         if (firstSend != null) {
             firstSend = specified.over(firstSend);
         }

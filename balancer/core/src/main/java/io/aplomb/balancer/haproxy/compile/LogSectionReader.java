@@ -210,7 +210,7 @@ final class LogSectionReader {
     /** Handles {@code log-proto} on a server outside a ring. */
     static void misplacedProtocol(Line line) throws InvalidLineException {
         ConfigToken at = line.last();
-        boolean _ = isLengthPrefixed(line);
+        isLengthPrefixed(line);
         line.notice(at, "'log-proto' has an effect on the servers of a ring only");
     }
 

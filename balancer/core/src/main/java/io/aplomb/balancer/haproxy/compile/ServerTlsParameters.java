@@ -88,7 +88,7 @@ final class ServerTlsParameters {
         if (stored == null) {
             return load.paths().file(line, load.global().crtBase, "a certificate");
         }
-        var _ = line.take("a certificate");
+        line.take("a certificate");
         return stored;
     }
 

@@ -80,7 +80,7 @@ final class Scopes {
 
         private Selection(Block fallback) {
             serverName = fallback.serverName();
-            var _ = indexOf(fallback);
+            indexOf(fallback);
         }
 
         /** Writes the rule for a server block. The blocks inside it must follow. */

@@ -148,7 +148,7 @@ public final class SavedStates {
                 if (saved == null) {
                     continue;
                 }
-                var _ = backend.change(server, health -> health.restore(saved.health(), nowMs));
+                backend.change(server, health -> health.restore(saved.health(), nowMs));
                 if (!edited.contains(server.config())) {
                     restoreTargets(server, saved);
                 }

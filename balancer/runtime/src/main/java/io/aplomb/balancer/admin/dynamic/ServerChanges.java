@@ -266,13 +266,13 @@ public final class ServerChanges {
         ServerRuntime replaced = backend.server(prepared.line().name());
         ServerRuntime server = proxies.newServer(backend, prepared.line());
         if (prepared.address() == null) {
-            var _ = backend.change(server, ServerHealth::initializeUnresolved);
+            backend.change(server, ServerHealth::initializeUnresolved);
         } else {
             server.moveTo(prepared.address());
         }
         if (byCommand) {
             server.markDynamic();
-            var _ = backend.change(server, ServerHealth::initializeAsAdded);
+            backend.change(server, ServerHealth::initializeAsAdded);
         }
         checks.add(server, tls::forChecks);
         tls.serverAdded(server.config().anyTls());
@@ -288,7 +288,7 @@ public final class ServerChanges {
         checks.remove(server);
         proxies.removeServer(server);
         tls.serverDeleted(server.config().anyTls());
-        var _ = server.backendRuntime().change(server, health -> health.maintain(checks.nowMs()));
+        server.backendRuntime().change(server, health -> health.maintain(checks.nowMs()));
         context.closeIdle(server);
         watchNameOf(server);
     }

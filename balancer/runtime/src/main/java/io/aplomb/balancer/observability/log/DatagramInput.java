@@ -77,7 +77,7 @@ final class DatagramInput implements AutoCloseable {
     }
 
     void start() {
-        Thread _ = Thread.ofPlatform().daemon().name("syslog-udp").start(this::run);
+        Thread.ofPlatform().daemon().name("syslog-udp").start(this::run);
     }
 
     private void run() {

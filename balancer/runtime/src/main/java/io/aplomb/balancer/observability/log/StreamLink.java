@@ -119,13 +119,12 @@ final class StreamLink implements AutoCloseable {
     private void write(SocketChannel underlying, SSLSocket open, byte[] bytes) throws IOException {
         CompletableFuture<Boolean> inTime = new CompletableFuture<>();
         if (sendTimeoutMs > 0) {
-            var _ =
-                    inTime.orTimeout(sendTimeoutMs, TimeUnit.MILLISECONDS)
-                            .exceptionally(
-                                    _ -> {
-                                        Closing.quietly(underlying);
-                                        return false;
-                                    });
+            inTime.orTimeout(sendTimeoutMs, TimeUnit.MILLISECONDS)
+                    .exceptionally(
+                            _ -> {
+                                Closing.quietly(underlying);
+                                return false;
+                            });
         }
         try {
             open.getOutputStream().write(bytes);
@@ -145,7 +144,7 @@ final class StreamLink implements AutoCloseable {
                     throw new IOException("timed out writing to the log server");
                 }
                 selector.selectedKeys().clear();
-                int _ = open.write(bytes);
+                open.write(bytes);
             }
         }
     }
@@ -162,7 +161,7 @@ final class StreamLink implements AutoCloseable {
                 bind(opened);
                 opened.socket().connect(address, Math.toIntExact(connectTimeoutMs));
             }
-            int _ = opened.write(ByteBuffer.wrap(route.preamble()));
+            opened.write(ByteBuffer.wrap(route.preamble()));
             if (layer == null) {
                 opened.configureBlocking(false);
             } else {

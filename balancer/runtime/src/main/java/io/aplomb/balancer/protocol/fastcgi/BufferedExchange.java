@@ -37,7 +37,7 @@ public final class BufferedExchange implements AutoCloseable {
         BodyKind kind = body.length == 0 ? BodyKind.NONE : BodyKind.LENGTH;
         response.start(method, false);
         request.start(new FastCgiRequest(parameters, method, false, kind, body.length, false));
-        boolean _ = request.writeBody(Unpooled.wrappedBuffer(body));
+        request.writeBody(Unpooled.wrappedBuffer(body));
         return bytes(sent);
     }
 

@@ -63,7 +63,7 @@ public final class FastCgiHandler extends ChannelDuplexHandler {
                 respondLocally(ctx, LENGTH_REQUIRED);
             }
         }
-        boolean _ = promise.trySuccess();
+        promise.trySuccess();
     }
 
     private void startRequest(ChannelHandlerContext ctx, FastCgiRequest newRequest) {

@@ -62,7 +62,7 @@ final class ApplicationPool {
                 return true;
             }
         }
-        Channel _ = dialer.open(server, stream, new PooledConnection(key, handler));
+        dialer.open(server, stream, new PooledConnection(key, handler));
         return false;
     }
 

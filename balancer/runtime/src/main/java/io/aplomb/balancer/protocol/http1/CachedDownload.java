@@ -357,7 +357,7 @@ final class CachedDownload implements CacheClient {
         long startBytes = remainingBytes;
         while (body != null && remainingBytes != 0 && client.isWritable()) {
             if (startBytes - remainingBytes >= TURN_BYTES) {
-                Runnable _ = schedule(0, onReadable);
+                schedule(0, onReadable);
                 return BodySource.State.OPEN;
             }
             if (first == null && source instanceof FileBody file && sendDirectly(file, client)) {

@@ -376,11 +376,10 @@ final class Exchange {
         }
         if (stream.ruleState().site() != null && InternalRedirects.isGatewayError(kind.status())) {
             kind.record(stream);
-            boolean _ =
-                    failedAsNginx(
-                            kind == ErrorKind.CONNECT_TIMEOUT
-                                    ? ErrorKind.RESPONSE_TIMEOUT.status()
-                                    : kind.status());
+            failedAsNginx(
+                    kind == ErrorKind.CONNECT_TIMEOUT
+                            ? ErrorKind.RESPONSE_TIMEOUT.status()
+                            : kind.status());
             return;
         }
         upload.discard(client);

@@ -60,7 +60,7 @@ final class RequestBuffering {
         upload.sendFrom(collecting);
         exchange.enter(ExchangeState.WAITING_FOR_BODY);
         exchange.deadlines().startBodyWait(0);
-        boolean _ = collect();
+        collect();
         return true;
     }
 

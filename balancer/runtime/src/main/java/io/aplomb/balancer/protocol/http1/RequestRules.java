@@ -82,7 +82,7 @@ final class RequestRules implements BufferedBodies {
      */
     void bodyAborted() {
         if (!inBackend) {
-            var _ = enterBackend();
+            enterBackend();
         }
     }
 
@@ -94,7 +94,7 @@ final class RequestRules implements BufferedBodies {
         }
         stream.persistence().forgetServer();
         chosen = backend;
-        var _ = enterBackend();
+        enterBackend();
     }
 
     /** Called when the request ends. */

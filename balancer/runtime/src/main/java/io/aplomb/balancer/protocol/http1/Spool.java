@@ -210,11 +210,8 @@ final class Spool {
                 () -> {
                     FileChannel target = file == null ? create() : file;
                     while (block.isReadable()) {
-                        int _ =
-                                block.readBytes(
-                                        target,
-                                        offset + block.readerIndex(),
-                                        block.readableBytes());
+                        block.readBytes(
+                                target, offset + block.readerIndex(), block.readableBytes());
                     }
                 },
                 done -> written(block, done));

@@ -90,7 +90,7 @@ final class Subrequest implements CacheClient {
     private void apply(Verdict verdict) {
         // The rules see the client's method, as $request_method does in nginx.
         if (verdict.continues() || verdict instanceof Verdict.Cached) {
-            boolean _ = request().setMethod("GET");
+            request().setMethod("GET");
             CacheTransaction cache = stream.ruleState().cache();
             if (cache != null && (cache.takesOver() || verdict instanceof Verdict.Cached)) {
                 cache.respond(this);

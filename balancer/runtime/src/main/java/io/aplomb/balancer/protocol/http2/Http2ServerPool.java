@@ -254,7 +254,7 @@ public final class Http2ServerPool {
             }
             loop.disarm(deadline);
             moveTo(request.group);
-            Channel _ = open(request.handler);
+            open(request.handler);
             if (served++ == target.server.config().maxReuse()) {
                 drain();
             }

@@ -101,7 +101,7 @@ abstract class ServerMultiplexer extends Multiplexer {
     /** Ignores HEADERS on a closed stream, which were in flight when it was reset. */
     @Override
     final void onUnknownHeaders(int id, FieldBlock fields, boolean end) throws Http2Exception {
-        FramedStream _ = find(id);
+        find(id);
     }
 
     @Override

@@ -25,7 +25,7 @@ sealed interface Compressor {
         public void write(ByteBuffer data, ByteBuf out) {
             deflater.setInput(data);
             while (!deflater.needsInput()) {
-                boolean _ = deflate(out, Deflater.NO_FLUSH);
+                deflate(out, Deflater.NO_FLUSH);
             }
         }
 
@@ -41,7 +41,7 @@ sealed interface Compressor {
         public void finish(ByteBuf out) {
             deflater.finish();
             while (!deflater.finished()) {
-                boolean _ = deflate(out, Deflater.NO_FLUSH);
+                deflate(out, Deflater.NO_FLUSH);
             }
         }
 

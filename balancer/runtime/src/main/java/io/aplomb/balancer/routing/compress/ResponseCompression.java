@@ -247,7 +247,7 @@ public final class ResponseCompression {
         }
         String line = Integer.toHexString(size).toUpperCase(Locale.ROOT) + "\r\n";
         int start = SIZE_BYTES - line.length();
-        int _ = out.setCharSequence(start, line, StandardCharsets.US_ASCII);
+        out.setCharSequence(start, line, StandardCharsets.US_ASCII);
         out.readerIndex(start).writeShort(CRLF);
     }
 

@@ -127,7 +127,7 @@ public final class FileBody implements BodySource {
      */
     public @Nullable FileRegion takeRegion(int socket, Runnable onProgress) {
         if (nextPart == 0 && content.parts().getFirst().prefix().isEmpty()) {
-            String _ = startPart();
+            startPart();
         }
         int countBytes = (int) Math.min(end - position, REGION_BYTES);
         if (reading

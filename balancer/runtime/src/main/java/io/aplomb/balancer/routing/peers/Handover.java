@@ -113,7 +113,7 @@ final class Handover implements PeerConnection.Owner {
                     loop.executor()
                             .schedule(this::connect, RETRY_INTERVAL_MS, TimeUnit.MILLISECONDS);
         } else {
-            boolean _ = done.complete(confirmed);
+            done.complete(confirmed);
         }
     }
 }

@@ -347,7 +347,7 @@ final class PeerGroup implements PeerConnection.Owner {
             // The previous process on this machine hands over its tables and exits.
             predecessor = connection;
             // It starts the transfer without a request.
-            boolean _ = resync.trySelectSource(hello.from());
+            resync.trySelectSource(hello.from());
             connection.startSession(
                     new PeerSession(hello.from(), links(), resync, timed, section.updatesAtOnce()));
             return Status.SUCCESS;

@@ -165,8 +165,7 @@ public final class Peers implements AutoCloseable {
     public synchronized void close() {
         groups = Map.of();
         for (CompletableFuture<Boolean> handover : handovers) {
-            boolean _ =
-                    handover.completeOnTimeout(false, HANDOVER_MS, TimeUnit.MILLISECONDS).join();
+            handover.completeOnTimeout(false, HANDOVER_MS, TimeUnit.MILLISECONDS).join();
         }
         if (loops != null) {
             loops.stop();

@@ -61,7 +61,7 @@ final class Resync {
     void transferFinished(String peer, boolean upToDate, long nowMs) {
         complete |= upToDate;
         if (!upToDate && peer.equals(source)) {
-            boolean _ = partialSources.add(peer);
+            partialSources.add(peer);
             deadlineMs = nowMs + TIMEOUT_MS;
         }
         if (peer.equals(source)) {
@@ -71,7 +71,7 @@ final class Resync {
 
     /** Records that a peer disconnected, so that another may become the source. */
     void disconnected(String peer, long nowMs) {
-        boolean _ = partialSources.remove(peer);
+        partialSources.remove(peer);
         if (peer.equals(source)) {
             source = null;
             deadlineMs = nowMs + TIMEOUT_MS;

@@ -41,7 +41,7 @@ public final class RdpCookies {
                     new String(bytes, value.offset(), value.length(), StandardCharsets.ISO_8859_1);
             ServerRuntime server = serverOf(token, backend);
             if (server != null) {
-                boolean _ = PersistenceOverrides.prefer(server, backend, stream);
+                PersistenceOverrides.prefer(server, backend, stream);
             }
         }
     }

@@ -72,7 +72,7 @@ public final class RequestCookies {
         }
         stream.termination()
                 .requestCookie(server.isUp() ? RequestCookie.VALID : RequestCookie.DOWN);
-        boolean _ = PersistenceOverrides.prefer(server, backend, stream);
+        PersistenceOverrides.prefer(server, backend, stream);
     }
 
     private static String serverName(String value, CookiePersistence config) {

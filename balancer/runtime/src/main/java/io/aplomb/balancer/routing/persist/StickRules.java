@@ -93,7 +93,7 @@ public final class StickRules {
         if (server == null) {
             return;
         }
-        boolean _ = PersistenceOverrides.prefer(server, backend, stream);
+        PersistenceOverrides.prefer(server, backend, stream);
     }
 
     /**

@@ -61,7 +61,7 @@ record FileResponse(
             return request.fail(412);
         }
         if (validators.isUnchanged(head, settings.validation().ifModifiedSince())) {
-            var _ = start(NOT_MODIFIED, "");
+            start(NOT_MODIFIED, "");
             return send(List.of());
         }
         Optional<List<ByteRange>> ranges =
@@ -97,7 +97,7 @@ record FileResponse(
             parts.add(new FileContent.Part(fields, range));
         }
         parts.add(new FileContent.Part("\r\n--" + boundary + "--\r\n", new ByteRange(0, 0)));
-        var _ = start(206, "multipart/byteranges; boundary=" + boundary);
+        start(206, "multipart/byteranges; boundary=" + boundary);
         return send(parts);
     }
 

@@ -124,7 +124,7 @@ public final class HttpRules {
             Stream stream,
             HttpHead head,
             Message message) {
-        boolean _ = Regexes.takeRequestFailure();
+        Regexes.takeRequestFailure();
         Verdict verdict = runEach(rules, proxy, stream, head, message);
         return Regexes.takeRequestFailure() ? Verdict.Plain.FAILED : verdict;
     }

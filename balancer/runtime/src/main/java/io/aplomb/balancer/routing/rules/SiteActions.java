@@ -125,9 +125,7 @@ final class SiteActions {
         }
         HttpHead head = request.head();
         // The names must be checked first: X_User would otherwise pass for X-User.
-        boolean _ =
-                HeaderNamePolicy.apply(
-                        request.stream().frontendConfig().http().headerNames(), head);
+        HeaderNamePolicy.apply(request.stream().frontendConfig().http().headerNames(), head);
         for (int i = 0; action.withHeaders() && i < head.fieldCount(); i++) {
             String name = HEADER_PREFIX + head.name(i).toUpperCase(Locale.ROOT).replace('-', '_');
             if (!replaced.contains(name)) {

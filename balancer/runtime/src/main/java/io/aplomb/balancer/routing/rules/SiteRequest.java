@@ -156,7 +156,7 @@ record SiteRequest(Stream stream, SiteState site) {
     /** Changes the method to GET, unless it is HEAD. */
     void useGet() {
         if (head().methodToken() != HttpMethod.HEAD) {
-            boolean _ = head().setMethod("GET");
+            head().setMethod("GET");
         }
     }
 
@@ -191,7 +191,7 @@ record SiteRequest(Stream stream, SiteState site) {
     }
 
     private Verdict abandonRestart() {
-        boolean _ = site.takeRestart();
+        site.takeRestart();
         stream.ruleState().doneWaiting();
         return fail(500);
     }

@@ -52,7 +52,7 @@ public final class RequestRates {
             SequencedMap<String, Bucket> zone = zone(limit);
             zone.put(stored(claim.key()), new Bucket(excess, nowMs));
             while (zone.size() > limit.maxKeys()) {
-                var _ = zone.pollFirstEntry();
+                zone.pollFirstEntry();
             }
             long delayMs =
                     (excess - (long) limit.undelayed() * ONE_REQUEST) * 1_000 / limit.milliRate();

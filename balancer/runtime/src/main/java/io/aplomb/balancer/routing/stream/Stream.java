@@ -149,7 +149,7 @@ public final class Stream implements SampleContext {
     public void openWithin(ListenerRuntime accepting, Stream parent) {
         open(accepting);
         if (nginx != null) {
-            var _ = parent.session.nginx(environment);
+            parent.session.nginx(environment);
         }
         session.share(parent.session);
         variables.session(session.variables());

@@ -295,9 +295,8 @@ public final class HealthChecks implements AutoCloseable {
         for (ServerRuntime follower : followers.getOrDefault(leader, List.of())) {
             TrackedState trackedState =
                     leader.backendRuntime().read(leader, ServerHealth::trackedState);
-            var _ =
-                    follower.backendRuntime()
-                            .change(follower, health -> health.initializeFrom(trackedState));
+            follower.backendRuntime()
+                    .change(follower, health -> health.initializeFrom(trackedState));
             alignFollowersOf(follower);
         }
     }

@@ -75,15 +75,15 @@ final class ServerStateMachine {
         boolean maintenance =
                 saved.disabled() == settings.disabled() ? saved.maintenance() : settings.disabled();
         // Discard the log effects: these transitions happened before the restart.
-        var _ = administer(AdminMode.FORCED_MAINT, maintenance, nowMs);
-        var _ = administer(AdminMode.FORCED_DRAIN, saved.drain(), nowMs);
+        administer(AdminMode.FORCED_MAINT, maintenance, nowMs);
+        administer(AdminMode.FORCED_DRAIN, saved.drain(), nowMs);
         lastChangeMs = nowMs - saved.ageMs();
         boolean sameCheck = check.restore(saved.checkBits());
         boolean sameAgent = agent.restore(saved.agentBits());
         ServerState savedState = saved.state();
         if (savedState != null && sameCheck && sameAgent && !inMaintenance()) {
             state = savedState == ServerState.STARTING ? upState() : savedState;
-            var _ = check.ended(new CheckResult(saved.checkStatus(), 0, 0, ""));
+            check.ended(new CheckResult(saved.checkStatus(), 0, 0, ""));
             int health = Math.clamp(saved.checkHealth(), 0, check.maxHealth());
             check.health(savedState == ServerState.STOPPED ? health : check.maxHealth());
         }

@@ -52,9 +52,7 @@ class HoldTest {
         BackendRuntime backend = proxy.backend("b");
         ServerRuntime server = Check.present(backend.server("s"), "server s");
         long nowMs = System.nanoTime() / 1_000_000;
-        var _ =
-                backend.change(
-                        server, health -> health.administer(AdminMode.FORCED_MAINT, set, nowMs));
+        backend.change(server, health -> health.administer(AdminMode.FORCED_MAINT, set, nowMs));
     }
 
     private static void awaitHeld(RunningProxy proxy, int expected) {

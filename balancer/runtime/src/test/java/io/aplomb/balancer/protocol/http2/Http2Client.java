@@ -137,7 +137,7 @@ public final class Http2Client implements AutoCloseable {
 
         private void onOpened(Future<?> opening, Http2Headers headers, boolean last) {
             if (opening.isSuccess() && opening.getNow() instanceof Http2StreamChannel channel) {
-                var _ = channel.writeAndFlush(new DefaultHttp2HeadersFrame(headers, last));
+                channel.writeAndFlush(new DefaultHttp2HeadersFrame(headers, last));
                 opened.complete(channel);
             }
         }
@@ -147,7 +147,7 @@ public final class Http2Client implements AutoCloseable {
             stream =
                     stream.thenApply(
                             channel -> {
-                                var _ = channel.writeAndFlush(frame);
+                                channel.writeAndFlush(frame);
                                 return channel;
                             });
         }

@@ -76,14 +76,13 @@ class SpliceTest {
 
     /** Sends until the connection ends. */
     private static void flood(Wire wire) {
-        var _ =
-                CompletableFuture.runAsync(
-                        () -> {
-                            for (int i = 0; i < 64; i++) {
-                                wire.send(BULK);
-                            }
-                        },
-                        Thread::startVirtualThread);
+        CompletableFuture.runAsync(
+                () -> {
+                    for (int i = 0; i < 64; i++) {
+                        wire.send(BULK);
+                    }
+                },
+                Thread::startVirtualThread);
     }
 
     @ParameterizedTest

@@ -27,7 +27,7 @@ class ProxyProcessTest {
 
     @BeforeEach
     void configuration() throws IOException {
-        var _ = Files.writeString(directory.resolve("a.cfg"), "");
+        Files.writeString(directory.resolve("a.cfg"), "");
     }
 
     @ParameterizedTest

@@ -36,7 +36,7 @@ class ProxyRunTest {
 
     @BeforeEach
     void configuration() throws IOException {
-        var _ = Files.writeString(directory.resolve("a.cfg"), "");
+        Files.writeString(directory.resolve("a.cfg"), "");
     }
 
     @Test
@@ -87,7 +87,7 @@ class ProxyRunTest {
     void directory_asConfiguration_expandsToItsCfgFilesInOrder() throws IOException {
         Path conf = Files.createDirectory(directory.resolve("conf.d"));
         for (String name : List.of("b.cfg", "B.cfg", "10.cfg", "notes.txt", ".hidden.cfg")) {
-            var _ = Files.writeString(conf.resolve(name), "");
+            Files.writeString(conf.resolve(name), "");
         }
         assertThat(run("-c", "-f", "conf.d", "-f", "a.cfg", "-n", "7")).isZero();
         assertThat(program.setup().files()).containsExactly(conf, directory.resolve("a.cfg"));

@@ -52,16 +52,16 @@ final class RawTerminal {
                                                 // there is no terminal left to restore
                                             }
                                         }));
-        Thread _ = Thread.ofVirtual().name("keys").start(() -> read(in));
+        Thread.ofVirtual().name("keys").start(() -> read(in));
     }
 
     private void read(InputStream in) {
         try {
             for (int b = in.read(); b >= 0; b = in.read()) {
-                boolean _ = keys.offer((char) b);
+                keys.offer((char) b);
             }
         } catch (IOException gone) {
-            boolean _ = keys.offer('q');
+            keys.offer('q');
         }
     }
 
@@ -91,12 +91,11 @@ final class RawTerminal {
         command[0] = "stty";
         System.arraycopy(arguments, 0, command, 1, arguments.length);
         try {
-            int _ =
-                    new ProcessBuilder(command)
-                            .redirectInput(ProcessBuilder.Redirect.INHERIT)
-                            .redirectErrorStream(true)
-                            .start()
-                            .waitFor();
+            new ProcessBuilder(command)
+                    .redirectInput(ProcessBuilder.Redirect.INHERIT)
+                    .redirectErrorStream(true)
+                    .start()
+                    .waitFor();
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
         }

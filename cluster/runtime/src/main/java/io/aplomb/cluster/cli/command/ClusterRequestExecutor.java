@@ -259,7 +259,7 @@ final class ClusterRequestExecutor {
 
     /** Validates a CIB, so that an invalid one never reaches the cluster. */
     private static void check(Element cib) throws CommandFailure {
-        Element _ = FileCluster.parse(CibWriter.write(cib), "new cib");
+        FileCluster.parse(CibWriter.write(cib), "new cib");
     }
 
     private static Optional<Integer> restore(

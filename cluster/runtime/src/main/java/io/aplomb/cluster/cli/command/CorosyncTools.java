@@ -17,9 +17,7 @@ final class CorosyncTools {
 
     /** Runs {@code corosync-cfgtool -s}, which shows the links of this node. */
     public static int cfgtool(ToolCall call) throws CommandFailure {
-        GetoptOptions _ =
-                GetoptOptions.parse(
-                        "corosync-cfgtool", call.arguments(), "s:status", "b:brief", "n:nodes");
+        GetoptOptions.parse("corosync-cfgtool", call.arguments(), "s:status", "b:brief", "n:nodes");
         NodeView view = call.cluster().node().view();
         List<Member> members = call.cluster().node().state().membership().members();
         Member self = self(view, members);

@@ -42,7 +42,7 @@ record ElementPath(List<Integer> indexes) {
      */
     static List<ElementPath> select(Element root, String xpath) throws XPathExpressionException {
         Document document = emptyDocument();
-        Node _ = document.appendChild(ROOT.toDom(root, document));
+        document.appendChild(ROOT.toDom(root, document));
         NodeList nodes =
                 (NodeList)
                         XPathFactory.newDefaultInstance()
@@ -121,9 +121,9 @@ record ElementPath(List<Integer> indexes) {
     private Node toDom(Element element, Document document) {
         org.w3c.dom.Element node = document.createElement(element.name());
         element.attributes().forEach(node::setAttribute);
-        Object _ = node.setUserData(KEY, this, null);
+        node.setUserData(KEY, this, null);
         for (int i = 0; i < element.children().size(); i++) {
-            Node _ = node.appendChild(child(i).toDom(element.children().get(i), document));
+            node.appendChild(child(i).toDom(element.children().get(i), document));
         }
         return node;
     }

@@ -94,7 +94,7 @@ public final class LinksCommand {
     }
 
     int createLinks(Path directory, Path launcher) throws IOException {
-        Path _ = Files.createDirectories(directory);
+        Files.createDirectories(directory);
         int code = 0;
         for (String name : NAMES) {
             Path link = directory.resolve(name);
@@ -104,8 +104,8 @@ public final class LinksCommand {
                 code = 1;
                 continue;
             }
-            boolean _ = Files.deleteIfExists(link);
-            Path _ = Files.createSymbolicLink(link, launcher);
+            Files.deleteIfExists(link);
+            Files.createSymbolicLink(link, launcher);
             out.println(link + " -> " + launcher);
         }
         return code;

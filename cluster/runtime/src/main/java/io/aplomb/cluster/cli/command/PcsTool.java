@@ -109,7 +109,7 @@ final class PcsTool implements Tool {
                         && plain.getFirst().equals("resource")
                         && MOVES.contains(plain.getLast());
         if (moves && call.cluster().isLive()) {
-            boolean _ = ClusterWait.isIdleWithin(call.cluster().node(), SETTLE_SECONDS);
+            ClusterWait.isIdleWithin(call.cluster().node(), SETTLE_SECONDS);
         }
     }
 

@@ -312,7 +312,7 @@ final class RuntimeRequestExecutor {
                 String node = location.running().values().iterator().next().first();
                 call.print("%s: to %s%n".formatted(name, node));
                 if (!relocate.dryRun()) {
-                    int _ = followUp.run(List.of("resource", "move", name, node));
+                    followUp.run(List.of("resource", "move", name, node));
                 }
             }
         }

@@ -35,7 +35,7 @@ final class MonitorHtml {
                 page.append(line.startsWith(" ") ? "</p>\n" : "</h2>\n");
             }
         }
-        int _ = lists(page, depth, 0);
+        lists(page, depth, 0);
         return page.append("</body>\n</html>\n").toString();
     }
 

@@ -86,7 +86,7 @@ public final class VoteRequests {
     public void connect(RaftPeerId peer) throws IOException {
         ManagedChannel channel = channel(peer);
         channel.resetConnectBackoff();
-        var _ = channel.getState(true);
+        channel.getState(true);
     }
 
     /**

@@ -153,7 +153,7 @@ class RatisInternalsTest {
         FutureTask<AppendEntriesReplyProto> reply =
                 new FutureTask<>(() -> gated.appendEntries(promotion(self)));
 
-        Thread _ = Thread.ofPlatform().daemon().start(reply);
+        Thread.ofPlatform().daemon().start(reply);
 
         assertThat(reply.get(30, SECONDS).getServerReply().getSuccess()).isTrue();
         assertThat(listener.division().getInfo().isListener()).isFalse();

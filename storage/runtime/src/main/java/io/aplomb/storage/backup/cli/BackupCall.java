@@ -29,7 +29,7 @@ record BackupCall(
     }
 
     void commit(UnaryOperator<Catalog> change) throws IOException, InterruptedException {
-        Catalog _ = local.store().commit(change);
+        local.store().commit(change);
     }
 
     /** Returns the job that the first operand names. */

@@ -134,7 +134,7 @@ final class DestinationCommands {
                     call.operand(0) + " is not the output of aplomb backup export-key");
         }
         String location = call.arguments().value("--location").orElse(key.location());
-        Location _ = location(location);
+        location(location);
         return new Repository(
                 key.name(),
                 location,

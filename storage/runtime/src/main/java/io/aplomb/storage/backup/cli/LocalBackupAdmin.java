@@ -141,7 +141,7 @@ record LocalBackupAdmin(BackupCall call) implements BackupAdmin {
         }
         for (Map.Entry<String, String> each : tasks.entrySet()) {
             try {
-                String _ = call.await(each.getKey(), each.getValue());
+                call.await(each.getKey(), each.getValue());
             } catch (CommandFailure failed) {
                 List<String> lines = new ArrayList<>(failed.lines());
                 lines.add(

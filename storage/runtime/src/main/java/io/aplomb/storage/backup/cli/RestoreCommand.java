@@ -108,7 +108,7 @@ final class RestoreCommand {
                 && call.operand(1).isEmpty()
                 && (timeMs == 0 || timeMs >= job.archive().untilMs())) {
             try {
-                String _ = call.perform(primary.get(), Request.of(Run.Kind.ARCHIVE, job.name()));
+                call.perform(primary.get(), Request.of(Run.Kind.ARCHIVE, job.name()));
             } catch (CommandFailure failed) {
                 call.progress("Warning: the latest log is not archived: " + failed.getMessage());
             }

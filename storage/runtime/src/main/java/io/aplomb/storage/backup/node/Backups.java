@@ -61,37 +61,34 @@ public final class Backups implements AutoCloseable {
      * been attached.
      */
     public void addHandlers(io.aplomb.host.rpc.Operations operations) {
-        var _ =
-                operations
-                        .on(BackupClient.START, request -> start(local(), request))
-                        .on(BackupClient.TASK, id -> awaitProgress(tasks().find(id)))
-                        .on(
-                                BackupClient.TASKS,
-                                _ ->
-                                        tasks().running().stream()
-                                                .map(Task::status)
-                                                .toArray(TaskStatus[]::new))
-                        .onVoid(BackupClient.CANCEL, id -> tasks().find(id).cancel())
-                        .on(BackupClient.PROBE, destination -> probe(local(), destination))
-                        .on(BackupClient.LOCK_OWNER, this::lockOwner)
-                        .on(
-                                BackupClient.INSTALL_FILE,
-                                file ->
-                                        ClusterArchive.installLocally(
-                                                local().configuration(), file.name(), file.text()))
-                        .onVoid(
-                                BackupClient.STOP_DATABASE,
-                                job -> stoppedEngine(local(), job).stop())
-                        .on(BackupClient.REPLACE_DATA, request -> startReplacing(local(), request));
+        operations
+                .on(BackupClient.START, request -> start(local(), request))
+                .on(BackupClient.TASK, id -> awaitProgress(tasks().find(id)))
+                .on(
+                        BackupClient.TASKS,
+                        _ ->
+                                tasks().running().stream()
+                                        .map(Task::status)
+                                        .toArray(TaskStatus[]::new))
+                .onVoid(BackupClient.CANCEL, id -> tasks().find(id).cancel())
+                .on(BackupClient.PROBE, destination -> probe(local(), destination))
+                .on(BackupClient.LOCK_OWNER, this::lockOwner)
+                .on(
+                        BackupClient.INSTALL_FILE,
+                        file ->
+                                ClusterArchive.installLocally(
+                                        local().configuration(), file.name(), file.text()))
+                .onVoid(BackupClient.STOP_DATABASE, job -> stoppedEngine(local(), job).stop())
+                .on(BackupClient.REPLACE_DATA, request -> startReplacing(local(), request));
     }
 
     private Tasks tasks() throws IOException {
-        NodeContext _ = local();
+        local();
         return tasks;
     }
 
     private RepositoryLock.Owner lockOwner(RepositoryLock lock) throws IOException {
-        NodeContext _ = local();
+        local();
         return Cleaning.localOwner(lock);
     }
 
@@ -101,7 +98,7 @@ public final class Backups implements AutoCloseable {
     }
 
     private static TaskStatus awaitProgress(Task task) throws InterruptedException {
-        boolean _ = task.await(PROGRESS_INTERVAL);
+        task.await(PROGRESS_INTERVAL);
         return task.status();
     }
 
@@ -169,19 +166,11 @@ public final class Backups implements AutoCloseable {
         String kept =
                 Restoration.isVacant(engine, data) ? "" : ClusterArchive.replaced(data).toString();
         if (!kept.isEmpty()) {
-            String _ =
-                    SystemPrograms.run(
-                            account.commandPrefix(), "mv", "-T", "--", data.toString(), kept);
+            SystemPrograms.run(account.commandPrefix(), "mv", "-T", "--", data.toString(), kept);
         }
         if (restored) {
-            String _ =
-                    SystemPrograms.run(
-                            account.commandPrefix(),
-                            "mv",
-                            "-T",
-                            "--",
-                            staging.toString(),
-                            data.toString());
+            SystemPrograms.run(
+                    account.commandPrefix(), "mv", "-T", "--", staging.toString(), data.toString());
             account.run(() -> AtomicFile.syncDirectory(Objects.requireNonNull(data.getParent())));
         }
         return kept;

@@ -61,7 +61,7 @@ record ClusterArchive(
     /** Parses a stored archive, and requires its configuration to be readable. */
     static ClusterArchive parse(String json) throws IOException {
         ClusterArchive archive = Json.read(json, ClusterArchive.class);
-        Element _ = archive.parsedConfiguration();
+        archive.parsedConfiguration();
         return archive;
     }
 
@@ -104,7 +104,7 @@ record ClusterArchive(
         if (!file.startsWith(directory.normalize())) {
             throw new IOException("invalid file name: " + name);
         }
-        Path _ = Files.createDirectories(Objects.requireNonNull(file.getParent()));
+        Files.createDirectories(Objects.requireNonNull(file.getParent()));
         return file;
     }
 
@@ -165,7 +165,7 @@ record ClusterArchive(
             if (Files.readString(file).equals(text)) {
                 return "";
             }
-            Path _ = Files.copy(file, replaced(file), StandardCopyOption.COPY_ATTRIBUTES);
+            Files.copy(file, replaced(file), StandardCopyOption.COPY_ATTRIBUTES);
         }
         AtomicFile.write(
                 file,

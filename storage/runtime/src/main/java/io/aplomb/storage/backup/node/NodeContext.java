@@ -58,11 +58,10 @@ public record NodeContext(
     public Restic open(Repository repository) throws IOException, InterruptedException {
         Path cache = cacheDirectory();
         for (Path each : List.of(runDirectory(), cache)) {
-            Path _ =
-                    Files.createDirectories(
-                            each,
-                            PosixFilePermissions.asFileAttribute(
-                                    PosixFilePermissions.fromString("rwx------")));
+            Files.createDirectories(
+                    each,
+                    PosixFilePermissions.asFileAttribute(
+                            PosixFilePermissions.fromString("rwx------")));
         }
         return Restic.open(repository, runDirectory(), cache);
     }

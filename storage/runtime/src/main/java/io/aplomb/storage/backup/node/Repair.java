@@ -1,7 +1,6 @@
 package io.aplomb.storage.backup.node;
 
 import io.aplomb.storage.backup.Backup;
-import io.aplomb.storage.backup.Catalog;
 import io.aplomb.storage.backup.Destination;
 import io.aplomb.storage.backup.Job;
 import io.aplomb.storage.backup.LogChain;
@@ -29,7 +28,7 @@ record Repair(NodeContext local, Runs runs, Task task, Job job) {
         RepositoryRepair.Damage damage = check();
         boolean repaired = repair(damage);
         if (damage.mayHideMore()) {
-            boolean _ = repair(check());
+            repair(check());
         }
         return repaired;
     }
@@ -131,13 +130,9 @@ record Repair(NodeContext local, Runs runs, Task task, Job job) {
                     backup.snapshot(),
                     present && new RepositoryRepair(context.restic()).isComplete(parts));
         }
-        Catalog _ =
-                context.local()
-                        .store()
-                        .commit(
-                                known ->
-                                        known.withJob(
-                                                job.name(), now -> now.withExamined(complete)));
+        context.local()
+                .store()
+                .commit(known -> known.withJob(job.name(), now -> now.withExamined(complete)));
     }
 
     /**
@@ -148,22 +143,16 @@ record Repair(NodeContext local, Runs runs, Task task, Job job) {
         for (Job each : local.store().catalog().jobsOf(destination())) {
             Map<String, Boolean> none =
                     each.backups().stream().collect(Collectors.toMap(Backup::snapshot, _ -> false));
-            Catalog _ =
-                    local.store()
-                            .commit(
-                                    known ->
-                                            known.withJob(
-                                                    each.name(), now -> now.withExamined(none)));
+            local.store()
+                    .commit(known -> known.withJob(each.name(), now -> now.withExamined(none)));
         }
     }
 
     private void setPending(boolean pending) throws IOException, InterruptedException {
-        Catalog _ =
-                local.store()
-                        .commit(
-                                known ->
-                                        known.withDestination(
-                                                destination(),
-                                                context -> context.withDamaged(pending)));
+        local.store()
+                .commit(
+                        known ->
+                                known.withDestination(
+                                        destination(), context -> context.withDamaged(pending)));
     }
 }

@@ -48,7 +48,7 @@ record RequestSteps(NodeContext local, Runs runs, Task task) {
         Repair repair = new Repair(local, runs, task, job);
         if (request.kind() == Run.Kind.BACKUP && repair.isPending()) {
             try {
-                boolean _ = repair.run();
+                repair.run();
             } catch (IOException failed) {
                 LOG.warn("{}: {}", job.name(), failed.getMessage());
             }
@@ -141,7 +141,7 @@ record RequestSteps(NodeContext local, Runs runs, Task task) {
     private void tryToArchive(Job job) throws InterruptedException {
         if (job.settings().archivesLog()) {
             try {
-                String _ = execute(Request.of(Run.Kind.ARCHIVE, job.name()));
+                execute(Request.of(Run.Kind.ARCHIVE, job.name()));
             } catch (IOException failed) {
                 LOG.warn("{}: {}", job.name(), failed.getMessage());
             }
@@ -263,12 +263,10 @@ record RequestSteps(NodeContext local, Runs runs, Task task) {
         Set<String> lost = engine.lost(job.continuedPositions());
         Archive next = known.advanced(log.position(), log.untilMs(), log.continues());
         try (ScratchDirectory spool = context.scratch()) {
-            Restic.Stored _ =
-                    context.restic()
-                            .storeFiles(
-                                    copy(engine.account(), log.files(), spool.path()),
-                                    Snapshot.logTags(
-                                            job, context.destination(), next, log.origin()));
+            context.restic()
+                    .storeFiles(
+                            copy(engine.account(), log.files(), spool.path()),
+                            Snapshot.logTags(job, context.destination(), next, log.origin()));
         }
         context.commit(
                 now ->

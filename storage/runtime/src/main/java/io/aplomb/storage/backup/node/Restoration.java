@@ -224,7 +224,7 @@ record Restoration(RunContext context) {
         try (ScratchDirectory scratch = context.scratch()) {
             String result = recover(recovery, scratch, scratch.share(account), data);
             String advice = standalone ? recovery.engine().makeStandalone(data) : "";
-            String _ = SystemPrograms.run(account.commandPrefix(), "sync", "-f", data.toString());
+            SystemPrograms.run(account.commandPrefix(), "sync", "-f", data.toString());
             complete = true;
             return advice.isEmpty() ? result : result + "\n" + advice;
         } finally {
@@ -239,8 +239,8 @@ record Restoration(RunContext context) {
         try {
             account.createDirectory(data, "rwx------");
             if (account.switched() && GuardedDirectory.isProtected(data)) {
-                Path _ = Files.setAttribute(data, "unix:gid", account.gid());
-                Path _ = Files.setAttribute(data, "unix:uid", account.uid());
+                Files.setAttribute(data, "unix:gid", account.gid());
+                Files.setAttribute(data, "unix:uid", account.uid());
             }
             account.run(() -> Files.setAttribute(data, "unix:mode", 0700));
         } catch (FileSystemException refused) {
@@ -334,9 +334,7 @@ record Restoration(RunContext context) {
             Path directory =
                     Files.createDirectories(
                             work.resolve("log-" + snapshot.origin().replaceAll("[^\\w-]", "_")));
-            Path _ =
-                    Files.setPosixFilePermissions(
-                            directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+            Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
             for (String path :
                     snapshot.paths().stream()
                             .sorted(
@@ -349,8 +347,8 @@ record Restoration(RunContext context) {
                     throw new IOException(
                             "the snapshot %s lacks %s".formatted(snapshot.id(), path));
                 }
-                Path _ = Files.setAttribute(source, "unix:mode", 0600);
-                Path _ = Files.setAttribute(source, "unix:uid", account.uid());
+                Files.setAttribute(source, "unix:mode", 0600);
+                Files.setAttribute(source, "unix:uid", account.uid());
                 files.addLast(
                         Files.move(
                                 source,

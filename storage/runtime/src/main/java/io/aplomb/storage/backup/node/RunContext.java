@@ -54,10 +54,9 @@ record RunContext(NodeContext local, Task task, Run run, Destination destination
     /** Stores the list of a job's backups, for a cluster that imports the repository. */
     void describe(Job job) throws IOException, InterruptedException {
         task.step("storing the list of backups");
-        Restic.Stored _ =
-                restic.storeText(
-                        CatalogCodec.describe(job),
-                        Snapshot.tags(job, destination, Snapshot.Kind.DESCRIPTION));
+        restic.storeText(
+                CatalogCodec.describe(job),
+                Snapshot.tags(job, destination, Snapshot.Kind.DESCRIPTION));
     }
 
     /** Returns the engine of a job whose source is a database. */

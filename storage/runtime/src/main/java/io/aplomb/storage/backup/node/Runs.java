@@ -94,7 +94,7 @@ final class Runs {
      */
     private void end(CatalogStore store, Run run, String problem) throws InterruptedException {
         try {
-            Catalog _ = store.commit(known -> known.end(run, System.currentTimeMillis(), problem));
+            store.commit(known -> known.end(run, System.currentTimeMillis(), problem));
         } catch (IOException unavailable) {
             LOG.warn("cannot record the end of a run: {}", unavailable.getMessage());
         } finally {

@@ -150,9 +150,7 @@ final class Scheduler {
                                                                                 request
                                                                                         .subject())));
         if (!duplicate) {
-            Task _ =
-                    tasks.start(
-                            request, task -> new RequestSteps(local, runs, task).perform(request));
+            tasks.start(request, task -> new RequestSteps(local, runs, task).perform(request));
         }
     }
 

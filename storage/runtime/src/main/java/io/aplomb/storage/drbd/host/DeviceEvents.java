@@ -39,11 +39,7 @@ public final class DeviceEvents implements AutoCloseable {
                             .start();
             process = started;
             // A virtual thread would keep its carrier while it reads from the pipe.
-            Thread _ =
-                    Thread.ofPlatform()
-                            .daemon()
-                            .name("drbd-events-" + name)
-                            .start(() -> read(started));
+            Thread.ofPlatform().daemon().name("drbd-events-" + name).start(() -> read(started));
         }
     }
 

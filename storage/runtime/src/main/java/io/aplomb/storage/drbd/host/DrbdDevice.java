@@ -73,10 +73,9 @@ public record DrbdDevice(String name, String path) {
 
     /** Runs a command of drbdadm(8), with its options, on the resource. */
     public void adm(String... command) throws IOException, InterruptedException {
-        String _ =
-                output(
-                        Program.DRBDADM.attempt(
-                                Stream.concat(Stream.of(command), Stream.of(name)).toList()));
+        output(
+                Program.DRBDADM.attempt(
+                        Stream.concat(Stream.of(command), Stream.of(name)).toList()));
     }
 
     /** Runs an action of {@code volume.sh}, and returns its output. */

@@ -112,7 +112,7 @@ public record DrbdFiles(String name) {
 
     /** Deletes the resource's file. */
     public void delete() throws IOException {
-        boolean _ = Files.deleteIfExists(Path.of(ResourceFile.path(name)));
+        Files.deleteIfExists(Path.of(ResourceFile.path(name)));
     }
 
     /** Creates the handler's directory, which a stop or a reboot deletes. */
@@ -131,7 +131,7 @@ public record DrbdFiles(String name) {
 
     /** Forgets a split brain. If it persists, the handler reports it at the next connection. */
     public void clearSplit() throws IOException {
-        boolean _ = Files.deleteIfExists(splitMarker());
+        Files.deleteIfExists(splitMarker());
     }
 
     private Path splitMarker() {

@@ -123,13 +123,13 @@ public final class DrbdAgent implements ResourceAgent {
 
     @Override
     public ActionResult validate(AgentContext context) throws InvalidParameterException {
-        List<String> _ = service(context.call());
+        service(context.call());
         return ActionResult.DONE;
     }
 
     @Override
     public ActionResult start(AgentContext context) throws IOException, InterruptedException {
-        List<String> _ = service(context.call());
+        service(context.call());
         DrbdStore store = volumes.awaitStore();
         DrbdDevice device = device(context.call());
         Optional<DrbdVolume> volume =
@@ -179,7 +179,7 @@ public final class DrbdAgent implements ResourceAgent {
         }
         becomePrimary(device);
         if (!service.isEmpty()) {
-            String _ = device.run("serve", service);
+            device.run("serve", service);
         }
         return report(device);
     }
@@ -213,7 +213,7 @@ public final class DrbdAgent implements ResourceAgent {
     @Override
     public ActionResult demote(AgentContext context) throws IOException, InterruptedException {
         DrbdDevice device = device(context.call());
-        String _ = device.run("demote");
+        device.run("demote");
         return report(device);
     }
 
@@ -221,7 +221,7 @@ public final class DrbdAgent implements ResourceAgent {
     public ActionResult stop(AgentContext context) throws IOException, InterruptedException {
         DrbdDevice device = device(context.call());
         if (Program.DRBDSETUP.absence().isEmpty()) {
-            String _ = device.run("stop");
+            device.run("stop");
         }
         return report(device);
     }
@@ -253,12 +253,12 @@ public final class DrbdAgent implements ResourceAgent {
         new DrbdFiles(device.name()).markStarted();
         if (context.call().parameter("CRM_meta_interval", "0").equals("0")) {
             // The scheduler would demote a primary that a probe finds without a score.
-            ActionResult _ = report(device);
+            report(device);
         }
         List<String> service = service(context.call());
         if (state.isPrimary() && !service.isEmpty()) {
             try {
-                String _ = device.run("monitor", service);
+                device.run("monitor", service);
             } catch (IOException failed) {
                 return Failure.of(Failure.Kind.ERROR_PROMOTED, String.valueOf(failed.getMessage()));
             }

@@ -16,27 +16,24 @@ final class DrbdRequests {
     private DrbdRequests() {}
 
     static void addHandlers(Operations operations) {
-        var _ =
-                operations
-                        .onVoid(
-                                DrbdClient.CHECK_HOST,
-                                host -> run(device(host.volume()), "check-host", host.node()))
-                        .onVoid(DrbdClient.CHECK_NFS, name -> run(device(name), "check-nfs"))
-                        .on(DrbdClient.INSPECT, DrbdRequests::inspect)
-                        .on(DrbdClient.READ, DrbdRequests::read)
-                        .on(DrbdClient.STATE, name -> device(name).state())
-                        .onVoid(
-                                DrbdClient.WRITE,
-                                file -> new DrbdFiles(file.volume()).write(file.text()))
-                        .onVoid(DrbdClient.INITIALIZE, DrbdRequests::initialize)
-                        .onVoid(DrbdClient.START, DrbdRequests::start)
-                        .onVoid(DrbdClient.FORMAT, DrbdRequests::format)
-                        .onVoid(DrbdClient.RECONNECT, name -> device(name).reconnect(false))
-                        .onVoid(DrbdClient.DISCARD, name -> device(name).reconnect(true))
-                        .on(DrbdClient.GROW, DrbdRequests::grow)
-                        .onVoid(DrbdClient.STOP, named -> run(device(named), "stop"))
-                        .onVoid(DrbdClient.DESTROY, DrbdRequests::destroy)
-                        .onVoid(DrbdClient.RELEASE, DrbdRequests::release);
+        operations
+                .onVoid(
+                        DrbdClient.CHECK_HOST,
+                        host -> run(device(host.volume()), "check-host", host.node()))
+                .onVoid(DrbdClient.CHECK_NFS, name -> run(device(name), "check-nfs"))
+                .on(DrbdClient.INSPECT, DrbdRequests::inspect)
+                .on(DrbdClient.READ, DrbdRequests::read)
+                .on(DrbdClient.STATE, name -> device(name).state())
+                .onVoid(DrbdClient.WRITE, file -> new DrbdFiles(file.volume()).write(file.text()))
+                .onVoid(DrbdClient.INITIALIZE, DrbdRequests::initialize)
+                .onVoid(DrbdClient.START, DrbdRequests::start)
+                .onVoid(DrbdClient.FORMAT, DrbdRequests::format)
+                .onVoid(DrbdClient.RECONNECT, name -> device(name).reconnect(false))
+                .onVoid(DrbdClient.DISCARD, name -> device(name).reconnect(true))
+                .on(DrbdClient.GROW, DrbdRequests::grow)
+                .onVoid(DrbdClient.STOP, named -> run(device(named), "stop"))
+                .onVoid(DrbdClient.DESTROY, DrbdRequests::destroy)
+                .onVoid(DrbdClient.RELEASE, DrbdRequests::release);
     }
 
     private static DrbdDevice device(String volume) {
@@ -49,7 +46,7 @@ final class DrbdRequests {
 
     private static void run(DrbdDevice device, String action, String... arguments)
             throws IOException, InterruptedException {
-        String _ = device.run(action, List.of(arguments));
+        device.run(action, List.of(arguments));
     }
 
     private static DrbdClient.Disk inspect(Device disk) throws IOException, InterruptedException {

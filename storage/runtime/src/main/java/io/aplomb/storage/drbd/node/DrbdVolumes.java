@@ -31,7 +31,7 @@ public final class DrbdVolumes implements AutoCloseable {
     public void attach(ClusterNode started) {
         close();
         node = started;
-        var _ = started.subscribeState(_ -> changed(new DrbdStore(started)));
+        started.subscribeState(_ -> changed(new DrbdStore(started)));
     }
 
     private synchronized void changed(DrbdStore source) {

@@ -46,9 +46,9 @@ final class CopyCommands {
     static int resume(MirrorCall call) throws CommandFailure, IOException, InterruptedException {
         MirrorStore store = call.store();
         long startNs = System.nanoTime();
-        Mirror _ = store.commit(new MirrorChange.Resume(call.number("--allow-deletions", 0)));
+        store.commit(new MirrorChange.Resume(call.number("--allow-deletions", 0)));
         call.await(store, () -> isHeld(store) || hasRunSince(call, store, startNs));
-        int _ = call.finish(store);
+        call.finish(store);
         return isHeld(store) ? 1 : 0;
     }
 
@@ -151,7 +151,7 @@ final class CopyCommands {
                     "  to go on, add: --force");
         }
         call.progress(loss);
-        Mirror _ = store.commit(new MirrorChange.Failover(mirror.epoch()));
+        store.commit(new MirrorChange.Failover(mirror.epoch()));
         call.await(store, () -> !store.mirror().isReversing());
         return finishReversal(call, store);
     }

@@ -88,7 +88,7 @@ public final class MirrorAdmin {
         }
         call.resources().requireOnline(mirror.nodes());
         requireNoOverlap(mirror);
-        boolean _ = hasFiles(mirror.source());
+        hasFiles(mirror.source());
         confirmIfNotEmpty(mirror.target(), overwrite);
         writeMark(mirror, mirror.source());
         writeMark(mirror, mirror.target());
@@ -162,7 +162,7 @@ public final class MirrorAdmin {
         if (source.isPresent()) {
             confirmIfNotEmpty(local, overwrite);
         } else {
-            boolean _ = hasFiles(local);
+            hasFiles(local);
         }
         writeMark(mirror, local);
         new MirrorStore(call.node(), name).create(mirror);
@@ -294,7 +294,7 @@ public final class MirrorAdmin {
         }
         if (end.equals(mirror.target())) {
             confirmIfNotEmpty(end, overwrite);
-            Mirror _ = store.commit(new MirrorChange.TargetReplaced());
+            store.commit(new MirrorChange.TargetReplaced());
         } else if (!hasFiles(end)) {
             throw CommandFailure.because(
                     "the source %s is empty".formatted(end.label()),

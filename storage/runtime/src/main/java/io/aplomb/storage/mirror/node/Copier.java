@@ -6,7 +6,6 @@ import io.aplomb.host.process.ProcessRunner;
 import io.aplomb.host.time.Loop;
 import io.aplomb.host.time.Poll;
 import io.aplomb.storage.mirror.Mark;
-import io.aplomb.storage.mirror.Mirror;
 import io.aplomb.storage.mirror.MirrorChange;
 import io.aplomb.storage.mirror.MirrorOption;
 import io.aplomb.storage.mirror.Run;
@@ -196,7 +195,7 @@ final class Copier {
         }
         directory.write(mark().copied(run.epoch(), start.toEpochMilli(), verifiedMs));
         long diverged = run.setsAside() ? kept.countDiverged(run.epoch()) : 0;
-        Mirror _ = store.commit(new MirrorChange.Completed(run, report.corrupt(), diverged));
+        store.commit(new MirrorChange.Completed(run, report.corrupt(), diverged));
     }
 
     private Optional<RsyncClient.Since> since() {
@@ -237,7 +236,7 @@ final class Copier {
             throws IOException, InterruptedException {
         long limit = Math.min(Integer.MAX_VALUE, Run.deletionLimit(view.mirror(), first.files()));
         if (first.skippedDeletions() > limit) {
-            Mirror _ = store.commit(new MirrorChange.Hold(run, first.skippedDeletions()));
+            store.commit(new MirrorChange.Hold(run, first.skippedDeletions()));
             return false;
         }
         if (pass(view, List.of("--max-delete=" + limit), Optional.empty())

@@ -23,7 +23,7 @@ public record DirectoryInspection(boolean hasFiles, @Nullable Mark mark) {
      * @throws IOException if it is unsuitable
      */
     static DirectoryInspection of(Path path, AgentPaths paths) throws IOException {
-        String _ = RsyncClient.program(paths);
+        RsyncClient.program(paths);
         if (!Files.isDirectory(path)) {
             throw new IOException(path + " is not a directory; create it, or mount its disk");
         }

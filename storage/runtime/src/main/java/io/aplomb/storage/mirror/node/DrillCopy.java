@@ -53,7 +53,7 @@ record DrillCopy(Path directory, Path staging, AgentPaths paths) {
                     copy.toString(),
                     RsyncClient.program(paths));
         }
-        Path _ = Files.move(copy, path(), StandardCopyOption.ATOMIC_MOVE);
+        Files.move(copy, path(), StandardCopyOption.ATOMIC_MOVE);
         Files.delete(unfinished());
         return path();
     }

@@ -90,9 +90,8 @@ public record KeptFiles(Path metadata) {
             if (isBefore(day, today.minusDays(keepDays))) {
                 // Unlike Java, rm copes with paths beyond PATH_MAX. A failure must not stop the
                 // copying.
-                var _ =
-                        new ProcessRunner(List.of("rm", "-rf", "--one-file-system", day.toString()))
-                                .run(1, TimeUnit.HOURS);
+                new ProcessRunner(List.of("rm", "-rf", "--one-file-system", day.toString()))
+                        .run(1, TimeUnit.HOURS);
             }
         }
     }

@@ -11,7 +11,6 @@ import io.aplomb.cluster.agent.ResourceAgent;
 import io.aplomb.host.time.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Optional;
 
 /**
@@ -78,13 +77,13 @@ public final class MirrorAgent implements ResourceAgent {
         String name = name(context);
         new Poll(Poll.UNTIL_INTERRUPTED, POLL_MS)
                 .until(() -> !mirrors.member(name).isBecomingWritable());
-        Path _ = Files.writeString(mirrors.files(name).promoted(), "");
+        Files.writeString(mirrors.files(name).promoted(), "");
         return ActionResult.DONE;
     }
 
     @Override
     public ActionResult demote(AgentContext context) throws IOException, InterruptedException {
-        boolean _ = Files.deleteIfExists(mirrors.files(name(context)).promoted());
+        Files.deleteIfExists(mirrors.files(name(context)).promoted());
         return ActionResult.DONE;
     }
 

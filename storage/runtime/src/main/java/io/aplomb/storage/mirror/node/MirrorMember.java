@@ -213,7 +213,7 @@ final class MirrorMember {
         if (view.mirror().phase() instanceof MirrorPhase.FailingOver) {
             commit(new MirrorChange.Release(self));
         } else if (view.receiver().isEmpty() && view.sessions().containsKey(self)) {
-            String _ = RsyncClient.program(files.paths());
+            RsyncClient.program(files.paths());
             requireNoWriters(view.mirror());
             commit(new MirrorChange.Claim(new Mirror.Receiver(self, view.sessions().get(self))));
         } else if (due.isPresent() && copier == null) {
@@ -253,7 +253,7 @@ final class MirrorMember {
     }
 
     private void commit(MirrorChange change) throws IOException, InterruptedException {
-        Mirror _ = store.commit(change);
+        store.commit(change);
     }
 
     /** Does not touch the directory, which may hang. */
@@ -315,7 +315,7 @@ final class MirrorMember {
                     new FutureTask<>(
                             new DrillCopy(directory.path(), files.staging(), files.paths())
                                     ::create);
-            Thread _ = Thread.ofPlatform().daemon().name("mirror-drill").start(copy);
+            Thread.ofPlatform().daemon().name("mirror-drill").start(copy);
         }
         if (copy.state() == Future.State.FAILED) {
             throw new IOException(copy.exceptionNow().getMessage(), copy.exceptionNow());
@@ -339,9 +339,9 @@ final class MirrorMember {
         Mirror mirror = store.mirror();
         String refusal = "";
         try {
-            Mark _ = validMark(mirror, directory.mark());
+            validMark(mirror, directory.mark());
             DirectoryInspection.requireOneFileSystem(directory.path());
-            String _ = RsyncClient.program(files.paths());
+            RsyncClient.program(files.paths());
             if (!mirror.source().nodes().contains(self)) {
                 refusal = "it is not the source of epoch " + mirror.epoch();
             } else if (frozen && !protection.isOn()) {
@@ -364,7 +364,7 @@ final class MirrorMember {
     private Changes changesSince(Path root, String base) throws IOException, InterruptedException {
         TreeListing listing = TreeListing.of(root, Optional.ofNullable(listings.get(base)));
         String id = UUID.randomUUID().toString();
-        boolean _ = listings.keySet().retainAll(Set.of(base));
+        listings.keySet().retainAll(Set.of(base));
         listings.put(id, listing);
         return new Changes(id, listing.digest(), listing.changes());
     }

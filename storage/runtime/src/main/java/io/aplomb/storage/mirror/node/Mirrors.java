@@ -150,28 +150,23 @@ public final class Mirrors implements AutoCloseable {
         caughtUp = false;
         attachment = new Attachment(node, streams, permissions);
         AtomicBoolean resumed = new AtomicBoolean();
-        var _ =
-                node.subscribeState(
-                        now -> {
-                            caughtUp = true;
-                            members.values().forEach(MirrorMember::wake);
-                            if (!MirrorStore.names(now).isEmpty()) {
-                                Optional.ofNullable(idleLoop).ifPresent(Loop::resume);
-                            }
-                            if (!resumed.getAndSet(true)) {
-                                Thread _ =
-                                        Thread.ofVirtual()
-                                                .start(
-                                                        () ->
-                                                                MirrorStore.names(now)
-                                                                        .forEach(this::resume));
-                            }
-                        });
+        node.subscribeState(
+                now -> {
+                    caughtUp = true;
+                    members.values().forEach(MirrorMember::wake);
+                    if (!MirrorStore.names(now).isEmpty()) {
+                        Optional.ofNullable(idleLoop).ifPresent(Loop::resume);
+                    }
+                    if (!resumed.getAndSet(true)) {
+                        Thread.ofVirtual()
+                                .start(() -> MirrorStore.names(now).forEach(this::resume));
+                    }
+                });
     }
 
     private void resume(String name) {
         try {
-            boolean _ = monitor(name);
+            monitor(name);
         } catch (IOException failed) {
             LOG.error("{}: {}", name, failed.getMessage());
         }
@@ -248,8 +243,8 @@ public final class Mirrors implements AutoCloseable {
             }
         }
         TreeView.closeAbandoned(files.staging(), files.paths());
-        boolean _ = Files.deleteIfExists(files.promoted());
-        boolean _ = Files.deleteIfExists(files.started());
+        Files.deleteIfExists(files.promoted());
+        Files.deleteIfExists(files.started());
     }
 
     /**
@@ -260,13 +255,11 @@ public final class Mirrors implements AutoCloseable {
         String self = store.node().self();
         try {
             if (store.mirror().phase() instanceof MirrorPhase.SwitchingOver switching) {
-                Mirror _ =
-                        store.commit(
-                                new MirrorChange.Cancel(
-                                        switching.attempt(),
-                                        "the resource was stopped on " + self));
+                store.commit(
+                        new MirrorChange.Cancel(
+                                switching.attempt(), "the resource was stopped on " + self));
             }
-            Mirror _ = store.commit(new MirrorChange.Release(self));
+            store.commit(new MirrorChange.Release(self));
         } catch (IOException unavailable) {
             LOG.warn("{}: {}", store.name(), unavailable.getMessage());
         }
@@ -282,33 +275,28 @@ public final class Mirrors implements AutoCloseable {
 
     /** Adds the handlers of the requests that {@link MirrorClient} sends. */
     public void addHandlers(Operations operations) {
-        var _ =
-                operations
-                        .on(MirrorClient.STATUS, name -> member(name).status())
-                        .on(
-                                MirrorClient.VERIFY,
-                                request -> member(request.mirror()).verify(request.afterMs()))
-                        .on(
-                                MirrorClient.PROTECTED,
-                                name -> files(name).protection(store(name).mirror()).isOn())
-                        .on(
-                                MirrorClient.INSPECT,
-                                directory -> DirectoryInspection.of(directory, files("").paths()))
-                        .onVoid(
-                                MirrorClient.MARK,
-                                request ->
-                                        new MirrorDirectory(request.directory())
-                                                .initialize(request.mark()))
-                        .on(MirrorClient.CATCH_UP, name -> member(name).catchUp())
-                        .on(
-                                MirrorClient.COPY,
-                                request -> member(request.mirror()).copy(request.id()))
-                        .onVoid(MirrorClient.REMOVE_COPY, name -> member(name).removeCopy())
-                        .on(
-                                MirrorClient.KEPT,
-                                request ->
-                                        new MirrorDirectory(request.directory())
-                                                .listKept(request.part()));
+        operations
+                .on(MirrorClient.STATUS, name -> member(name).status())
+                .on(
+                        MirrorClient.VERIFY,
+                        request -> member(request.mirror()).verify(request.afterMs()))
+                .on(
+                        MirrorClient.PROTECTED,
+                        name -> files(name).protection(store(name).mirror()).isOn())
+                .on(
+                        MirrorClient.INSPECT,
+                        directory -> DirectoryInspection.of(directory, files("").paths()))
+                .onVoid(
+                        MirrorClient.MARK,
+                        request ->
+                                new MirrorDirectory(request.directory()).initialize(request.mark()))
+                .on(MirrorClient.CATCH_UP, name -> member(name).catchUp())
+                .on(MirrorClient.COPY, request -> member(request.mirror()).copy(request.id()))
+                .onVoid(MirrorClient.REMOVE_COPY, name -> member(name).removeCopy())
+                .on(
+                        MirrorClient.KEPT,
+                        request ->
+                                new MirrorDirectory(request.directory()).listKept(request.part()));
     }
 
     /** Serves the stream of a run. */

@@ -43,10 +43,9 @@ public final class SiteMirror {
 
     /** Commits the other site's end, and those of its nodes that are online. */
     public void seeRemote(End end, List<String> online) throws IOException, InterruptedException {
-        Mirror _ =
-                store.commit(
-                        new MirrorChange.SeeRemote(
-                                end, end.nodes().stream().filter(online::contains).toList()));
+        store.commit(
+                new MirrorChange.SeeRemote(
+                        end, end.nodes().stream().filter(online::contains).toList()));
     }
 
     /** Commits that the other site does not answer. */
@@ -59,7 +58,7 @@ public final class SiteMirror {
      * Commits the part of the end. A reversal needs further calls, until the receiver has stopped.
      */
     public void direct(long epoch, Direction direction) throws IOException, InterruptedException {
-        Mirror _ = store.commit(new MirrorChange.Direct(epoch, direction));
+        store.commit(new MirrorChange.Direct(epoch, direction));
     }
 
     /** Returns whether the end is the source, and no online node still protects it from writes. */

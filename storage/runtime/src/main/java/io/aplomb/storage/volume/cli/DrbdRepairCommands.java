@@ -92,13 +92,12 @@ final class DrbdRepairCommands {
         target.initialize(copy.disk());
         target.start();
         // The primary may have cleared the record before the disk was detached.
-        Optional<DrbdVolume> _ =
-                call.drbd()
-                        .decide(
-                                name,
-                                known ->
-                                        DrbdTransitions.discard(
-                                                known, copy.node(), System.currentTimeMillis()));
+        call.drbd()
+                .decide(
+                        name,
+                        known ->
+                                DrbdTransitions.discard(
+                                        known, copy.node(), System.currentTimeMillis()));
     }
 
     /** Waits for a connection, and then for the end of the resynchronization. */
@@ -125,7 +124,7 @@ final class DrbdRepairCommands {
                                                             && now.state(now.owner())
                                                                     .isConnected());
                 });
-        int _ = call.finish(name);
+        call.finish(name);
         return DrbdResources.volume(call, name).outdated().isEmpty() ? 0 : 1;
     }
 
@@ -155,14 +154,13 @@ final class DrbdRepairCommands {
                     loss(volume, node), "  nothing was changed; to accept that, add " + FORCE);
         }
         call.progress("Warning: " + loss(volume, node));
-        Optional<DrbdVolume> _ =
-                call.drbd()
-                        .decide(
-                                name,
-                                known ->
-                                        Optional.of(
-                                                DrbdTransitions.keep(
-                                                        known, node, System.currentTimeMillis())));
+        call.drbd()
+                .decide(
+                        name,
+                        known ->
+                                Optional.of(
+                                        DrbdTransitions.keep(
+                                                known, node, System.currentTimeMillis())));
         call.await(
                 ClientResources.LIMIT,
                 () ->

@@ -4,7 +4,6 @@ import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.storage.gluster.Gluster;
 import io.aplomb.storage.volume.Brick;
 import io.aplomb.storage.volume.Definition;
-import io.aplomb.storage.volume.GlusterReply;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -141,7 +140,7 @@ final class NewBricks {
         for (Planned each : planned) {
             call.peers().createParent(each.node, each.path);
             if (!each.node.equals(host)) {
-                GlusterReply _ = call.peers().gluster(host).run("peer", "probe", each.address);
+                call.peers().gluster(host).run("peer", "probe", each.address);
             }
         }
         awaitPool(call, servers);

@@ -1,7 +1,6 @@
 package io.aplomb.storage.volume.cli;
 
 import io.aplomb.cluster.cli.CommandFailure;
-import io.aplomb.cluster.controller.Member;
 import io.aplomb.storage.gluster.Gluster;
 import io.aplomb.storage.volume.Brick;
 import io.aplomb.storage.volume.Definition;
@@ -47,7 +46,7 @@ final class RemoveCommand {
                             .formatted(DESTROY, volume.name()));
         }
         for (String node : volume.nodes()) {
-            Member _ = call.member(node);
+            call.member(node);
         }
         Volume current = call.observe(volume.name());
         ClientResources.refuse(

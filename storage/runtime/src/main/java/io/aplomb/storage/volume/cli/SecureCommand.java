@@ -128,7 +128,7 @@ final class SecureCommand {
             for (String node : volume.nodes()) {
                 secure &= call.peers().tlsStatus(call.member(node).name()).enabled();
             }
-            String _ = call.peers().start(volume.nodes().getFirst());
+            call.peers().start(volume.nodes().getFirst());
             if (!secure || !definition(volume).requiresTls()) {
                 found.add(volume);
             }
@@ -174,7 +174,7 @@ final class SecureCommand {
         Set<String> nodes = new TreeSet<>();
         for (Volume volume : volumes) {
             if (definition(volume).started()) {
-                Volume _ = call.whole(volume.name());
+                call.whole(volume.name());
             }
             nodes.addAll(volume.nodes());
             clients(volume).forEach(each -> nodes.addAll(call.configured().runningOn(each)));
@@ -204,7 +204,7 @@ final class SecureCommand {
     /** Returns a node's mounts of some volumes, by directory. */
     private Map<String, String> mounts(String node, Set<String> names) throws IOException {
         Map<String, String> found = new TreeMap<>(call.peers().tlsStatus(node).mounts());
-        boolean _ = found.values().retainAll(names);
+        found.values().retainAll(names);
         return found;
     }
 

@@ -36,50 +36,45 @@ record ServerRequests(
     private static final int MAX_CONFLICTS = 100;
 
     void addHandlers(Operations operations) {
-        var _ =
-                operations
-                        .onVoid(
-                                ServerClient.CHECK_BRICK,
-                                brick -> refuse(brickObstacle(brick.path(), brick.ownDisk())))
-                        .onVoid(ServerClient.CHECK_MOUNT, ServerRequests::checkMount)
-                        .onVoid(
-                                ServerClient.CHECK_UNUSED,
-                                path -> refuse(new MountPoint(path).usage()))
-                        .onVoid(ServerClient.CHECK_EXPORT, _ -> refuse(Ganesha.absence()))
-                        .onVoid(ServerClient.CREATE_PARENT, LocalBrick::prepareParent)
-                        .onVoid(
-                                ServerClient.PREPARE_RESET,
-                                reset ->
-                                        prepareReset(
-                                                reset.brick().volume(),
-                                                brick(reset.brick()),
-                                                reset.ownDisk()))
-                        .on(ServerClient.TLS_STATUS, _ -> GlusterTls.status())
-                        .onVoid(ServerClient.ENABLE_TLS, _ -> tls.enable())
-                        .on(ServerClient.START, _ -> start())
-                        .on(ServerClient.FIND, ServerRequests::find)
-                        .on(
-                                ServerClient.GLUSTER,
-                                arguments -> Gluster.LOCAL.shell().run(List.of(arguments)))
-                        .on(ServerClient.OBSERVE, name -> observe(name).toArray(BrickReport[]::new))
-                        .on(
-                                ServerClient.SINGLE_SERVER_MOUNTS,
-                                name -> MountPoint.withOneServer(name).toArray(String[]::new))
-                        .on(
-                                ServerClient.CONFLICTS,
-                                file ->
-                                        conflicts(file.volume(), file.path())
-                                                .toArray(Conflict[]::new))
-                        .on(
-                                ServerClient.DESCRIBE_COPY,
-                                file -> FileCopy.of(node().self(), directory(file), file.path()))
-                        .on(
-                                ServerClient.KEEP_COPY,
-                                file -> FileCopy.keep(directory(file), file.path()).toString())
-                        .onVoid(
-                                ServerClient.RELEASE_MOUNT_POINT,
-                                path -> new MountPoint(path).protect(false))
-                        .onVoid(ServerClient.ERASE, name -> erase(name.volume(), brick(name)));
+        operations
+                .onVoid(
+                        ServerClient.CHECK_BRICK,
+                        brick -> refuse(brickObstacle(brick.path(), brick.ownDisk())))
+                .onVoid(ServerClient.CHECK_MOUNT, ServerRequests::checkMount)
+                .onVoid(ServerClient.CHECK_UNUSED, path -> refuse(new MountPoint(path).usage()))
+                .onVoid(ServerClient.CHECK_EXPORT, _ -> refuse(Ganesha.absence()))
+                .onVoid(ServerClient.CREATE_PARENT, LocalBrick::prepareParent)
+                .onVoid(
+                        ServerClient.PREPARE_RESET,
+                        reset ->
+                                prepareReset(
+                                        reset.brick().volume(),
+                                        brick(reset.brick()),
+                                        reset.ownDisk()))
+                .on(ServerClient.TLS_STATUS, _ -> GlusterTls.status())
+                .onVoid(ServerClient.ENABLE_TLS, _ -> tls.enable())
+                .on(ServerClient.START, _ -> start())
+                .on(ServerClient.FIND, ServerRequests::find)
+                .on(
+                        ServerClient.GLUSTER,
+                        arguments -> Gluster.LOCAL.shell().run(List.of(arguments)))
+                .on(ServerClient.OBSERVE, name -> observe(name).toArray(BrickReport[]::new))
+                .on(
+                        ServerClient.SINGLE_SERVER_MOUNTS,
+                        name -> MountPoint.withOneServer(name).toArray(String[]::new))
+                .on(
+                        ServerClient.CONFLICTS,
+                        file -> conflicts(file.volume(), file.path()).toArray(Conflict[]::new))
+                .on(
+                        ServerClient.DESCRIBE_COPY,
+                        file -> FileCopy.of(node().self(), directory(file), file.path()))
+                .on(
+                        ServerClient.KEEP_COPY,
+                        file -> FileCopy.keep(directory(file), file.path()).toString())
+                .onVoid(
+                        ServerClient.RELEASE_MOUNT_POINT,
+                        path -> new MountPoint(path).protect(false))
+                .onVoid(ServerClient.ERASE, name -> erase(name.volume(), brick(name)));
     }
 
     private static void refuse(Optional<String> reason) throws IOException {
@@ -148,7 +143,7 @@ record ServerRequests(
     }
 
     private static String start() throws IOException, InterruptedException {
-        boolean _ = Glusterd.ensureRunning();
+        Glusterd.ensureRunning();
         return Glusterd.id();
     }
 

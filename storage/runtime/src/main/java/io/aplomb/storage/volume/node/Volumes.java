@@ -101,9 +101,8 @@ public final class Volumes implements AutoCloseable {
     private void supervise(VolumeStore store, ServerClient peers) {
         for (Volume volume : store.all()) {
             if (volume.nodes().contains(store.node().self())) {
-                Supervisor _ =
-                        supervisors.computeIfAbsent(
-                                volume.name(), name -> Supervisor.start(name, nodes, peers));
+                supervisors.computeIfAbsent(
+                        volume.name(), name -> Supervisor.start(name, nodes, peers));
             }
         }
     }

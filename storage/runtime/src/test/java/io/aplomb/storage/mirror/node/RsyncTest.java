@@ -59,7 +59,7 @@ class RsyncTest {
     @BeforeEach
     void fill() throws IOException {
         RequiredPrivileges.root();
-        Path _ = RequiredTool.path("rsync");
+        RequiredTool.path("rsync");
         Files.writeString(Files.createDirectory(source.resolve("sub")).resolve("one"), "1");
     }
 
@@ -251,15 +251,14 @@ class RsyncTest {
         MirrorDirectory directory = new MirrorDirectory(target);
         Path renamed = target.resolve("renamed.tmp");
 
-        RsyncReport _ =
-                directory.receive(
-                        RUN,
-                        7,
-                        options -> {
-                            Files.move(directory.metadata(), renamed);
-                            Files.createDirectories(directory.metadata().resolve("temporary"));
-                            return pull(options.toArray(String[]::new));
-                        });
+        directory.receive(
+                RUN,
+                7,
+                options -> {
+                    Files.move(directory.metadata(), renamed);
+                    Files.createDirectories(directory.metadata().resolve("temporary"));
+                    return pull(options.toArray(String[]::new));
+                });
 
         assertThat(new KeptFiles(renamed).list("sub/one").total()).isEqualTo(1);
         assertThat(FileTrees.children(directory.metadata())).hasSize(1);

@@ -54,7 +54,7 @@ class PlanTest {
         assertThat(before).hasSize(256);
         assertThat(Collections.frequency(before, 0)).isEqualTo(128);
         assertThat(Collections.frequency(before, 1)).isEqualTo(64);
-        var _ = state.onCheckChanged(1, 0, false, 0);
+        state.onCheckChanged(1, 0, false, 0);
         List<Integer> after = buckets(server, state.pool());
         for (int i = 0; i < before.size(); i++) {
             if (before.get(i) != 1) {
@@ -64,7 +64,7 @@ class PlanTest {
         assertThat(Collections.frequency(after, 1)).isZero();
         // Two thirds of the 64 reassigned buckets go to the server with twice the weight.
         assertThat(Collections.frequency(after, 0)).isBetween(170, 172);
-        var _ = state.onCheckChanged(1, 0, true, 0);
+        state.onCheckChanged(1, 0, true, 0);
         assertThat(buckets(server, state.pool())).isEqualTo(before);
     }
 
@@ -100,7 +100,7 @@ class PlanTest {
         VirtualServer drained = new VirtualServerBuilder().weights(1, 0).inhibit().build();
         VirtualServerState state = started(drained);
         assertThat(slots(drained, state.pool())).containsExactly(0, 1);
-        var _ = state.onCheckChanged(0, 0, false, 0);
+        state.onCheckChanged(0, 0, false, 0);
         assertThat(slots(drained, state.pool())).containsExactly(1);
         assertThat(NftablesPlan.balancers(drained, state.pool()).getFirst().picker())
                 .isEqualTo(new Picker.Reject());
@@ -189,7 +189,7 @@ class PlanTest {
 
     private static VirtualServerState started(VirtualServer server) {
         VirtualServerState state = new VirtualServerState(server);
-        var _ = state.start(false);
+        state.start(false);
         return state;
     }
 }

@@ -45,15 +45,15 @@ class VirtualServerStateTest {
     @Test
     void failure_removesTheServer_orInhibitsIt() {
         VirtualServerState removed = new VirtualServerState(new VirtualServerBuilder().build());
-        List<PoolEffect> _ = removed.start(false);
+        removed.start(false);
         assertThat(removed.onCheckChanged(0, 0, false, 0))
                 .containsExactly(new PoolChanged(), new ServerDown(0));
         assertThat(notifications(removed)).isEqualTo("1*1");
 
         VirtualServerState inhibited =
                 new VirtualServerState(new VirtualServerBuilder().inhibit().build());
-        List<PoolEffect> _ = inhibited.start(false);
-        List<PoolEffect> _ = inhibited.onCheckChanged(0, 0, false, 0);
+        inhibited.start(false);
+        inhibited.onCheckChanged(0, 0, false, 0);
         assertThat(notifications(inhibited)).isEqualTo("0*0(failed) 1*1");
     }
 
@@ -67,7 +67,7 @@ class VirtualServerStateTest {
                                 .quorum(2, 0)
                                 .sorry(false)
                                 .build());
-        List<PoolEffect> _ = state.start(false);
+        state.start(false);
         assertThat(state.onCheckChanged(0, 0, false, 0))
                 .containsExactly(new PoolChanged(), new ServerDown(0));
         assertThat(state.onCheckChanged(1, 0, false, 0))
@@ -82,7 +82,7 @@ class VirtualServerStateTest {
     void quorumLost_withoutSorryServer_keepsLiveServers() {
         VirtualServerState state =
                 new VirtualServerState(new VirtualServerBuilder().quorum(2, 0).build());
-        List<PoolEffect> _ = state.start(false);
+        state.start(false);
         assertThat(state.onCheckChanged(0, 0, false, 0))
                 .containsExactly(new PoolChanged(), new ServerDown(0), new QuorumLost(1));
         assertThat(notifications(state)).isEqualTo("1*1");
@@ -98,14 +98,14 @@ class VirtualServerStateTest {
                                 .quorum(3, 1)
                                 .alpha()
                                 .build());
-        List<PoolEffect> _ = state.start(false);
+        state.start(false);
         for (int i = 0; i < 3; i++) {
-            List<PoolEffect> _ = state.onCheckChanged(i, 0, true, 0);
+            state.onCheckChanged(i, 0, true, 0);
         }
         assertThat(state.hasQuorum()).isFalse();
         assertThat(state.onCheckChanged(3, 0, true, 0)).contains(new QuorumGained(4));
-        List<PoolEffect> _ = state.onCheckChanged(0, 0, false, 0);
-        List<PoolEffect> _ = state.onCheckChanged(1, 0, false, 0);
+        state.onCheckChanged(0, 0, false, 0);
+        state.onCheckChanged(1, 0, false, 0);
         assertThat(state.hasQuorum()).isTrue();
         assertThat(state.onCheckChanged(2, 0, false, 0)).contains(new QuorumLost(1));
     }
@@ -114,9 +114,9 @@ class VirtualServerStateTest {
     void sorryServerInhibited_standsByWithWeightZero() {
         VirtualServerState state =
                 new VirtualServerState(new VirtualServerBuilder().weights(1).sorry(true).build());
-        List<PoolEffect> _ = state.start(false);
+        state.start(false);
         assertThat(notifications(state)).isEqualTo("0*1 1*0(failed)");
-        List<PoolEffect> _ = state.onCheckChanged(0, 0, false, 0);
+        state.onCheckChanged(0, 0, false, 0);
         assertThat(notifications(state)).isEqualTo("1*1");
     }
 
@@ -133,7 +133,7 @@ class VirtualServerStateTest {
         VirtualServerState state =
                 new VirtualServerState(
                         new VirtualServerBuilder().weights(5, 1).quorum(4, 0).build());
-        List<PoolEffect> _ = state.start(false);
+        state.start(false);
         assertThat(state.onCheckChanged(0, 0, true, -3))
                 .containsExactly(new PoolChanged(), new QuorumLost(3));
         assertThat(notifications(state)).isEqualTo("0*2 1*1");
@@ -164,13 +164,13 @@ class VirtualServerStateTest {
     @Test
     void stop_omega_reportsEverythingDown() {
         VirtualServerState silent = new VirtualServerState(new VirtualServerBuilder().build());
-        List<PoolEffect> _ = silent.start(false);
+        silent.start(false);
         assertThat(silent.stop()).isEmpty();
 
         VirtualServerState omega =
                 new VirtualServerState(new VirtualServerBuilder().omega().build());
-        List<PoolEffect> _ = omega.start(false);
-        List<PoolEffect> _ = omega.onCheckChanged(1, 0, false, 0);
+        omega.start(false);
+        omega.onCheckChanged(1, 0, false, 0);
         assertThat(omega.stop()).containsExactly(new ServerDown(0), new QuorumLost(0));
     }
 
