@@ -1,5 +1,6 @@
 package io.aplomb.platform.node;
 
+import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.file.PinnedFile;
 import io.aplomb.platform.compile.LogFiles;
 import java.io.BufferedReader;
@@ -58,10 +59,7 @@ record AccessLog(Path file) {
         if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
             return Stream.empty();
         }
-        // A balancer creates the file before it gives up root, so its account cannot always read
-        // it.
-        try (PinnedFile pinned = PinnedFile.of(path);
-                FileChannel channel = open(pinned, path)) {
+        try (FileChannel channel = SystemAccount.controlling(path).call(() -> open(path))) {
             byte[] bytes = new byte[(int) Math.min(channel.size(), LogFiles.ACCESS_BYTES)];
             int size = Channels.newInputStream(channel).readNBytes(bytes, 0, bytes.length);
             int oldest = IntStream.range(0, size).filter(i -> bytes[i] == 0).findFirst().orElse(0);
@@ -83,10 +81,12 @@ record AccessLog(Path file) {
     }
 
     /** The balancer's account could put a FIFO there, whose opening would block. */
-    private static FileChannel open(PinnedFile pinned, Path name) throws IOException {
-        if (!Files.isRegularFile(pinned.path())) {
-            throw new IOException(name + " is not a regular file");
+    private static FileChannel open(Path name) throws IOException {
+        try (PinnedFile pinned = PinnedFile.of(name)) {
+            if (!Files.isRegularFile(pinned.path())) {
+                throw new IOException(name + " is not a regular file");
+            }
+            return FileChannel.open(pinned.path());
         }
-        return FileChannel.open(pinned.path());
     }
 }

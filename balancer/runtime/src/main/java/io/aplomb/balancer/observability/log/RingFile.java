@@ -1,5 +1,6 @@
 package io.aplomb.balancer.observability.log;
 
+import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.file.PinnedFile;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -30,33 +31,37 @@ final class RingFile {
     private RingFile(Path path, int sizeBytes) throws IOException {
         this.path = path;
         this.sizeBytes = sizeBytes;
-        // Root opens it, in a directory that may belong to the data plane's user.
+        // A directory of root's may still be writable for a group.
         try (PinnedFile pinned = PinnedFile.of(path)) {
             this.file = new RandomAccessFile(pinned.path().toFile(), "rw");
         }
     }
 
     /**
-     * Creates a new file and renames the previous one to NAME.bak. On failure, logs a warning and
-     * returns null.
+     * Creates a new file and renames the previous one to NAME.bak. Root does so as the directory's
+     * owner. On failure, logs a warning and returns null.
      */
     static @Nullable RingFile create(String name, int sizeBytes) {
         Path path = Path.of(name);
         try {
-            if (Files.isRegularFile(path) && Files.size(path) == 0) {
-                Files.delete(path);
-            } else if (Files.isRegularFile(path)) {
-                Files.move(path, Path.of(name + ".bak"), StandardCopyOption.REPLACE_EXISTING);
-            }
-            Files.createFile(
-                    path,
-                    PosixFilePermissions.asFileAttribute(
-                            PosixFilePermissions.fromString("rw-------")));
-            return new RingFile(path, sizeBytes);
+            int owner = (int) Files.getAttribute(path.resolveSibling("."), "unix:uid");
+            return SystemAccount.withId(owner).call(() -> replace(path, sizeBytes));
         } catch (IOException failure) {
             LOG.warn("backing-file {} cannot be created: {}", name, failure.toString());
             return null;
         }
+    }
+
+    private static RingFile replace(Path path, int sizeBytes) throws IOException {
+        if (Files.isRegularFile(path) && Files.size(path) == 0) {
+            Files.delete(path);
+        } else if (Files.isRegularFile(path)) {
+            Files.move(path, Path.of(path + ".bak"), StandardCopyOption.REPLACE_EXISTING);
+        }
+        Files.createFile(
+                path,
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        return new RingFile(path, sizeBytes);
     }
 
     /** Adds a line, which must not include a terminator. */
