@@ -18,10 +18,10 @@ usual_collector='-XX:+UseSerialGC'
 proxy_collector='-XX:+UseG1GC -XX:G1HeapRegionSize=1m -XX:MaxGCPauseMillis=5 -XX:GCTimeRatio=4 -XX:NewSize=8m
   -XX:+UnlockExperimentalVMOptions -XX:G1ExpandByPercentOfAvailable=0 -XX:MaxHeapFreeRatio=50 -XX:+ExplicitGCInvokesConcurrent'
 
-# The proxy leaves the interpreter early, because health checks and new connections would otherwise run in it for minutes. It
+# The proxy compiles the JDK's own methods later than usual, since most that are hot during start-up are never needed again. It
 # returns the memory that the optimizing compiler has freed. A platform thread polls the sockets of the health checks, which
 # saves a thread switch for each response, and unused monitors are freed once a minute rather than looked for every 250 ms.
-proxy_options='-XX:Tier3InvocationThreshold=60 -XX:Tier0InvokeNotifyFreqLog=6 -XX:TrimNativeHeapInterval=2000
+proxy_options='-XX:CompileCommand=quiet -XX:CompileCommand=CompileThresholdScaling,j*.*,5.0 -XX:TrimNativeHeapInterval=2000
   -Djdk.pollerMode=1 -XX:+UnlockDiagnosticVMOptions -XX:AsyncDeflationInterval=0'
 
 # The daemon is small rather than fast (tests/bench/footprint/README.md). It does without the optimizing compiler and without

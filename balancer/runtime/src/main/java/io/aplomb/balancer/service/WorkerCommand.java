@@ -45,8 +45,8 @@ final class WorkerCommand {
     /** The launcher's {@code proxy_options}, which apply with any collector. */
     private static final List<String> TUNING =
             List.of(
-                    "-XX:Tier3InvocationThreshold=60",
-                    "-XX:Tier0InvokeNotifyFreqLog=6",
+                    "-XX:CompileCommand=quiet",
+                    "-XX:CompileCommand=CompileThresholdScaling,j*.*,5.0",
                     "-XX:TrimNativeHeapInterval=2000",
                     "-Djdk.pollerMode=1",
                     "-XX:+UnlockDiagnosticVMOptions",
