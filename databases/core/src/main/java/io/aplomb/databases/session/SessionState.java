@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What a new server must be told about a session, and how certain that is. Not thread-safe. */
+/** The state of a session that a new server must restore, and its certainty. Not thread-safe. */
 final class SessionState {
     /** Bounds of the memory of one session. Drivers cache a few hundred statements. */
     private static final int MAX_STATEMENT_BYTES = 5 << 20;

@@ -193,7 +193,7 @@ public final class Applier {
         }
     }
 
-    /** Undoes the steps, one of which has failed, and returns the outcome in words. */
+    /** Undoes the steps, one of which has failed, and describes the outcome. */
     private String rollBack(List<Step> begun) throws InterruptedException {
         if (!options.rollBack()) {
             return "The earlier steps stay in place. Apply the file again to continue.";
