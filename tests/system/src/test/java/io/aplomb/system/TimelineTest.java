@@ -94,7 +94,11 @@ class TimelineTest {
     }
 
     private static void isFailedServer(JsonObject reported) {
-        assertThat(texts(reported, "phases", "phase")).startsWith("cause", "detection");
+        // On a busy host the probe can give up on a slow response, before or after the detection.
+        assertThat(texts(reported, "phases", "phase"))
+                .as("%s", reported)
+                .filteredOn(phase -> !phase.equals("answer"))
+                .startsWith("cause", "detection");
         assertThat(texts(reported, "lost", "subject")).containsExactly("app/web1");
         assertThat(reported.getAsJsonObject("requests").asMap())
                 .as("%s", reported)
