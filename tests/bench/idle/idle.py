@@ -113,8 +113,9 @@ def lab_machines(name):
     def below(pid):
         return [found for child in children.get(pid, []) for found in [child, *below(child[0])]]
 
-    [supervisor] = [pid for pid, words in below(0) if is_aplomb(words) and "lab-supervisor" in words
-                    and any(word.endswith(f"/{name}") for word in words)]
+    # The first is the shell that has started the supervisor, and has its arguments.
+    supervisor = next(pid for pid, words in below(0) if is_aplomb(words) and "lab-supervisor" in words
+                      and any(word.endswith(f"/{name}") for word in words))
     daemons = [pid for pid, words in below(supervisor) if is_aplomb(words) and "daemon" in words]
     return [[daemon, *(pid for pid, words in below(daemon) if is_aplomb(words))] for daemon in daemons]
 
