@@ -19,6 +19,8 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A virtual machine with the distribution's kernel, for tests that need a kernel module or a reset.
@@ -138,6 +140,20 @@ public final class Guest implements AutoCloseable {
      */
     public static Path busybox() {
         return RequiredTool.unpacked(KERNEL.resolve("busybox"));
+    }
+
+    /**
+     * Returns the class path of this test without most libraries, because a guest opens jars
+     * slowly.
+     */
+    public static String classPath() {
+        return Stream.of(System.getProperty("java.class.path").split(":"))
+                .filter(
+                        entry ->
+                                !entry.endsWith(".jar")
+                                        || entry.matches(
+                                                ".*/(aplomb-|protobuf-javalite|slf4j-api)[^/]*"))
+                .collect(Collectors.joining(":"));
     }
 
     private static List<String> qemuCommand(Path directory) {

@@ -115,7 +115,7 @@ public final class BatchProgram {
      * Returns the command for a caller that runs it with its own streams, and then calls {@link
      * #stop}.
      */
-    public Command prepare(SecretSource secrets) throws IOException {
+    public Command prepare(SecretSource secrets) throws IOException, InterruptedException {
         return launch(secrets, ProcessAgent.createControlGroup(call, record)).command();
     }
 

@@ -27,7 +27,9 @@ record CommandProgram(AgentPaths paths) implements ForegroundProgram {
         }
         ProgramLaunch launch =
                 new ProgramLaunch(
-                        context, wanted, new ProcessRecord(paths, call.resource()).controlGroup());
+                        context,
+                        wanted,
+                        new ProcessRecord(paths, call.resource()).controlGroup(call));
         AgentResult result = context.run(launch.healthCommand());
         if (result.rc() == Ocf.SUCCESS) {
             return Optional.empty();

@@ -13,6 +13,7 @@ import io.aplomb.linux.ProcessTable;
 import io.aplomb.linux.Processes;
 import io.aplomb.linux.SystemCallException;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -74,6 +75,7 @@ final class ProcessAgent implements ResourceAgent {
         var _ = program.parameters(context.call());
         var _ = ProcessParameters.deniedPorts(context.call());
         var _ = ProcessParameters.oomScoreAdj(context.call());
+        var _ = LimitsUnit.properties(context.call());
         return ActionResult.DONE;
     }
 
@@ -124,9 +126,10 @@ final class ProcessAgent implements ResourceAgent {
     }
 
     static Optional<ControlGroup> createControlGroup(AgentCall call, ProcessRecord record)
-            throws IOException {
-        Optional<ControlGroup> group = record.newControlGroup();
+            throws IOException, InterruptedException {
+        Optional<ControlGroup> group = record.newControlGroup(call);
         if (group.isPresent()) {
+            LimitsUnit.start(call, group.get());
             group.get().create();
         }
         denyPorts(call, group);
@@ -282,7 +285,13 @@ final class ProcessAgent implements ResourceAgent {
         if (!ProcessKiller.kill(() -> TargetProcesses.of(targets), KILL_LIMIT)) {
             return false;
         }
-        record.controlGroup().ifPresent(ControlGroup::remove);
+        for (StopStep.Target target : targets) {
+            if (target instanceof StopStep.ControlGroup(String path)) {
+                ControlGroup group = new ControlGroup(Path.of(path));
+                group.remove();
+                LimitsUnit.stop(group);
+            }
+        }
         record.delete();
         return true;
     }

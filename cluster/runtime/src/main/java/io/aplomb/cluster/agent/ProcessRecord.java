@@ -57,22 +57,25 @@ final class ProcessRecord {
     }
 
     /** Returns the recorded control group or, without a record, the one that a start would use. */
-    Optional<ControlGroup> controlGroup() {
+    Optional<ControlGroup> controlGroup(AgentCall call) {
         List<String> lines = lines();
         return lines.isEmpty()
-                ? newControlGroup()
+                ? newControlGroup(call)
                 : lines.stream().skip(2).findFirst().map(path -> new ControlGroup(Path.of(path)));
     }
 
     /** The name is unique even if several nodes share the daemon's control group. */
-    Optional<ControlGroup> newControlGroup() {
-        return ControlGroup.belowOwn(ProcessMark.of(paths, "control group " + resource));
+    Optional<ControlGroup> newControlGroup(AgentCall call) {
+        String name = ProcessMark.of(paths, "control group " + resource);
+        return LimitsUnit.isWanted(call)
+                ? Optional.of(LimitsUnit.controlGroup(resource, name))
+                : ControlGroup.belowOwn(name);
     }
 
     /** Returns every way to find the resource's processes, the most reliable first. */
     List<StopStep.Target> targets(AgentCall call) {
         List<StopStep.Target> targets = new ArrayList<>();
-        Optional<ControlGroup> controlGroup = controlGroup();
+        Optional<ControlGroup> controlGroup = controlGroup(call);
         controlGroup.ifPresent(
                 group -> targets.add(new StopStep.ControlGroup(group.path().toString())));
         // The ID of a session that has ended can be reused.

@@ -62,6 +62,16 @@ immediately.
       <shortdesc lang="en">Out-of-memory order</shortdesc>
       <content type="integer"/>
     </parameter>
+    <parameter name="memory_max" unique="0" required="0">
+      <longdesc lang="en">The memory that all processes of the program may use together, such as 512M or 2G. Needs systemd.</longdesc>
+      <shortdesc lang="en">Memory limit</shortdesc>
+      <content type="string"/>
+    </parameter>
+    <parameter name="cpu_quota" unique="0" required="0">
+      <longdesc lang="en">The processor time that they may use; 100% is one processor. Needs systemd.</longdesc>
+      <shortdesc lang="en">Processor limit</shortdesc>
+      <content type="string"/>
+    </parameter>
   </parameters>
   <actions>
     <action name="start" timeout="20s"/>

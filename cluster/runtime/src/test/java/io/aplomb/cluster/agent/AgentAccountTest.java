@@ -154,7 +154,10 @@ class AgentAccountTest {
                         .formatted(count));
         parameters.put("command", "sh %s 0; exec sleep 1000".formatted(script));
         start();
-        ControlGroup group = new ProcessRecord(fixture.paths(), "p").controlGroup().orElseThrow();
+        ControlGroup group =
+                new ProcessRecord(fixture.paths(), "p")
+                        .controlGroup(new AgentCall("p", PROCESS, "start", 0, parameters))
+                        .orElseThrow();
         Polling.await("the program forks", () -> count.toFile().length() > 10, count::toString);
 
         assertThat(run("stop").succeeded()).isTrue();

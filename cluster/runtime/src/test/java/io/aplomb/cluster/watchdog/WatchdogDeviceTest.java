@@ -8,8 +8,6 @@ import io.aplomb.testkit.SystemTest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,17 +49,6 @@ class WatchdogDeviceTest {
         return Guest.boot(directory, List.of("softdog"), List.of());
     }
 
-    /** Omits the libraries that the watchdog does not use, because the guest opens jars slowly. */
-    private static String classPath() {
-        return Stream.of(System.getProperty("java.class.path").split(":"))
-                .filter(
-                        entry ->
-                                !entry.endsWith(".jar")
-                                        || entry.matches(
-                                                ".*/(aplomb-|protobuf-javalite|slf4j-api)[^/]*"))
-                .collect(Collectors.joining(":"));
-    }
-
     /** Sends a line to the driver, which is started on first use, and returns its answer. */
     private static String ask(Guest guest, String request) throws Exception {
         String script =
@@ -80,7 +67,7 @@ class WatchdogDeviceTest {
         return guest.run(
                         script.formatted(
                                 System.getProperty("java.home"),
-                                classPath(),
+                                Guest.classPath(),
                                 WatchdogDeviceDriver.class.getName(),
                                 request))
                 .strip();

@@ -56,6 +56,16 @@ Runs a command on a schedule, on the node that has the resource. A failed run ca
       <shortdesc lang="en">Oom score adj</shortdesc>
       <content type="string"/>
     </parameter>
+    <parameter name="memory_max" unique="0" required="0">
+      <longdesc lang="en">As for aplomb:Process.</longdesc>
+      <shortdesc lang="en">Memory limit</shortdesc>
+      <content type="string"/>
+    </parameter>
+    <parameter name="cpu_quota" unique="0" required="0">
+      <longdesc lang="en">As for aplomb:Process.</longdesc>
+      <shortdesc lang="en">Processor limit</shortdesc>
+      <content type="string"/>
+    </parameter>
   </parameters>
   <actions>
     <action name="start" timeout="20s"/>
