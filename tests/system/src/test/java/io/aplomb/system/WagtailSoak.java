@@ -62,9 +62,7 @@ class WagtailSoak {
     }
 
     private String get(String path) throws Exception {
-        return lab.must(
-                "aplomb lab exec client curl -fsSi %s%s >page && head -n 30 page"
-                        .formatted(SITE, path));
+        return new ApplicationStory(lab).get(path);
     }
 
     private void useCommands() throws Exception {
@@ -101,17 +99,13 @@ class WagtailSoak {
     private void releaseBrokenMigration() throws Exception {
         lab.must(
                 "sed s/0002_create_homepage/0003_second/ wagtail_migration.py >cms/home/migrations/0004_broken.py");
-        PlatformLab.Outcome outcome = lab.run(APPLY);
-        assertThat(outcome.exitCode()).isOne();
-        assertThat(outcome.output())
+        assertThat(new ApplicationStory(lab).applyBroken())
                 .contains("\"second_release\" already exists")
                 .doesNotContain("drain");
     }
 
     private String rollBack() throws Exception {
-        lab.must(APP + "rollback cms");
-        assertThat(get("/")).doesNotContain("<!-- second -->");
-        return lab.must(APP + "releases cms | grep '^3 .* yes'");
+        return new ApplicationStory(lab).rollBack("cms", "/", "<!-- second -->");
     }
 
     private void checkJob() throws Exception {

@@ -45,7 +45,7 @@ final class LimitsUnit {
     /** Well below the default timeout of a stop. */
     private static final int SYSTEMD_LIMIT_S = 5;
 
-    /** The part of the unique name that tells the nodes of one machine apart. */
+    /** The part of the unique name that distinguishes the nodes of one machine. */
     private static final int SUFFIX_LENGTH = 8;
 
     private static final int MESSAGE_BYTES = 4096;

@@ -12,6 +12,7 @@ import io.aplomb.lab.topology.Topologies;
 import io.aplomb.lab.topology.Topology;
 import io.aplomb.platform.apply.Source;
 import io.aplomb.platform.model.Alerts;
+import io.aplomb.platform.model.Deployment;
 import io.aplomb.platform.model.Entry;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.PlatformFile;
@@ -214,6 +215,10 @@ public final class PlatformTopology {
         main.backups().ifPresent(_ -> parts.add(new Topology.LeftOut("backups", reason)));
         if (!main.alerts().equals(Alerts.NONE)) {
             parts.add(new Topology.LeftOut("alerts", reason));
+        }
+        if (main.applications().stream()
+                .anyMatch(each -> !each.deployment().limits().equals(Deployment.Limits.NONE))) {
+            parts.add(new Topology.LeftOut("the limits", "the machines do not run systemd"));
         }
         main.link()
                 .filter(link -> !link.options().isEmpty())

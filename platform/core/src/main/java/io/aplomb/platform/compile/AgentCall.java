@@ -54,7 +54,14 @@ record AgentCall(
     List<String> arguments(String id) {
         return switch (application.program()) {
             case Program.Tomcat it -> arguments("aplomb:Tomcat", tomcat(id, it));
-            case Program.Command it -> arguments("aplomb:Process", process(it));
+            case Program.Command it -> arguments("aplomb:Process", process(it.line(), Map.of()));
+            case Program.Php it -> arguments("aplomb:Process", php(it));
+            case Program.Image it ->
+                    arguments(
+                            "aplomb:Process",
+                            process(
+                                    ContainerText.server(it.line().map(AgentCall::replacingShell)),
+                                    Map.of()));
             case Program.Service it -> List.of("service:" + it.unit());
             case Program.Agent it ->
                     arguments(it.name(), expanded(it.parameters(), variables(it.files())));
@@ -89,14 +96,33 @@ record AgentCall(
         return parameters;
     }
 
-    private Map<String, String> process(Program.Command command) {
-        Map<String, String> parameters = launch(command.environment(), command.files());
-        parameters.put("command", command.line());
-        command.files()
-                .ifPresent(
-                        path ->
-                                parameters.put(
-                                        "directory", files.release(application, path).directory()));
+    private Map<String, String> php(Program.Php php) {
+        Map<String, String> parameters =
+                process(PhpText.COMMAND, new PhpText(platform, application, php).variables());
+        // The web server then finishes its requests.
+        parameters.put("stop_signal", "QUIT");
+        return parameters;
+    }
+
+    /**
+     * Returns the parameters of {@code aplomb:Process} for a line that runs on the machine itself.
+     *
+     * @param defaults more variables, which those of the platform file replace
+     */
+    private Map<String, String> process(String line, Map<String, String> defaults) {
+        Program.WithCommands program = command();
+        Map<String, String> own = new TreeMap<>(defaults);
+        own.putAll(program.environment());
+        Optional<Artifact> release = program.files().map(path -> files.release(application, path));
+        if (program instanceof Program.Image image) {
+            Set<String> names = new TreeSet<>(own.keySet());
+            names.addAll(variables(Optional.empty()).keySet());
+            own.put(ContainerText.VARIABLES, String.join(" ", names));
+            release = Optional.of(unpacked(image));
+        }
+        Map<String, String> parameters = launch(own, program.files());
+        parameters.put("command", line);
+        release.ifPresent(each -> parameters.put("directory", each.directory()));
         return parameters;
     }
 
@@ -106,19 +132,38 @@ record AgentCall(
      * @param source its name in the logs
      */
     Map<String, String> shell(String source, String line) {
-        Map<String, String> parameters = process(command());
-        // Without the shell, the program itself receives SIGTERM. The agent uses a shell for a line
-        // with a semicolon.
-        parameters.put(
-                "command",
-                SIMPLE_COMMAND.matcher(line).matches() ? "exec " + line + ";" : ":; " + line);
+        String script = replacingShell(line);
+        return logged(
+                source, command() instanceof Program.Image ? ContainerText.shell(script) : script);
+    }
+
+    /**
+     * Returns the parameters of a command that Aplomb needs for the application. It runs outside
+     * any container, and has no limits.
+     */
+    private Map<String, String> supporting(String source, String line) {
+        Map<String, String> parameters = logged(source, replacingShell(line));
+        parameters.keySet().removeAll(limits().keySet());
+        return parameters;
+    }
+
+    private Map<String, String> logged(String source, String line) {
+        Map<String, String> parameters = process(line, Map.of());
         parameters.put("log", LogFiles.of(application, source));
         return parameters;
     }
 
+    /**
+     * Without the shell, the program itself receives SIGTERM. The agent uses a shell for a line
+     * with a semicolon.
+     */
+    private static String replacingShell(String line) {
+        return SIMPLE_COMMAND.matcher(line).matches() ? "exec " + line + ";" : ":; " + line;
+    }
+
     /** Returns the parameters of the file server, which gets none of the application's secrets. */
     Map<String, String> fileServer(Deployment.StaticFiles served, String endpoint) {
-        Map<String, String> parameters = shell("static", FileServerText.COMMAND);
+        Map<String, String> parameters = supporting("static", FileServerText.COMMAND);
         parameters.remove("directory");
         parameters.put(
                 "environment",
@@ -132,7 +177,20 @@ record AgentCall(
     }
 
     Optional<Build> build() {
-        return application.deployment().build().map(this::build);
+        return application.program() instanceof Program.Image image
+                ? Optional.of(build(unpacked(image), unpacking(image)))
+                : application.deployment().build().map(this::build);
+    }
+
+    private Artifact unpacked(Program.Image image) {
+        return LocalFiles.result(
+                application, image.source(), application.account().name(), unpacking(image));
+    }
+
+    private String unpacking(Program.Image image) {
+        return image.isArchive()
+                ? ContainerText.load(files.artifact(application, image.source()).path())
+                : ContainerText.pull(image.source());
     }
 
     private Build build(String line) {
@@ -142,7 +200,14 @@ record AgentCall(
                         .formatted(
                                 ShellQuoting.quoted(files.artifact(application, path).directory()),
                                 ShellQuoting.quoted(line));
-        return new Build(machines, files.release(application, path), task("build", script));
+        return build(files.release(application, path), script);
+    }
+
+    private Build build(Artifact result, String script) {
+        return new Build(
+                machines,
+                result,
+                new Task(application.name(), "build", supporting("build", script)));
     }
 
     Optional<Operation.RunRelease> release() {
@@ -156,8 +221,8 @@ record AgentCall(
         return new Task(application.name(), name, shell(name, line));
     }
 
-    private Program.Command command() {
-        return (Program.Command) application.program();
+    private Program.WithCommands command() {
+        return (Program.WithCommands) application.program();
     }
 
     private static String assignments(Map<String, String> environment) {
@@ -170,8 +235,8 @@ record AgentCall(
     private Map<String, String> launch(Map<String, String> own, Optional<String> release) {
         Map<String, String> environment = variables(release);
         environment.putAll(expanded(own, environment));
-
-        return new TreeMap<>(
+        Map<String, String> parameters = limits();
+        parameters.putAll(
                 Map.of(
                         "user",
                         application.account().name(),
@@ -183,6 +248,15 @@ record AgentCall(
                         OOM_SCORE_ADJ,
                         "denied_ports",
                         deniedPorts()));
+        return parameters;
+    }
+
+    private Map<String, String> limits() {
+        Map<String, String> parameters = new TreeMap<>();
+        Deployment.Limits limits = application.deployment().limits();
+        limits.memory().ifPresent(size -> parameters.put("memory_max", size));
+        limits.cpu().ifPresent(share -> parameters.put("cpu_quota", share));
+        return parameters;
     }
 
     /**

@@ -22,7 +22,8 @@ final class FileServerText {
             "f=$(mktemp) && printenv %s | sed 's/[;{}] /&\\n/g' >$f && exec <$f && rm $f && exec aplomb proxy -f /dev/stdin"
                     .formatted(VARIABLE);
 
-    private static final String TYPES =
+    /** The contents of the block {@code types}. */
+    static final String TYPES =
             "text/html html htm; text/css css; text/javascript js mjs; text/plain txt; text/csv csv;"
                     + " application/json json map; application/xml xml; application/pdf pdf; application/wasm wasm;"
                     + " application/manifest+json webmanifest; image/png png; image/jpeg jpg jpeg; image/gif gif;"
@@ -38,16 +39,16 @@ final class FileServerText {
                 .forEach(
                         (path, directory) ->
                                 locations.append(
-                                        " location %s/ { alias %s%s/; }"
-                                                .formatted(
-                                                        path,
-                                                        directory.matches("[/$].*")
-                                                                ? ""
-                                                                : "${RELEASE}/",
-                                                        directory)));
+                                        " location %s/ { alias %s/; }"
+                                                .formatted(path, absolute(directory))));
         return ("error_log stderr; events { } http { access_log off; absolute_redirect off;"
                         + " default_type application/octet-stream; types { %s } server { listen %s; add_header X-Content-Type-Options nosniff;"
                         + " location / { return 404; } location = %s { return 204; }%s } }")
                 .formatted(TYPES, endpoint, HEALTH, locations);
+    }
+
+    /** Returns the path on the machines of a directory that may be relative to the release. */
+    static String absolute(String directory) {
+        return directory.matches("[/$].*") ? directory : "${RELEASE}/" + directory;
     }
 }

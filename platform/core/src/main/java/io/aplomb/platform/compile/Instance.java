@@ -1,6 +1,7 @@
 package io.aplomb.platform.compile;
 
 import io.aplomb.cluster.model.Element;
+import io.aplomb.cluster.pcs.ShellQuoting;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +64,13 @@ public record Instance(
     /** Returns whether it serves the static files, and not the application itself. */
     public boolean isFileServer() {
         return health.getPath().equals(FileServerText.HEALTH);
+    }
+
+    /** Returns the shell command that runs a program in its place, in a container if it has one. */
+    public String commandFor(List<String> arguments) {
+        return ContainerText.isContainer(definition.parameters().getOrDefault("command", ""))
+                ? ContainerText.run(arguments)
+                : "exec " + ShellQuoting.line(arguments) + ";";
     }
 
     /** Returns the Host header of its health check. */

@@ -38,13 +38,19 @@ public record LocalFiles(Set<Artifact> artifacts, Map<String, String> texts) {
         return application
                 .deployment()
                 .build()
-                .map(line -> String.join("\n", source.digest(), application.name(), line))
-                .map(text -> UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)))
-                .map(hash -> HexFormat.of().toHexDigits(hash.getLeastSignificantBits()))
-                .map(
-                        digest ->
-                                new Artifact(
-                                        path, source.reader(), digest, application.name(), true))
+                .map(line -> result(application, path, source.digest(), line))
                 .orElse(source);
+    }
+
+    /** Returns the directory of a build, whose digest depends on its input and its command. */
+    static Artifact result(Application application, String path, String input, String line) {
+        String text = String.join("\n", input, application.name(), line);
+        UUID hash = UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8));
+        return new Artifact(
+                path,
+                application.account().name(),
+                HexFormat.of().toHexDigits(hash.getLeastSignificantBits()),
+                application.name(),
+                true);
     }
 }

@@ -5,6 +5,7 @@ import io.aplomb.platform.model.Account;
 import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Backups;
 import io.aplomb.platform.model.Database;
+import io.aplomb.platform.model.Deployment;
 import io.aplomb.platform.model.Entry;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.Program;
@@ -37,6 +38,12 @@ public record Requirement(String machine, List<String> anyOf, String what) {
         for (Application each : platform.applications()) {
             all.account(each.on(), each.account());
             all.program(each.on(), each.program());
+            if (!each.deployment().limits().equals(Deployment.Limits.NONE)) {
+                all.add(
+                        each.on(),
+                        "systemd with control groups of version 2, for the limits",
+                        "/sys/fs/cgroup/system.slice/memory.max");
+            }
         }
         platform.database().ifPresent(each -> all.database(platform, each));
         platform.files().ifPresent(each -> all.files(platform, each));
@@ -74,6 +81,12 @@ public record Requirement(String machine, List<String> anyOf, String what) {
                             && !first.matches("exec|cd|export|while|for|if|umask|ulimit|set")) {
                         add(on, "the program " + first, first);
                     }
+                }
+                case Program.Php _ ->
+                        install(on, "php-fpm", "/usr/lib/php/*/sapi/fpm", "/usr/sbin/php-fpm");
+                case Program.Image _ -> {
+                    install(on, "podman", "podman");
+                    install(on, "catatonit", "/usr/libexec/podman/catatonit");
                 }
                 case Program.Service(String unit) -> {
                     String file =

@@ -74,7 +74,7 @@ record Resources(Platform platform, LocalFiles files) {
      */
     static String id(Application application, String machine, int port) {
         return switch (application.program()) {
-            case Program.Tomcat _, Program.Command _ ->
+            case Program.Tomcat _, Program.WithCommands _ ->
                     "%s-%s-%d".formatted(application.name(), machine, port);
             case Program.Service _, Program.Agent _ -> application.name() + "-" + machine;
         };

@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 
 /** The reader of one application. Not thread-safe. */
 record ApplicationReader(YamlReader yaml, String name, Value value) {
-    private static final List<String> KINDS = List.of("tomcat", "command", "service", "agent");
+    private static final List<String> KINDS =
+            List.of("tomcat", "command", "php", "image", "service", "agent");
 
     /** The names of other sections of the generated haproxy.cfg. */
     private static final Set<String> RESERVED = Set.of("entry", "database", "cache", "origin");
@@ -62,7 +63,12 @@ record ApplicationReader(YamlReader yaml, String name, Value value) {
     }
 
     private void checkKeys() {
-        List<String> kinds = KINDS.stream().filter(value::has).toList();
+        List<String> kinds =
+                KINDS.stream()
+                        .filter(value::has)
+                        // The command of an image replaces the image's own.
+                        .filter(each -> !each.equals("command") || !value.has("image"))
+                        .toList();
         if (kinds.size() != 1) {
             yaml.error(
                     kinds.isEmpty() ? value.at() : value.at(kinds.getLast()),
@@ -70,13 +76,20 @@ record ApplicationReader(YamlReader yaml, String name, Value value) {
                     kinds.isEmpty() ? "add one, such as: command: ./server" : "remove one of them");
             return;
         }
-        allowOnlyWith("parameters", "agent");
-        List.of("build", "release", "workers", "jobs", "static")
-                .forEach(key -> allowOnlyWith(key, "command"));
-        allowOnlyWith("extensions", "tomcat", "command", "agent");
-        allowOnlyWith("files", "command", "agent");
-        allowOnlyWith("environment", "tomcat", "command");
-        allowOnlyWith("database", "tomcat", "command", "agent");
+        String kind = kinds.getFirst();
+        allowOnlyWith(kind, "parameters", "agent");
+        allowOnlyWith(kind, "build", "command", "php");
+        List.of("release", "workers", "jobs", "static")
+                .forEach(key -> allowOnlyWith(kind, key, "command", "php", "image"));
+        allowOnlyWith(kind, "static-port", "command", "image");
+        allowOnlyWith(kind, "files", "command", "php", "agent");
+        List.of("environment", "limits")
+                .forEach(key -> allowOnlyWith(kind, key, "tomcat", "command", "php", "image"));
+        List.of("database", "extensions")
+                .forEach(
+                        key ->
+                                allowOnlyWith(
+                                        kind, key, "tomcat", "command", "php", "image", "agent"));
     }
 
     private Account account() {
@@ -96,11 +109,11 @@ record ApplicationReader(YamlReader yaml, String name, Value value) {
         return usual.filter(_ -> !value.has("service")).map(value.text("database")::orElse);
     }
 
-    private void allowOnlyWith(String key, String... kinds) {
-        if (value.has(key) && Arrays.stream(kinds).noneMatch(value::has)) {
+    private void allowOnlyWith(String kind, String key, String... kinds) {
+        if (value.has(key) && !Arrays.asList(kinds).contains(kind)) {
             yaml.error(
                     value.at(key),
-                    "'%s' applies only to %s".formatted(key, String.join(" and ", kinds)),
+                    "'%s' applies only to %s".formatted(key, String.join(", ", kinds)),
                     "remove it");
         }
     }
@@ -125,6 +138,17 @@ record ApplicationReader(YamlReader yaml, String name, Value value) {
                     tomcat.get().text("alive").orElse(path + "/"),
                     environment);
         }
+        if (value.has("php")) {
+            return new Program.Php(
+                    value.text("php").orElse(""),
+                    value.pairs("static"),
+                    value.text("files"),
+                    environment);
+        }
+        if (value.has("image")) {
+            return new Program.Image(
+                    value.text("image").orElse(""), value.text("command"), environment);
+        }
         if (value.has("agent")) {
             return new Program.Agent(
                     value.text("agent").orElse(""), value.pairs("parameters"), value.text("files"));
@@ -140,6 +164,7 @@ record ApplicationReader(YamlReader yaml, String name, Value value) {
         Optional<Value> tomcat = value.get("tomcat");
         return Stream.of(
                         value.get("files"),
+                        value.get("image").filter(image -> !image.text().contains("@")),
                         tomcat.flatMap(each -> each.get("war")),
                         tomcat.flatMap(each -> each.get("home"))
                                 .filter(home -> !home.text().startsWith("/")))

@@ -17,6 +17,11 @@ record DeploymentReader(YamlReader yaml, Value application) {
     Deployment read(int port) {
         require(application.has("files"), "build", "'files'", "add 'files' with a directory");
         require(application.has("static"), "static-port", "'static'", "remove it");
+        require(
+                application.has("files") || application.text("php").orElse("/").startsWith("/"),
+                "php",
+                "'files' for a relative directory",
+                "add 'files', or write an absolute path");
         int staticPort = application.count("static-port", port + STATIC_PORT_OFFSET);
         require(staticPort <= ApplicationReader.MAX_PORT, "static", "a port", "add 'static-port'");
         return new Deployment(
@@ -30,11 +35,17 @@ record DeploymentReader(YamlReader yaml, Value application) {
                         .toList(),
                 application
                         .get("static")
+                        // The web server of a PHP instance also serves the static files.
+                        .filter(_ -> !application.has("php"))
                         .map(
                                 _ ->
                                         new Deployment.StaticFiles(
                                                 application.pairs("static"), staticPort)),
-                application.texts("extensions"));
+                application.texts("extensions"),
+                application
+                        .get("limits")
+                        .map(it -> new Deployment.Limits(it.text("memory"), it.text("cpu")))
+                        .orElse(Deployment.Limits.NONE));
     }
 
     /** Checks that the platform has what these keys need. */
@@ -64,7 +75,9 @@ record DeploymentReader(YamlReader yaml, Value application) {
                         application.has("files"),
                         "static",
                         "'files' for " + directory,
-                        "add 'files', or write an absolute path");
+                        application.has("image")
+                                ? "let the image serve it, or write a directory in ${FILES}"
+                                : "add 'files', or write an absolute path");
             }
         }
     }

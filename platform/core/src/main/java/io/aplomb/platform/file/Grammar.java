@@ -148,6 +148,22 @@ final class Grammar {
                             "(\\$\\{FILES\\}|/?[A-Za-z0-9_.+@-]+)(/[A-Za-z0-9_.+@-]+)*",
                             "a directory, such as public or ${FILES}/media"));
 
+    private static final Section LIMITS =
+            new Section(
+                    optional(
+                            "memory",
+                            new Text("[1-9][0-9]{0,5}[MG]", "a size, such as 512M or 2G"),
+                            "The memory, in MiB or GiB."),
+                    optional(
+                            "cpu",
+                            new Text("[1-9][0-9]{0,4}%", "a percentage, such as 50% or 200%"),
+                            "The processor time; 100% is one processor."));
+
+    private static final Text IMAGE =
+            new Text(
+                    "[a-z0-9][a-z0-9.:-]*/[A-Za-z0-9_.:/-]+@sha256:[0-9a-f]{64}|[^@]+\\.tar(\\.gz)?",
+                    "REGISTRY/NAME@sha256:DIGEST, as 'podman images --digests' shows them, or an archive that ends with .tar or .tar.gz");
+
     private static final Section APPLICATION =
             new Section(
                     required("on", MACHINES, "The machines that run it."),
@@ -156,6 +172,20 @@ final class Grammar {
                             "command",
                             LINE,
                             "Runs a program that stays in the foreground and listens on $PORT."),
+                    optional(
+                            "php",
+                            new Text(
+                                    "/?[A-Za-z0-9_.+@-]+(/[A-Za-z0-9_.+@-]+)*",
+                                    "a directory, such as public"),
+                            "Runs the PHP scripts of this document root with php-fpm."),
+                    optional(
+                            "image",
+                            IMAGE,
+                            "Runs an OCI image with Podman, from a registry or a local archive."),
+                    optional(
+                            "limits",
+                            LIMITS,
+                            "The resources that each instance, worker and command may use."),
                     optional(
                             "build",
                             LINE,
@@ -198,11 +228,11 @@ final class Grammar {
                     optional(
                             "files",
                             LOCAL_PATH,
-                            "A file or directory of the command or the agent, which is copied to the machines."),
+                            "A file or directory of the command, the PHP scripts or the agent, which is copied to the machines."),
                     optional(
                             "environment",
                             new Named(VARIABLE, new Scalar()),
-                            "Environment variables of Tomcat or the command."),
+                            "Its environment variables. Not for a service or an agent."),
                     optional(
                             "user",
                             WORD,

@@ -57,10 +57,19 @@ public record Application(
 
     /** Returns a copy that runs on other machines, none of which is spare. */
     public Application movedTo(List<String> machines) {
+        return copy(machines, List.of(), deployment);
+    }
+
+    /** Returns a copy without limits. */
+    Application unlimited() {
+        return copy(on, spare, deployment.unlimited());
+    }
+
+    private Application copy(List<String> machines, List<String> spares, Deployment parts) {
         return new Application(
                 name,
                 machines,
-                List.of(),
+                spares,
                 program,
                 account,
                 database,
@@ -68,6 +77,6 @@ public record Application(
                 instances,
                 routing,
                 startTimeoutS,
-                deployment);
+                parts);
     }
 }

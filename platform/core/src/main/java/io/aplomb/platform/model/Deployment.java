@@ -17,7 +17,24 @@ public record Deployment(
         List<Worker> workers,
         List<Job> jobs,
         Optional<StaticFiles> staticFiles,
-        List<String> extensions) {
+        List<String> extensions,
+        Limits limits) {
+    /** Returns a copy without limits. */
+    Deployment unlimited() {
+        return new Deployment(build, release, workers, jobs, staticFiles, extensions, Limits.NONE);
+    }
+
+    /**
+     * The resources that each instance, worker and command may use.
+     *
+     * @param memory a size, such as {@code 512M}
+     * @param cpu a share of one processor's time, such as {@code 150%}
+     */
+    public record Limits(Optional<String> memory, Optional<String> cpu) {
+        /** No limits. */
+        public static final Limits NONE = new Limits(Optional.empty(), Optional.empty());
+    }
+
     /**
      * A process that serves no HTTP.
      *

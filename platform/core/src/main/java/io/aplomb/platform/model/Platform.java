@@ -68,7 +68,8 @@ public record Platform(
 
     /**
      * Returns the platform as a lab runs it. Its machines have one disk each, and nothing outside
-     * the lab can be reached, so there are no backups, no alerts and no DNS updates.
+     * the lab can be reached, so there are no backups, no alerts and no DNS updates. Without
+     * systemd, there are no limits.
      */
     public Platform inLab() {
         return new Platform(
@@ -77,7 +78,7 @@ public record Platform(
                 witness,
                 timing,
                 entry,
-                applications,
+                applications.stream().map(Application::unlimited).toList(),
                 database.map(each -> each.withDataDirectory("/srv/database/data")),
                 files.map(SharedFiles::onRootDisk),
                 Optional.empty(),

@@ -11,9 +11,20 @@ public sealed interface Program {
         return switch (this) {
             case Tomcat it -> it.hasLocalHome() ? List.of(it.home(), it.war()) : List.of(it.war());
             case Command it -> it.files().stream().toList();
+            case Php it -> it.files().stream().toList();
+            case Image it -> it.isArchive() ? List.of(it.source()) : List.of();
             case Agent it -> it.files().stream().toList();
             case Service _ -> List.of();
         };
+    }
+
+    /** A program that can have a release command, workers and jobs. */
+    sealed interface WithCommands extends Program {
+        /** Returns the local path of the files in whose copy these commands run. */
+        Optional<String> files();
+
+        /** Returns the variables that the platform file adds. */
+        Map<String, String> environment();
     }
 
     /**
@@ -43,7 +54,39 @@ public sealed interface Program {
      * @param files the local path of its files
      */
     record Command(String line, Optional<String> files, Map<String, String> environment)
-            implements Program {}
+            implements WithCommands {}
+
+    /**
+     * PHP scripts, run by php-fpm.
+     *
+     * @param root the document root: on the machines if absolute, and otherwise in the files
+     * @param staticDirectories other directories to serve, by the prefix of the requests' paths
+     */
+    record Php(
+            String root,
+            Map<String, String> staticDirectories,
+            Optional<String> files,
+            Map<String, String> environment)
+            implements WithCommands {}
+
+    /**
+     * An OCI image, run by Podman.
+     *
+     * @param source a name with a digest, or the local path of an archive
+     * @param line a shell command that replaces the image's own
+     */
+    record Image(String source, Optional<String> line, Map<String, String> environment)
+            implements WithCommands {
+        /** Returns whether the image is copied to the machines, and not pulled by them. */
+        public boolean isArchive() {
+            return !source.contains("@");
+        }
+
+        @Override
+        public Optional<String> files() {
+            return Optional.empty();
+        }
+    }
 
     /** A systemd unit or an init script. */
     record Service(String unit) implements Program {}

@@ -75,9 +75,16 @@ class PlatformReaderTest {
                     [n1, n2], c | [], c | 'on' is empty
                     [n1, n2]} | n1} | a replicated database needs two servers
                     [n1, n2]} | [n1, n2], options: {max-lag: soon}} | 'soon' is not a valid max-lag
-                    command: server | port: 1 | 'web' needs exactly one of tomcat, command, service, agent
+                    command: server | port: 1 | 'web' needs exactly one of tomcat, command, php, image, service, agent
                     command: server | command: a, service: b | 'web' needs exactly one of
-                    command: server | service: a, environment: {A: b} | 'environment' applies only to tomcat and command
+                    command: server | service: a, environment: {A: b} | 'environment' applies only to tomcat, command, php, image
+                    command: server | php: public | 'php' needs 'files' for a relative directory
+                    command: server | php: /www, command: a | 'web' needs exactly one of
+                    command: server | php: /www, static: {/a: /b}, static-port: 81 | 'static-port' applies only to command, image
+                    command: server | image: registry.example/shop:1 | is not valid for 'image'
+                    command: server | image: a.tar, command: b, files: c | 'files' applies only to command, php, agent
+                    command: server | service: a, limits: {memory: 1G} | 'limits' applies only to
+                    command: server | command: a, limits: {memory: 512} | '512' is not valid for 'memory'
                     command: server | command: a, port: 80 | the load balancer and web both need port 80 on n1
                     command: server | command: a, port: 5432 | the database and web both need port 5432 on n1
                     command: server | command: a, port: 70000 | '70000' is not valid for 'port'
@@ -87,7 +94,7 @@ class PlatformReaderTest {
                     command: server} | command: a};  api: {on: n1, command: b, port: 1} | web and api would receive the same requests
                     command: server} | command: a};  mysql: {on: n1, command: b, port: 1, path: /m} | the database name 'mysql' is reserved
                     command: server} | command: a};  cev: {on: n1, command: b, port: 1, path: /m} | the accounts of web and cev would have the same number
-                    command: server | service: a, database: b | 'database' applies only to tomcat and command and agent
+                    command: server | service: a, database: b | 'database' applies only to tomcat, command, php, image, agent
                     witness: w | witness: w;files: {on: [n1, n2], disk: /d, mount: /m, owner: www} | the account of web could not use the shared files of www
                     web: | database: | the name 'database' is reserved
                     100} | 100, haproxy: own, cache: true} | 'cache' has no effect with your own 'haproxy'

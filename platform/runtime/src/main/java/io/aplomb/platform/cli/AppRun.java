@@ -36,7 +36,7 @@ record AppRun(Cluster cluster, Map<String, String> environment) {
                     "%s is a service or an agent, whose environment Aplomb does not know"
                             .formatted(instance.application()));
         }
-        parameters.put("command", "exec " + ShellQuoting.line(arguments) + ";");
+        parameters.put("command", instance.commandFor(arguments));
         parameters.put(
                 "environment",
                 ShellQuoting.quoted("TERM=" + environment.getOrDefault("TERM", "dumb"))

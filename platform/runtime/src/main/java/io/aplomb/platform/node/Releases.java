@@ -82,6 +82,7 @@ final class Releases {
     synchronized void beginBuild(Artifact result) throws IOException {
         Path release = path(result.digest(), "");
         SystemAccount account = SystemAccount.named(result.reader());
+        LocalSystem.createRootDirectory(root);
         delete(release);
         Files.createDirectory(release);
         Files.setPosixFilePermissions(release, PosixFilePermissions.fromString("rwxr-x---"));

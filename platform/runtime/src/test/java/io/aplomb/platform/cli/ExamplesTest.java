@@ -45,6 +45,7 @@ class ExamplesTest {
     private static final Path EXAMPLES = ProjectDirectory.root().resolve("examples/platforms");
     private static final Path RECORDED =
             ProjectDirectory.root().resolve("platform/runtime/src/test/resources/plans");
+    private static final List<String> APPLICATIONS = List.of("wagtail", "wordpress", "gitea");
 
     @ParameterizedTest
     @ValueSource(
@@ -52,6 +53,8 @@ class ExamplesTest {
                 "portal/platform",
                 "tp5/platform",
                 "wagtail/platform",
+                "wordpress/platform",
+                "gitea/platform",
                 "module16/platform",
                 "module16/pacemaker",
                 "progres/platform"
@@ -113,8 +116,10 @@ class ExamplesTest {
     void examples_areAsShortAsPromised() throws IOException {
         assertThat(Files.readAllLines(EXAMPLES.resolve("portal/platform.yaml")))
                 .hasSizeLessThanOrEqualTo(12);
-        assertThat(Files.readAllLines(EXAMPLES.resolve("wagtail/platform.yaml")))
-                .hasSizeLessThanOrEqualTo(30);
+        for (String name : APPLICATIONS) {
+            assertThat(Files.readAllLines(EXAMPLES.resolve(name + "/platform.yaml")))
+                    .hasSizeLessThanOrEqualTo(30);
+        }
         assertThat(Files.readAllLines(EXAMPLES.resolve("progres/platform.yaml")))
                 .hasSizeLessThanOrEqualTo(50);
     }
@@ -124,8 +129,10 @@ class ExamplesTest {
         List<String> english = blocks("docs/getting-started/platform.md");
 
         assertThat(english).contains(Files.readString(EXAMPLES.resolve("portal/platform.yaml")));
-        assertThat(blocks("docs/guides/applications.md"))
-                .contains(Files.readString(EXAMPLES.resolve("wagtail/platform.yaml")));
+        for (String name : List.of("wagtail", "wordpress")) {
+            assertThat(blocks("docs/guides/applications.md"))
+                    .contains(Files.readString(EXAMPLES.resolve(name + "/platform.yaml")));
+        }
         assertThat(blocks("docs/fr/plateforme.md")).containsExactlyElementsOf(english);
     }
 
@@ -157,7 +164,7 @@ class ExamplesTest {
                                 each.account().name(),
                                 "DIGEST",
                                 path.replaceFirst(".*/", ""),
-                                !path.endsWith(".war")));
+                                !path.matches(".*[.][wt]ar")));
             }
         }
         return Desired.of(

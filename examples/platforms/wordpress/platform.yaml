@@ -1,0 +1,18 @@
+# WordPress. node1 and node2 need the packages php-fpm, wordpress and wordpress-theme-twentytwentythree.
+name: wordpress
+machines: {node1: 192.0.2.11, node2: 192.0.2.12, node3: 192.0.2.13}
+witness: node3
+entry: {address: 192.0.2.100}
+applications:
+  blog:
+    on: [node1, node2]
+    files: site
+    build: cp -RLn /usr/share/wordpress/. public && ln -s "$FILES" public/wp-content/uploads
+    php: public
+    health: /wp-login.php
+    jobs:
+      cron: {schedule: "*/5 * * * *", command: php public/wp-cron.php}
+    environment:
+      WORDPRESS_KEY: "{secret:wordpress-key}"
+database: {engine: mariadb, on: [node1, node2]}
+files: {on: [node1, node2], disk: /srv/bricks, mount: /srv/shared}

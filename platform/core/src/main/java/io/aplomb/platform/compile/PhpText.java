@@ -1,0 +1,143 @@
+package io.aplomb.platform.compile;
+
+import io.aplomb.platform.model.Account;
+import io.aplomb.platform.model.Application;
+import io.aplomb.platform.model.Platform;
+import io.aplomb.platform.model.Program;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * The generator of a PHP instance: php-fpm, and {@code aplomb proxy} as its web server. Both run
+ * under the application's account. FastCGI has no authentication, and lets its client run any code,
+ * so it stays on a Unix socket in a private directory. For the balancers, the instance is an
+ * ordinary HTTP server.
+ *
+ * <p>The files are passed in variables, each on one line. The command breaks that line after each
+ * semicolon and brace, and puts the private directory in the place of {@code @PRIVATE@}.
+ */
+record PhpText(Platform platform, Application application, Program.Php php) {
+    /**
+     * The command. The web server is the main process, and is ended if php-fpm exits. The lock
+     * keeps systemd-tmpfiles from cleaning the directory, which the next start removes.
+     */
+    static final String COMMAND =
+            """
+            d=/var/tmp/aplomb-php-$PORT; rm -rf $d.*; d=$(mktemp -d $d.XXXXXX) && exec 9<$d && flock 9 || exit; \
+            put() { printenv $1 | sed "s,@PRIVATE@,$d,g; s/[;{}] /&\\\\n/g" >$d/$2; unset $1; }; \
+            put PHP_POOL php-fpm.conf; put PHP_GUARD guard.php; put PHP_SITE nginx.conf; \
+            { $(ls -v /usr/sbin/php-fpm* | tail -n 1) -F -O -R -y $d/php-fpm.conf; kill $$; } & \
+            PATH=$PATH:/usr/local/bin:/usr/bin; exec aplomb proxy -f $d/nginx.conf\
+            """;
+
+    /**
+     * The default number of processes. With PHP's default memory_limit, they take at most 2 GiB.
+     */
+    private static final String CHILDREN = "16";
+
+    private static final String POOL =
+            """
+            [global]; error_log = /dev/null; [application]; listen = @PRIVATE@/socket; clear_env = no; \
+            pm = ondemand; pm.max_children = ${PHP_FCGI_CHILDREN}; catch_workers_output = yes; \
+            decorate_workers_output = no; security.limit_extensions = .php; \
+            php_admin_value[auto_prepend_file] = @PRIVATE@/guard.php;\
+            """;
+
+    /**
+     * The script that precedes every other. It examines the real path, so it also refuses an upload
+     * that a link in the document root leads to.
+     */
+    private static final String GUARD =
+            """
+            <?php if (strpos(realpath($_SERVER['SCRIPT_FILENAME']), (realpath('${FILES}') ?: '${FILES}') . '/') === 0) \
+            { http_response_code(403); exit; }\
+            """;
+
+    /** The variables of RFC 3875, and those that PHP applications also expect. */
+    private static final String PARAMETERS =
+            """
+            SCRIPT_FILENAME $document_root$fastcgi_script_name
+            SCRIPT_NAME $fastcgi_script_name
+            PATH_INFO $info if_not_empty
+            QUERY_STRING $query_string
+            REQUEST_METHOD $request_method
+            REQUEST_URI $request_uri
+            REQUEST_SCHEME $public_scheme
+            HTTPS $public_https if_not_empty
+            CONTENT_TYPE $content_type
+            CONTENT_LENGTH $content_length
+            DOCUMENT_ROOT $document_root
+            GATEWAY_INTERFACE CGI/1.1
+            SERVER_SOFTWARE nginx
+            SERVER_PROTOCOL $server_protocol
+            SERVER_NAME $host
+            SERVER_ADDR $server_addr
+            SERVER_PORT $public_port
+            REMOTE_ADDR $remote_addr
+            REDIRECT_STATUS 200
+            """;
+
+    /** Returns the variables that the command needs, with references to the platform's. */
+    Map<String, String> variables() {
+        return Map.of(
+                "PHP_FCGI_CHILDREN",
+                CHILDREN,
+                "PHP_POOL",
+                POOL,
+                "PHP_GUARD",
+                platform.files().isPresent() ? GUARD : "<?php",
+                "PHP_SITE",
+                site());
+    }
+
+    private String site() {
+        // Started by root, the web server would change to nobody, and lose the socket.
+        String user = application.account().equals(Account.ROOT) ? "user root; " : "";
+        return user
+                + """
+            error_log stderr; events { } http { access_log off; absolute_redirect off; server_tokens off; \
+            default_type application/octet-stream; types { %s } client_max_body_size 256m; \
+            map $http_x_forwarded_proto $public_scheme { https https; default http; } \
+            map $http_x_forwarded_proto $public_https { https on; default ''; } \
+            map $http_x_forwarded_proto $public_port { https 443; default 80; } \
+            server { listen %s; root %s; index index.php index.html; %s\
+            location / { try_files $uri $uri/ %s/index.php$is_args$args; } \
+            location ~ /[.](?!well-known/) { return 404; } \
+            location ~ [.]php(/|$) { fastcgi_split_path_info ^(.+?[.]php)(/.*)$; set $info $fastcgi_path_info; \
+            try_files $fastcgi_script_name =404; fastcgi_pass unix:@PRIVATE@/socket; %s} } }\
+            """
+                        .formatted(
+                                FileServerText.TYPES,
+                                platform.entry().address().v6() ? "[::]:${PORT}" : "${PORT}",
+                                FileServerText.absolute(php.root()),
+                                clientAddress() + staticLocations(),
+                                application.routing().path(),
+                                PARAMETERS
+                                        .lines()
+                                        .map("fastcgi_param %s; "::formatted)
+                                        .collect(Collectors.joining()));
+    }
+
+    /** A VCL program adds the loopback address to the field. */
+    private String clientAddress() {
+        return platform.entry().balancers().stream()
+                .map(each -> "set_real_ip_from %s; ".formatted(platform.address(each)))
+                .collect(
+                        Collectors.joining(
+                                "",
+                                "real_ip_header X-Forwarded-For; real_ip_recursive on; set_real_ip_from 127.0.0.1; ",
+                                ""));
+    }
+
+    /** With {@code ^~}, no request below these paths reaches PHP. */
+    private String staticLocations() {
+        return php.staticDirectories().entrySet().stream()
+                .map(
+                        each ->
+                                "location ^~ %s/ { alias %s/; add_header X-Content-Type-Options nosniff; } "
+                                        .formatted(
+                                                each.getKey(),
+                                                FileServerText.absolute(each.getValue())))
+                .collect(Collectors.joining());
+    }
+}
