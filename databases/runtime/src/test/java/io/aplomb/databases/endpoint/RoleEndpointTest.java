@@ -11,6 +11,7 @@ import io.aplomb.databases.model.Position;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.Settings;
 import io.aplomb.databases.model.Voters;
+import io.aplomb.host.metrics.StatusServer;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedClient;
 import io.aplomb.testkit.Wire;
@@ -143,7 +144,7 @@ class RoleEndpointTest {
                         Engine.POSTGRESQL,
                         () -> role,
                         () -> RoleMetrics.page(serving, role, PRIMARY))) {
-            for (int i = 0; i < RoleEndpoint.MAX_CONNECTIONS; i++) {
+            for (int i = 0; i < StatusServer.MAX_CONNECTIONS; i++) {
                 idle.add(ScriptedClient.connect(port));
             }
 

@@ -1,10 +1,8 @@
 package io.aplomb.sites.cli;
 
 import io.aplomb.api.platform.SiteStatus;
-import io.aplomb.api.platform.SiteStatus.SiteCopy;
 import io.aplomb.base.TextTable;
 import io.aplomb.cluster.cli.CommandFailure;
-import io.aplomb.host.metrics.PrometheusWriter;
 import io.aplomb.sites.model.SiteEvent;
 import io.aplomb.sites.ticket.Divergences;
 import java.io.IOException;
@@ -20,7 +18,7 @@ final class StatusCommands {
     static int status(SiteCall call) throws CommandFailure, IOException, InterruptedException {
         call.pairing();
         if (call.arguments().has("--metrics")) {
-            call.tool().print(metrics(call.sites().status()));
+            call.tool().print(SiteMetrics.page(call.sites().status()));
             return 0;
         }
         return call.finish();
@@ -53,35 +51,6 @@ final class StatusCommands {
                                                                 each.lagText()))));
         status.problems().forEach(each -> rows.add(List.of("Problem:", each)));
         return TextTable.of(rows);
-    }
-
-    private static String metrics(SiteStatus status) {
-        PrometheusWriter page = new PrometheusWriter();
-        List<String> site = List.of("site", status.name());
-        page.gauge("aplomb_site_active", "1 if this site serves.")
-                .add(status.step() == SiteStatus.SiteStep.ACTIVE ? 1 : 0, site);
-        page.gauge("aplomb_site_epoch", "The number that rises with each grant of the ticket.")
-                .add((double) status.epoch(), site);
-        page.gauge("aplomb_site_problems", "The number of problems.")
-                .add(status.problems().size(), site);
-        var silence =
-                page.gauge(
-                        "aplomb_site_silence_seconds", "The age of the other site's last report.");
-        if (status.silentMs() >= 0) {
-            silence.add(status.silentMs() / 1000.0, site);
-        }
-        var lag =
-                page.gauge(
-                        "aplomb_site_lag_seconds",
-                        "The age of the oldest write that the standby site may lack.");
-        for (SiteCopy each : status.copies()) {
-            if (each.lagMs() >= 0) {
-                lag.add(
-                        each.lagMs() / 1000.0,
-                        List.of("site", status.name(), "kind", each.kind(), "name", each.name()));
-            }
-        }
-        return page.text();
     }
 
     static int history(SiteCall call) throws CommandFailure, IOException, InterruptedException {

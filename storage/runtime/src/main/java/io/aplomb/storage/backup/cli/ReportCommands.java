@@ -4,7 +4,6 @@ import io.aplomb.api.platform.BackupStatus;
 import io.aplomb.base.TextTable;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.Subcommands;
-import io.aplomb.host.metrics.PrometheusWriter;
 import io.aplomb.storage.backup.Backup;
 import io.aplomb.storage.backup.Catalog;
 import io.aplomb.storage.backup.Job;
@@ -19,7 +18,6 @@ import java.util.List;
 
 /** The subcommands that only read. */
 final class ReportCommands {
-    private static final String METRIC = "aplomb_backup_";
 
     private ReportCommands() {}
 
@@ -78,7 +76,7 @@ final class ReportCommands {
         List<Job> jobs = call.jobs();
         List<BackupStatus> statuses = jobs.stream().map(job -> JobReport.of(catalog, job)).toList();
         if (call.arguments().has("--metrics")) {
-            call.tool().print(metrics(statuses));
+            call.tool().print(BackupMetrics.page(statuses));
             return 0;
         }
         if (call.arguments().has(Subcommands.JSON)) {
@@ -164,34 +162,5 @@ final class ReportCommands {
         } catch (IOException unreachable) {
             return List.of(String.valueOf(unreachable.getMessage()));
         }
-    }
-
-    private static String metrics(List<BackupStatus> statuses) {
-        PrometheusWriter page = new PrometheusWriter();
-        var last =
-                page.gauge(
-                        METRIC + "last_verified_timestamp_seconds",
-                        "When the last verified backup began; 0 if there is none.");
-        var size = page.gauge(METRIC + "last_verified_size_bytes", "The size of its data.");
-        var count = page.gauge(METRIC + "verified", "The number of verified backups.");
-        var overdue =
-                page.gauge(METRIC + "overdue", "Whether the last verified backup is too old.");
-        var archived =
-                page.gauge(
-                        METRIC + "log_archived_timestamp_seconds",
-                        "The time to which the database's log is archived.");
-        var problems = page.gauge(METRIC + "problems", "The number of problems.");
-        for (BackupStatus each : statuses) {
-            List<String> labels = List.of("backup", each.name(), "destination", each.destination());
-            last.add(each.verified().lastAtMs() / 1000.0, labels);
-            size.add((double) each.verified().lastBytes(), labels);
-            count.add(each.verified().count(), labels);
-            overdue.add(each.verified().overdue() ? 1 : 0, labels);
-            problems.add(each.problems().size(), labels);
-            if (each.archivedUntilMs() > 0) {
-                archived.add(each.archivedUntilMs() / 1000.0, labels);
-            }
-        }
-        return page.text();
     }
 }

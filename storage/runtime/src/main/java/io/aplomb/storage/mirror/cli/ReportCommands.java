@@ -3,7 +3,6 @@ package io.aplomb.storage.mirror.cli;
 import io.aplomb.api.platform.MirrorStatus;
 import io.aplomb.base.TextTable;
 import io.aplomb.cluster.cli.CommandFailure;
-import io.aplomb.host.metrics.PrometheusWriter;
 import io.aplomb.storage.mirror.End;
 import io.aplomb.storage.mirror.MirrorEvent;
 import io.aplomb.storage.mirror.node.KeptFiles;
@@ -30,32 +29,13 @@ final class ReportCommands {
                 (named ? List.of(call.store()) : call.stores())
                         .stream().map(each -> MirrorStatuses.collect(each, call.peers())).toList();
         if (call.arguments().has("--metrics")) {
-            call.tool().print(metrics(all));
+            call.tool().print(MirrorMetrics.page(all));
             return 0;
         }
         String text = all.stream().map(MirrorStatuses::text).collect(Collectors.joining("\n"));
         return call.print(
                 named ? all.getFirst() : all.toArray(MirrorStatus[]::new),
                 all.isEmpty() ? "There is no mirror.\n" : text);
-    }
-
-    private static String metrics(List<MirrorStatus> mirrors) {
-        PrometheusWriter page = new PrometheusWriter();
-        var lag = page.gauge("aplomb_mirror_lag_seconds", "The age of the last complete run.");
-        var epoch =
-                page.gauge(
-                        "aplomb_mirror_epoch",
-                        "The number that rises with each change of direction.");
-        var problems = page.gauge("aplomb_mirror_problems", "The number of problems.");
-        for (MirrorStatus each : mirrors) {
-            List<String> labels = List.of("mirror", each.name());
-            if (each.lagMs() >= 0) {
-                lag.add(each.lagMs() / 1000.0, labels);
-            }
-            epoch.add((double) each.epoch(), labels);
-            problems.add(each.problems().size(), labels);
-        }
-        return page.text();
     }
 
     static int history(MirrorCall call) throws CommandFailure, InterruptedException {

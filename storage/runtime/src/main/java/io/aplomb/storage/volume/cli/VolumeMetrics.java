@@ -7,7 +7,7 @@ import io.aplomb.host.metrics.PrometheusWriter;
 import java.util.List;
 
 /** The Prometheus metrics of volumes. */
-final class VolumeMetrics {
+public final class VolumeMetrics {
     private static final String PREFIX = "aplomb_volume_";
     private static final List<CopyState> SERVING =
             List.of(CopyState.ONLINE, CopyState.PRIMARY, CopyState.SECONDARY);
@@ -15,7 +15,7 @@ final class VolumeMetrics {
     private VolumeMetrics() {}
 
     /** Returns the page, in the text format. */
-    static String page(List<VolumeStatus> volumes) {
+    public static String page(List<VolumeStatus> volumes) {
         PrometheusWriter page = new PrometheusWriter();
         var state = page.gauge(PREFIX + "state", "The state of the volume, in a label.");
         var problems = page.gauge(PREFIX + "problems", "The number of faults and unsafe settings.");
