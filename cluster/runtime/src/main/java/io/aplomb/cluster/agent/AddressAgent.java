@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,8 +48,13 @@ final class AddressAgent implements ResourceAgent {
 
     @Override
     public ActionResult start(AgentContext context) throws IOException {
+        AddressParameters wanted = AddressParameters.of(context.call());
+        // The command comes first, so that an address that is present has also been moved.
+        if (AddressMove.run(context) instanceof Failure failure) {
+            return failure;
+        }
         try (Network network = Network.open()) {
-            return start(network, AddressParameters.of(context.call()));
+            return start(network, wanted);
         }
     }
 
@@ -268,6 +274,11 @@ final class AddressAgent implements ResourceAgent {
                 : Optional.of(
                         new EmergencyStopPlan(
                                 List.of(new LeasedResource.Address(ip, "")), List.of(), List.of()));
+    }
+
+    @Override
+    public Set<String> secretParameters() {
+        return Set.of(AddressMove.PARAMETER);
     }
 
     @Override

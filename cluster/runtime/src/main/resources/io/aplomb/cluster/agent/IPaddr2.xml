@@ -63,6 +63,11 @@ unique_clone_address).
       <shortdesc lang="en">Drain time in ms</shortdesc>
       <content type="integer" default="0"/>
     </parameter>
+    <parameter name="move_command" unique="0" required="0">
+      <longdesc lang="en">A shell command that runs before each start, and makes a provider route $ADDRESS to $MACHINE. It may refer to secrets.</longdesc>
+      <shortdesc lang="en">Command that moves a provider's address</shortdesc>
+      <content type="string" default=""/>
+    </parameter>
   </parameters>
   <actions>
     <action name="start" timeout="20s"/>

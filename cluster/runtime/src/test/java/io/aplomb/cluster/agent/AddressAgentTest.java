@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.cluster.controller.AgentName;
-import io.aplomb.cluster.secret.SecretSource;
 import io.aplomb.cluster.watchdog.LeasedResource;
 import io.aplomb.lab.fixture.NetworkThread;
 import io.aplomb.linux.Datagram;
@@ -23,6 +22,7 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -33,6 +33,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code aplomb:IPaddr2} against the real kernel. */
 @Timeout(90)
@@ -283,6 +284,29 @@ class AddressAgentTest {
     }
 
     @Test
+    void start_withMoveCommand_addsTheAddressOnlyIfThatSucceeds(@TempDir Path directory)
+            throws Exception {
+        Path seen = directory.resolve("seen");
+        String move =
+                "printf '%%s ' $ADDRESS $MACHINE \"{secret:key}\" >%s; test -e %s || { echo denied {secret:key} >&2; exit 5; }"
+                        .formatted(seen, directory.resolve("allowed"));
+        Map<String, String> vip =
+                Map.of("ip", "203.0.113.7", "nic", "lo", "arp_count", "0", "move_command", move);
+        try (NetworkThread machine = machine()) {
+            machine.ip("link set lo up");
+            AgentResult refused = perform(machine, "start", vip);
+            assertThat(refused.rc()).isEqualTo(Ocf.GENERIC_ERROR);
+            assertThat(refused.exitReason()).contains("status 5: denied").doesNotContain("$HOME");
+            assertThat(seen).hasContent("203.0.113.7 node it's $HOME ");
+            assertThat(perform(machine, "monitor", vip).rc()).isEqualTo(Ocf.NOT_RUNNING);
+
+            Files.createFile(directory.resolve("allowed"));
+            assertThat(perform(machine, "start", vip).rc()).isZero();
+            assertThat(perform(machine, "monitor", vip).rc()).isZero();
+        }
+    }
+
+    @Test
     void stop_withDrain_holdsNewConnections_andServesOpenOnes() throws Exception {
         try (NetworkThread machine = machine()) {
             machine.ip("link set lo up");
@@ -337,6 +361,6 @@ class AddressAgentTest {
                 new AddressAgent(arpSender),
                 AgentPaths.of("node", Path.of("/nonexistent")),
                 new FakeServices(),
-                SecretSource.NONE);
+                _ -> "it's $HOME");
     }
 }
