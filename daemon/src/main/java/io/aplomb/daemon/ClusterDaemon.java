@@ -123,7 +123,8 @@ final class ClusterDaemon implements AutoCloseable {
                         new PooledTransport(settings.name(), platform, platform),
                         platform,
                         documents,
-                        others::authenticatedForeign);
+                        others::authenticatedForeign,
+                        platform::snapshot);
         ClusterPrograms all = ClusterPrograms.of(machines, agents, clock);
         for (DaemonService each : capabilities) {
             each.addHandlers(services, context);

@@ -2,6 +2,7 @@ package io.aplomb.console.api;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import io.aplomb.api.platform.ApplicationStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.console.access.Role;
 import io.aplomb.console.api.ApiOperation.Kind;
@@ -32,6 +33,9 @@ final class PlatformOperations {
 
     /** Log lines, oldest first. */
     record Lines(List<String> lines) {}
+
+    /** The applications, by name. */
+    record Applications(List<ApplicationStatus> applications) {}
 
     void addTo(RoutingTable table) {
         table.get(
@@ -86,6 +90,33 @@ final class PlatformOperations {
                 List.of(new Query("lines", Kind.NUMBER, "200", "number of lines")),
                 Lines.class,
                 this::log);
+        addApplications(table);
+    }
+
+    private void addApplications(RoutingTable table) {
+        table.get(
+                "/applications",
+                Role.VIEWER,
+                "Returns each application with its release, instances, workers and jobs.",
+                Applications.class,
+                _ -> JsonResponses.reply(new Applications(services.platform().applications())));
+        table.get(
+                "/applications/{application}/logs",
+                Role.OPERATOR,
+                "Returns the latest lines of an application's output on all machines.",
+                List.of(new Query("lines", Kind.NUMBER, "200", "number of lines")),
+                Lines.class,
+                this::applicationLog);
+    }
+
+    private Reply applicationLog(ApiCall call) throws IOException, HttpStatusException {
+        String name = call.name("application");
+        NameValidator.check(
+                "application",
+                name,
+                services.platform().applications().stream().map(ApplicationStatus::name));
+        int lines = call.number("lines", LINES, MAX_LINES);
+        return JsonResponses.reply(new Lines(services.platform().applicationLog(name, lines)));
     }
 
     /** Opens an event stream, which ends when the caller logs out or the token is removed. */

@@ -2,6 +2,7 @@ package io.aplomb.console.backend;
 
 import io.aplomb.api.platform.Action;
 import io.aplomb.api.platform.ActionOutcome;
+import io.aplomb.api.platform.ApplicationStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
 import java.io.IOException;
 import java.time.Duration;
@@ -67,6 +68,12 @@ public interface Platform {
 
     /** Returns the latest log lines of a machine's processes, oldest first. */
     List<String> log(String machine, int lines) throws IOException;
+
+    /** Returns the applications of the platform file, if one has been applied. */
+    List<ApplicationStatus> applications() throws IOException;
+
+    /** Returns the latest lines of an application's output on all machines, oldest first. */
+    List<String> applicationLog(String application, int lines) throws IOException;
 
     /**
      * Identifies a configuration on a machine.

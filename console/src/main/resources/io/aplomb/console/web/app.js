@@ -13,6 +13,7 @@ import {language, preferredLanguage, setLanguage, t} from './messages.js';
 // All pages except the first are loaded on demand.
 const PAGES = {
   platform: {role: 'viewer', load: async () => platformPage},
+  applications: {role: 'viewer', load: async () => (await import('./applications.js')).applicationsPage},
   statistics: {role: 'viewer', load: async () => (await import('./statistics.js')).statisticsPage},
   cache: {role: 'viewer', load: async () => (await import('./cache.js')).cachePage},
   incidents: {role: 'viewer', load: async () => (await import('./incidents.js')).incidentsPage},

@@ -42,6 +42,7 @@ class DescribedApiTest {
                     Map.entry("toNode", "balancer-2"),
                     Map.entry("id", "web"),
                     Map.entry("backend", "shop"),
+                    Map.entry("application", "shop"),
                     Map.entry("server", "shop-03"),
                     Map.entry("group", "shop"),
                     Map.entry("service", "http"),

@@ -3,6 +3,8 @@ package io.aplomb.console.demo;
 import io.aplomb.api.platform.Action;
 import io.aplomb.api.platform.Action.MonitorVerb;
 import io.aplomb.api.platform.ActionOutcome;
+import io.aplomb.api.platform.ApplicationStatus;
+import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.MachineStatus.MonitorStatus;
 import io.aplomb.api.platform.MachineStatus.VirtualIpStatus;
@@ -51,6 +53,32 @@ public final class FakePlatform implements Platform {
         this.masterSinceMs = startMs;
         this.documents = new FakeDocuments(BALANCERS, startMs);
         this.history = new FakeHistory(startMs);
+    }
+
+    @Override
+    public List<ApplicationStatus> applications() {
+        return List.of(
+                new ApplicationStatus(
+                        "shop",
+                        7,
+                        startMs,
+                        true,
+                        List.of(process("shop-balancer-1-8080", "Started", "")),
+                        List.of(process("shop.worker-mail", "Stopped", "exited with status 2")),
+                        List.of(
+                                new ApplicationStatus.JobStatus(
+                                        "shop.job-clean", startMs, "balancer-2", false, "", 0))));
+    }
+
+    private static ClusterOverview.ResourceStatus process(String id, String role, String trouble) {
+        List<String> nodes = trouble.isEmpty() ? List.of("balancer-1") : List.of();
+        return new ClusterOverview.ResourceStatus(
+                id, "aplomb:Process", "", role, nodes, true, trouble);
+    }
+
+    @Override
+    public List<String> applicationLog(String application, int lines) {
+        return List.of("balancer-1 server-8080: <b>started</b>");
     }
 
     /** Returns the number of snapshots requested. */

@@ -35,6 +35,7 @@ class BrowserTest {
     private static final List<String> PAGES =
             List.of(
                     "platform",
+                    "applications",
                     "statistics",
                     "cache",
                     "incidents",
@@ -291,6 +292,16 @@ class BrowserTest {
         assertThat(browser.run("return document.activeElement.textContent"))
                 .as("who has the focus again")
                 .isEqualTo("shop/shop-03");
+    }
+
+    @Test
+    void applications_showTheirReleaseWorkersJobsAndLog() {
+        logIn(Role.OPERATOR);
+        browser.run("location.hash = '#/applications'");
+        browser.until("the log", () -> browser.text("main").contains("<b>started</b>"));
+        assertThat(browser.text("main"))
+                .contains("Release 7", "maintenance page", "exited with status 2", "succeeded");
+        assertThat(browser.problems()).isEmpty();
     }
 
     @Test

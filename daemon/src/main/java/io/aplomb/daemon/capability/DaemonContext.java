@@ -1,5 +1,6 @@
 package io.aplomb.daemon.capability;
 
+import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.cluster.join.EnrolChannel;
@@ -7,6 +8,7 @@ import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.daemon.config.ClusterDocuments;
 import io.aplomb.host.control.MachineStreams;
 import io.aplomb.host.rpc.Transport;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -27,7 +29,14 @@ public record DaemonContext(
         Transport pooled,
         MachineStreams streams,
         ClusterDocuments documents,
-        ForeignEnrolment enrolment) {
+        ForeignEnrolment enrolment,
+        Snapshots snapshots) {
+    /** The source of the status of all machines. */
+    public interface Snapshots {
+        /** Returns a status that can be a second old. It blocks while it asks the machines. */
+        PlatformSnapshot take() throws IOException;
+    }
+
     /** The way to a machine that is to stay outside the cluster. */
     public interface ForeignEnrolment {
         /**

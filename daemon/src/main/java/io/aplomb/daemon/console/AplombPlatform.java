@@ -2,6 +2,7 @@ package io.aplomb.daemon.console;
 
 import io.aplomb.api.platform.Action;
 import io.aplomb.api.platform.ActionOutcome;
+import io.aplomb.api.platform.ApplicationStatus;
 import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.ClusterOverview.NodeStatus;
 import io.aplomb.api.platform.MachineStatus;
@@ -356,6 +357,23 @@ public final class AplombPlatform implements Platform {
     /** Returns the configurations of all machines. */
     public ConfigDocuments configurations() {
         return documents;
+    }
+
+    @Override
+    public List<ApplicationStatus> applications() throws IOException {
+        Optional<String> node = ApplicationQueries.node(snapshot());
+        return node.isEmpty()
+                ? List.of()
+                : List.of(nodeClient.call(node.get(), ApplicationQueries.STATUS, Operation.EMPTY));
+    }
+
+    @Override
+    public List<String> applicationLog(String application, int lines) throws IOException {
+        return List.of(
+                nodeClient.call(
+                        ApplicationQueries.node(snapshot()).orElse(self),
+                        ApplicationQueries.LOG,
+                        new ApplicationQueries.LogRequest(application, lines)));
     }
 
     @Override

@@ -219,7 +219,7 @@ public final class NodeRpcRouter implements Transport, Peers, MachineStreams, Au
         return overview;
     }
 
-    synchronized PlatformSnapshot snapshot() throws IOException {
+    public synchronized PlatformSnapshot snapshot() throws IOException {
         PlatformSnapshot known = snapshot;
         if (known != null && System.nanoTime() - snapshotNs < FRESH_NS) {
             return known;

@@ -1,0 +1,77 @@
+// The applications of a platform file: release, instances, workers, jobs and latest output.
+
+import {html, nothing} from './lib/lit-html.js';
+import {callApi, path} from './api.js';
+import {tag, when, whenLoaded} from './parts.js';
+import {may, redraw, state} from './store.js';
+import {t} from './messages.js';
+
+const LINES = 50;
+const REFRESH_MS = 3_000;
+
+const view = {started: false, response: null, logs: new Map()};
+
+/** Renders the page. */
+export function applicationsPage() {
+  if (!view.started) {
+    Object.assign(view, {started: true, response: null, logs: new Map()});
+    refresh();
+  }
+  return html`<h1 class="unseen">${t('page.applications')}</h1>${whenLoaded(view.response, ({applications}) =>
+    applications.length === 0 ? html`<p class="faint">${t('application.none')}</p>` : applications.map(application))}`;
+}
+
+function application(one) {
+  return html`<section><h2>${one.name}</h2>
+    <p>${one.release === 0 ? t('application.rollout') : html`${t('application.release', one.release)}, ${when(one.releasedAtMs)}`}
+      ${one.maintenance ? tag('aside', t('application.maintenance')) : nothing}</p>
+    ${table([t('application.process'), t('machine'), t('machine.state')], [...one.instances, ...one.workers].map(process))}
+    ${table([t('application.job'), t('machine'), t('application.last.run'), t('application.result'), t('application.missed')], one.jobs.map(job))}
+    ${may('operator') ? whenLoaded(view.logs.get(one.name), ({lines}) => log(one.name, lines)) : nothing}</section>`;
+}
+
+function table(titles, rows) {
+  return rows.length === 0 ? nothing : html`<div class="wide"><table>
+    <thead><tr>${titles.map(title => html`<th scope="col">${title}</th>`)}</tr></thead>
+    <tbody>${rows.map(([name, ...cells]) => html`<tr><th scope="row">${name}</th>${cells.map(cell => html`<td>${cell}</td>`)}</tr>`)}</tbody></table></div>`;
+}
+
+function process({id, nodes, role, trouble}) {
+  const status = role === 'Started' ? tag('up', t('application.running')) : tag(trouble ? 'down' : 'idle', t('application.stopped'));
+  return [id, nodes.join(', '), html`${status} <span class="faint">${trouble}</span>`];
+}
+
+function job(one) {
+  return [one.id, one.machine, time(one.startedAtMs), result(one), time(one.missedAtMs)];
+}
+
+function result({startedAtMs, running, failure}) {
+  if (startedAtMs === 0) return nothing;
+  if (running) return tag('idle', t('application.running'));
+  return failure ? tag('down', failure) : tag('up', t('application.succeeded'));
+}
+
+function time(ms) {
+  return ms === 0 ? t('application.never') : when(ms);
+}
+
+function log(name, lines) {
+  return lines.length === 0 ? nothing
+    : html`<pre class="log" tabindex="0" role="region" aria-label=${t('application.log', name)}>${lines.toReversed().join('\n')}</pre>`;
+}
+
+async function refresh() {
+  if (state.page !== 'applications' || state.session === null) {
+    view.started = false; // restart when the user returns to this page
+    return;
+  }
+  if (!document.hidden || view.response === null) {
+    view.response = await callApi('GET', '/applications').catch(failure => failure);
+    redraw();
+    for (const {name} of (may('operator') && view.response.applications) || []) {
+      view.logs.set(name, await callApi('GET', `${path('applications', name, 'logs')}?lines=${LINES}`).catch(failure => failure));
+      redraw();
+    }
+  }
+  setTimeout(refresh, REFRESH_MS);
+}

@@ -1,0 +1,38 @@
+package io.aplomb.daemon.console;
+
+import io.aplomb.api.platform.ApplicationStatus;
+import io.aplomb.api.platform.ClusterOverview;
+import io.aplomb.api.platform.ClusterOverview.NodeState;
+import io.aplomb.api.platform.ClusterOverview.NodeStatus;
+import io.aplomb.api.platform.PlatformSnapshot;
+import io.aplomb.host.rpc.Operation;
+import io.aplomb.host.rpc.Operation.Empty;
+import java.util.Comparator;
+import java.util.Optional;
+
+/** The console's requests about applications, which the platform's service answers on any node. */
+public final class ApplicationQueries {
+    /** The request for the status of all applications. */
+    public static final Operation<Empty, ApplicationStatus[]> STATUS =
+            new Operation<>("applications.status", Empty.class, ApplicationStatus[].class);
+
+    /** The request for an application's last lines from all machines, the oldest first. */
+    public static final Operation<LogRequest, String[]> LOG =
+            new Operation<>("applications.log", LogRequest.class, String[].class);
+
+    /** The argument of {@link #LOG}. */
+    public record LogRequest(String application, int lines) {}
+
+    private ApplicationQueries() {}
+
+    /** Returns the node to ask, by preference the local one. A witness has no configuration. */
+    static Optional<String> node(PlatformSnapshot snapshot) {
+        return Optional.ofNullable(snapshot.cluster()).map(ClusterOverview::nodes).stream()
+                .flatMap(nodes -> nodes.stream().filter(each -> !each.witness()))
+                .sorted(
+                        Comparator.comparing((NodeStatus each) -> each.state() == NodeState.OFFLINE)
+                                .thenComparing(each -> !each.name().equals(snapshot.self())))
+                .map(NodeStatus::name)
+                .findFirst();
+    }
+}
