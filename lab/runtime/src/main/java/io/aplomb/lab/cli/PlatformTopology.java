@@ -212,6 +212,7 @@ public final class PlatformTopology {
         List<Topology.LeftOut> parts = new ArrayList<>();
         String reason = "nothing outside the lab can be reached";
         main.backups().ifPresent(_ -> parts.add(new Topology.LeftOut("backups", reason)));
+        main.entry().move().ifPresent(_ -> parts.add(new Topology.LeftOut("entry.move", reason)));
         if (!main.alerts().equals(Alerts.NONE)) {
             parts.add(new Topology.LeftOut("alerts", reason));
         }

@@ -102,7 +102,12 @@ record BalancerText(Platform platform) {
     /** Returns the sections that serve the clients. */
     String entry() {
         Entry entry = platform.entry();
-        StringBuilder text = new StringBuilder(DEFAULTS);
+        StringBuilder text = new StringBuilder();
+        if (entry.tls().orElse(null) instanceof Entry.Acme acme && acme.caFile().isPresent()) {
+            text.append(
+                    section("global", List.of("httpclient.ssl.ca-file " + acme.caFile().get())));
+        }
+        text.append(DEFAULTS);
         text.append(ACCESS_RING);
         text.append(entry.cache() ? CACHE : "");
         if (entry.tls().orElse(null) instanceof Entry.Acme acme) {
@@ -117,6 +122,7 @@ record BalancerText(Platform platform) {
                                                     String.join(",", acme.domains())))));
         }
         List<String> frontend = listeners();
+        frontend.addAll(entry.external() ? health() : List.of());
         frontend.addAll(ACCESS_LOG);
         frontend.addAll(entry.vcl().isPresent() ? List.of("default_backend cache") : routes());
         text.append(section("frontend entry", frontend));
@@ -137,9 +143,18 @@ record BalancerText(Platform platform) {
 
     private static List<String> acme(Entry.Acme acme) {
         return List.of(
-                "directory https://acme-v02.api.letsencrypt.org/directory",
+                "directory " + acme.directory(),
                 "account-key %s/account.key".formatted(ACME_DIRECTORY),
                 "contact " + acme.contact());
+    }
+
+    /** A balancer that reaches no instance at all is cut off, and should get no clients. */
+    private List<String> health() {
+        return List.of(
+                "monitor-uri " + Entry.HEALTH,
+                platform.applications().stream()
+                        .map(each -> "{ nbsrv(%s) eq 0 }".formatted(each.name()))
+                        .collect(Collectors.joining(" ", "monitor fail if ", "")));
     }
 
     private List<String> listeners() {

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 /**
  * The compiled form of one site's platform.
  *
+ * @param address empty if the entry is external
  * @param files the configuration files: by machine, and then by name
  * @param artifacts the copies that each machine needs
  * @param commands the pcs commands that are equivalent to the definitions
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
  */
 public record Desired(
         Platform platform,
-        Definition address,
+        Optional<Definition> address,
         List<Instance> instances,
         List<Background> background,
         List<Build> builds,
@@ -48,6 +49,9 @@ public record Desired(
     public static final String MARKER =
             "# Written by aplomb apply. Change the platform file, not this one.\n";
 
+    /** The id of the entry address's resource. */
+    public static final String ADDRESS = Resources.ADDRESS;
+
     /** The id of the constraint that says where the volume is mounted. */
     public static final String MOUNTS = Resources.MOUNTS;
 
@@ -57,7 +61,7 @@ public record Desired(
     public static Desired of(Platform platform, LocalFiles local) {
         Resources resources = new Resources(platform, local);
         List<Script> instances = resources.instances();
-        List<Script> scripts = new ArrayList<>(List.of(resources.address()));
+        List<Script> scripts = new ArrayList<>(resources.address().stream().toList());
         scripts.addAll(instances);
         List<Script> background = resources.background();
         scripts.addAll(background);
@@ -68,7 +72,7 @@ public record Desired(
         scripts.addAll(resources.alerts());
         return new Desired(
                 platform,
-                resources.address().compile(),
+                resources.address().map(Script::compile),
                 instances.stream().map(Script::compile).map(Instance::of).toList(),
                 background.stream().map(Script::compile).map(Background::new).toList(),
                 calls.stream().flatMap(each -> each.build().stream()).toList(),
@@ -133,6 +137,11 @@ public record Desired(
                         .forEach(path -> own.add(local.artifact(application, path)));
             }
         }
+        Optional<Artifact> script =
+                platform.entry().moveScript().map(path -> local.artifact(Account.ROOT, path));
+        for (String machine : script.isPresent() ? platform.entry().on() : List.<String>of()) {
+            artifacts.computeIfAbsent(machine, _ -> new LinkedHashSet<>()).add(script.get());
+        }
         return artifacts;
     }
 
@@ -153,9 +162,13 @@ public record Desired(
         return SECRET.matcher(text).results().map(found -> found.group(1)).toList();
     }
 
-    /** Returns the secrets that each site needs for itself: those of backups, alerts and DNS. */
+    /**
+     * Returns the secrets that each site needs for itself: those of backups, alerts, DNS and the
+     * provider.
+     */
     public Set<String> siteSecrets() {
         Set<String> names = new TreeSet<>(references(platform.alerts().webhooks().toString()));
+        platform.entry().move().map(Desired::references).ifPresent(names::addAll);
         platform.backups().flatMap(Backups::credentials).ifPresent(names::add);
         platform.link().map(link -> link.options().get("dns-secret")).ifPresent(names::add);
         return names;
@@ -228,7 +241,18 @@ public record Desired(
                 .toList();
     }
 
-    /** Returns the URL at which clients reach a path. */
+    /** Returns the URL of an application's first page, with the name that clients use, if any. */
+    public URI publicUrl(Application application) {
+        URI url = url(application.routing().path() + "/");
+        return platform.entry().tls().orElse(null) instanceof Entry.Acme acme
+                ? URI.create(
+                        "https://"
+                                + application.routing().host().orElse(acme.domains().getFirst())
+                                + url.getRawPath())
+                : url;
+    }
+
+    /** Returns the URL of a path at the entry's address. */
     public URI url(String path) {
         Entry entry = platform.entry();
         String host =

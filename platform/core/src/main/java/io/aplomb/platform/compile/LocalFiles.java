@@ -1,5 +1,6 @@
 package io.aplomb.platform.compile;
 
+import io.aplomb.platform.model.Account;
 import io.aplomb.platform.model.Application;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -16,11 +17,13 @@ import java.util.UUID;
 public record LocalFiles(Set<Artifact> artifacts, Map<String, String> texts) {
     /** Returns an application's copy. Only applications with the same account share one. */
     Artifact artifact(Application application, String path) {
+        return artifact(application.account(), path);
+    }
+
+    /** Returns the copy that an account can read. */
+    Artifact artifact(Account reader, String path) {
         return artifacts.stream()
-                .filter(
-                        each ->
-                                each.source().equals(path)
-                                        && each.reader().equals(application.account().name()))
+                .filter(each -> each.source().equals(path) && each.reader().equals(reader.name()))
                 .findFirst()
                 .orElseThrow();
     }

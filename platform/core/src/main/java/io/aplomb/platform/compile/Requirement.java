@@ -11,6 +11,7 @@ import io.aplomb.platform.model.Program;
 import io.aplomb.platform.model.SharedFiles;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -19,10 +20,15 @@ import java.util.Set;
  * @param anyOf its possible signs: the name of a program, {@code user:ACCOUNT[:NUMBER]}, or an
  *     absolute path in which {@code *} stands for a part of one directory's name
  * @param what its description, with Debian's name for a package
+ * @param debianPackage the package that provides it, if that is known
  */
-public record Requirement(String machine, List<String> anyOf, String what) {
+public record Requirement(
+        String machine, List<String> anyOf, String what, Optional<String> debianPackage) {
     /** The prefix of a sign that is an account. */
     public static final String USER = "user:";
+
+    /** The programs that Debian has in a package of the same name. */
+    private static final Set<String> INTERPRETERS = Set.of("python3", "ruby", "perl");
 
     /** Returns the sign of an account. That of an application's own includes its number. */
     public static String sign(Account account) {
@@ -44,6 +50,15 @@ public record Requirement(String machine, List<String> anyOf, String what) {
         if (platform.entry().tls().orElse(null) instanceof Entry.Certificate(String path)) {
             all.add(platform.entry().balancers(), "the certificate " + path, path);
         }
+        if (platform.entry().tls().orElse(null) instanceof Entry.Acme acme) {
+            acme.caFile()
+                    .ifPresent(
+                            path ->
+                                    all.add(
+                                            platform.entry().balancers(),
+                                            "the file " + path,
+                                            path));
+        }
         if (platform.link().filter(each -> each.options().containsKey("dns-name")).isPresent()) {
             all.install(platform.nodes(), "bind9-dnsutils", "nsupdate");
         }
@@ -52,11 +67,15 @@ public record Requirement(String machine, List<String> anyOf, String what) {
 
     private record Collector(Set<Requirement> found) {
         void add(List<String> machines, String what, String... anyOf) {
-            machines.forEach(machine -> found.add(new Requirement(machine, List.of(anyOf), what)));
+            add(machines, what, Optional.empty(), List.of(anyOf));
+        }
+
+        void add(List<String> machines, String what, Optional<String> name, List<String> anyOf) {
+            machines.forEach(machine -> found.add(new Requirement(machine, anyOf, what, name)));
         }
 
         void install(List<String> machines, String name, String... anyOf) {
-            add(machines, "the package " + name, anyOf);
+            add(machines, "the package " + name, Optional.of(name), List.of(anyOf));
         }
 
         void program(List<String> on, Program program) {
@@ -72,7 +91,11 @@ public record Requirement(String machine, List<String> anyOf, String what) {
                     // Anything else is a file of the release, or shell syntax.
                     if (first.matches("(/[\\w.+-]+)+|\\w[\\w.+-]*")
                             && !first.matches("exec|cd|export|while|for|if|umask|ulimit|set")) {
-                        add(on, "the program " + first, first);
+                        add(
+                                on,
+                                "the program " + first,
+                                Optional.of(first).filter(INTERPRETERS::contains),
+                                List.of(first));
                     }
                 }
                 case Program.Service(String unit) -> {

@@ -1,6 +1,7 @@
 package io.aplomb.platform.compile;
 
 import io.aplomb.base.net.IpAddress;
+import io.aplomb.platform.model.Account;
 import io.aplomb.platform.model.Alerts;
 import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Deployment;
@@ -35,13 +36,35 @@ record Resources(Platform platform, LocalFiles files) {
     /** With this pause, a move still ends before clients repeat their first attempt to connect. */
     private static final int DRAIN_MS = 500;
 
-    Script address() {
+    /** The time for a provider to route its address to another machine. */
+    private static final int MOVE_S = 60;
+
+    /** Returns the entry address, unless the entry is external. */
+    Optional<Script> address() {
         Entry entry = platform.entry();
-        String prefix = entry.prefixBits() == 0 ? "" : " cidr_netmask=" + entry.prefixBits();
-        String create =
-                "resource create %s aplomb:IPaddr2 ip=%s%s drain_ms=%d op monitor interval=5s meta resource-stickiness=100 %s"
-                        .formatted(ADDRESS, entry.address(), prefix, DRAIN_MS, RETRY);
-        return new Script(ADDRESS, List.of(Script.split(create), only(ADDRESS, entry.on())));
+        if (entry.external()) {
+            return Optional.empty();
+        }
+        List<String> create = new ArrayList<>(List.of("resource", "create", ADDRESS));
+        create.addAll(List.of("aplomb:IPaddr2", "ip=" + entry.address()));
+        if (entry.prefixBits() > 0) {
+            create.add("cidr_netmask=" + entry.prefixBits());
+        }
+        String start = "";
+        if (entry.move().isPresent()) {
+            String command =
+                    entry.moveScript()
+                            .map(path -> entry.moveWith(files.artifact(Account.ROOT, path).path()))
+                            .orElse(entry.move().get());
+            // A provider's address belongs to none of the machine's networks.
+            create.addAll(List.of("nic=lo", "arp_count=0", "move_command=" + command));
+            start = " start interval=0s timeout=%ds".formatted(MOVE_S);
+        }
+        create.addAll(
+                Script.split(
+                        "drain_ms=%d op monitor interval=5s%s meta resource-stickiness=100 %s"
+                                .formatted(DRAIN_MS, start, RETRY)));
+        return Optional.of(new Script(ADDRESS, List.of(create, only(ADDRESS, entry.on()))));
     }
 
     /** Returns the constraint that limits the volume's mounts to some machines. */

@@ -48,7 +48,7 @@ public record Fault(Kind kind, String subject) {
         platform.database()
                 .filter(each -> each.on().size() > 1)
                 .ifPresent(_ -> faults.add(new Fault(Kind.SWITCHOVER, "")));
-        if (platform.entry().on().size() > 1) {
+        if (desired.address().isPresent() && platform.entry().on().size() > 1) {
             faults.add(new Fault(Kind.ADDRESS, ""));
         }
         desired.instances().forEach(each -> faults.add(new Fault(Kind.APPLICATION, each.id())));

@@ -18,6 +18,9 @@ public record Answers(
         String entryAddress,
         List<String> application,
         Optional<String> engine) {
+    /** The answer in place of an address, if another balancer or the DNS leads to the machines. */
+    public static final String EXTERNAL = "external";
+
     /** Returns the platform file. It may have errors, which {@link PlatformReader} finds. */
     public String file() {
         List<String> names = List.copyOf(machines.keySet());
@@ -30,7 +33,9 @@ public record Answers(
         }
         lines.addAll(
                 List.of(
-                        "entry: {address: %s}".formatted(quoted(entryAddress)),
+                        entryAddress.equals(EXTERNAL)
+                                ? "entry: {external: true}"
+                                : "entry: {address: %s}".formatted(quoted(entryAddress)),
                         "applications:",
                         "  web:",
                         "    on: " + nodes));

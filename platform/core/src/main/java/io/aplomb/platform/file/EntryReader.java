@@ -8,6 +8,8 @@ import java.util.Optional;
 
 /** The reader of the key {@code entry}. Not thread-safe. */
 record EntryReader(YamlReader yaml, Value value) {
+    private static final String LETS_ENCRYPT = "https://acme-v02.api.letsencrypt.org/directory";
+
     /**
      * Returns the entry of a site.
      *
@@ -18,7 +20,10 @@ record EntryReader(YamlReader yaml, Value value) {
         IpAddress address = IpAddress.LOOPBACK_V4;
         int prefixBits = 0;
         Optional<Value> written = holder.get("address");
-        if (written.isPresent()) {
+        boolean external = value.flag("external", false);
+        if (external && !on.isEmpty()) {
+            address = machines.addresses().getOrDefault(on.getFirst(), address);
+        } else if (written.isPresent()) {
             List<String> parts = List.of(written.get().text().split("/", -1));
             address = machines.address(written.get(), parts.getFirst(), "the entry");
             prefixBits = parts.size() == 1 ? 0 : Integer.parseInt(parts.getLast());
@@ -27,12 +32,19 @@ record EntryReader(YamlReader yaml, Value value) {
                         written.get().at(),
                         "the prefix is longer than the address",
                         "write one such as /24");
+            } else if (prefixBits > 0 && value.has("move")) {
+                yaml.error(
+                        written.get().at(),
+                        "a prefix length has no effect with 'move'",
+                        "write only the address");
             }
         }
         return new Entry(
                 address,
                 prefixBits,
                 on,
+                value.text("move"),
+                external,
                 value.flag("balancer", true),
                 value.flag("cache", false),
                 value.text("vcl"),
@@ -43,8 +55,11 @@ record EntryReader(YamlReader yaml, Value value) {
 
     /** Reports the keys that another key would leave without effect. */
     void checkKeys(int applications) {
+        if (value.flag("external", false)) {
+            exclude("'external'", "address", "move");
+        }
         if (!value.flag("balancer", true)) {
-            exclude("'balancer: false'", "on", "tls", "cache", "vcl", "haproxy");
+            exclude("'balancer: false'", "external", "on", "tls", "cache", "vcl", "haproxy");
             if (applications > 1) {
                 yaml.error(
                         value.at("balancer"),
@@ -55,6 +70,22 @@ record EntryReader(YamlReader yaml, Value value) {
             exclude("your own 'haproxy'", "tls", "cache");
         } else if (value.has("vcl")) {
             exclude("your own 'vcl'", "cache");
+        }
+    }
+
+    /** Reports an entry at which no client would arrive. */
+    void checkAddress(boolean hasRecoverySite) {
+        boolean external = value.flag("external", false);
+        if (!external && !value.has("address")) {
+            yaml.error(
+                    value.at(),
+                    "'entry' needs 'address'",
+                    "add it, or 'external: true' behind another balancer or the DNS");
+        } else if (external && hasRecoverySite) {
+            yaml.error(
+                    value.at("external"),
+                    "each of two sites needs an address",
+                    "replace 'external' by 'address', with 'move' on rented machines");
         }
     }
 
@@ -76,8 +107,19 @@ record EntryReader(YamlReader yaml, Value value) {
                     "'tls' needs either 'certificate', or 'acme' and 'domains'",
                     "write: tls: {acme: admin@example.org, domains: [www.example.org]}");
         }
+        if (tls.has("certificate")) {
+            new EntryReader(yaml, tls).exclude("'certificate'", "directory", "ca-file");
+        }
         return tls.text("certificate")
                 .<Entry.Tls>map(Entry.Certificate::new)
-                .or(() -> tls.text("acme").map(mail -> new Entry.Acme(mail, tls.texts("domains"))));
+                .or(() -> tls.text("acme").map(contact -> acme(contact, tls)));
+    }
+
+    private static Entry.Acme acme(String contact, Value tls) {
+        return new Entry.Acme(
+                contact,
+                tls.texts("domains"),
+                tls.text("directory").orElse(LETS_ENCRYPT),
+                tls.text("ca-file"));
     }
 }

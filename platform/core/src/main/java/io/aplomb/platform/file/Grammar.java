@@ -59,14 +59,30 @@ final class Grammar {
                             "acme",
                             MAIL,
                             "The contact address for a certificate from Let's Encrypt."),
-                    optional("domains", new Many(HOST), "The names of that certificate."));
+                    optional("domains", new Many(HOST), "The names of that certificate."),
+                    optional(
+                            "directory",
+                            new Text("https://[A-Za-z0-9._:/-]+", "an HTTPS URL"),
+                            "The ACME directory of another authority."),
+                    optional(
+                            "ca-file",
+                            PATH,
+                            "A PEM file on each balancer, by which it verifies that directory."));
 
     private static final Section ENTRY =
             new Section(
-                    required(
+                    optional(
                             "address",
                             PREFIXED_ADDRESS,
-                            "A free address, which moves between the machines."),
+                            "A free address, which moves between the machines. Required, unless the entry is external."),
+                    optional(
+                            "move",
+                            LINE,
+                            "A shell command that makes the provider route $ADDRESS to $MACHINE. Default: ARP moves the address."),
+                    optional(
+                            "external",
+                            new Flag(),
+                            "With true, another balancer or the DNS leads the clients to the machines. Default: false."),
                     optional(
                             "on",
                             MACHINES,

@@ -152,6 +152,11 @@ public final class PlatformReader {
         value.get("haproxy").ifPresent(this::requireFile);
         EntryReader reader = new EntryReader(yaml, value);
         reader.checkKeys(applications.size());
+        root.get("entry").ifPresent(_ -> reader.checkAddress(root.has("recovery-site")));
+        value.text("move")
+                .flatMap(Entry::script)
+                .map(path -> new Value(value.at("move"), path, List.of(), Map.of(), Set.of()))
+                .ifPresent(this::requireFile);
         List<String> on =
                 value.has("on")
                         ? machines.nodes(value, "on")

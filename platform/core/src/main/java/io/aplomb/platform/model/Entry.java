@@ -4,12 +4,18 @@ import io.aplomb.base.net.IpAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The address at which clients reach the platform, and the load balancers behind it.
  *
+ * @param address with {@code external}, that of the first balancer
  * @param prefixBits the length of its network's prefix; 0 to take that of the interface
  * @param on the machines that can hold the address
+ * @param move the shell command that makes a provider route the address to a machine
+ * @param external whether another balancer, or the DNS, leads the clients to the machines
  * @param balanced false if the address moves with the only application, without a balancer
  * @param cache whether the balancers cache responses
  * @param vcl the local path of a VCL program that does so instead
@@ -19,6 +25,8 @@ public record Entry(
         IpAddress address,
         int prefixBits,
         List<String> on,
+        Optional<String> move,
+        boolean external,
         boolean balanced,
         boolean cache,
         Optional<String> vcl,
@@ -36,6 +44,11 @@ public record Entry(
     /** The port on which the daemon runs a VCL program. */
     public static final int VCL_PORT = 6081;
 
+    /** The page by which an external balancer checks each of the platform's. */
+    public static final String HEALTH = "/.aplomb-health";
+
+    private static final Pattern SCRIPT = Pattern.compile("(?<!\\S)\\./[\\w./+-]+");
+
     /** Copies the list. */
     public Entry {
         on = List.copyOf(on);
@@ -47,8 +60,45 @@ public record Entry(
     /** A PEM file with the certificate and its key, at this path on each balancer. */
     public record Certificate(String path) implements Tls {}
 
-    /** A certificate from Let's Encrypt. */
-    public record Acme(String contact, List<String> domains) implements Tls {}
+    /**
+     * A certificate that is ordered automatically (RFC 8555).
+     *
+     * @param directory the URL of the authority
+     * @param caFile the certificates by which the balancers verify that URL, if not the system's
+     */
+    public record Acme(
+            String contact, List<String> domains, String directory, Optional<String> caFile)
+            implements Tls {}
+
+    /** Returns the first word of a command that begins with {@code ./}, which is a local file. */
+    public static Optional<String> script(String command) {
+        return SCRIPT.matcher(command).results().findFirst().map(MatchResult::group);
+    }
+
+    /** Returns the local file that {@link #move} runs, if it has one. */
+    public Optional<String> moveScript() {
+        return move.flatMap(Entry::script);
+    }
+
+    /** Returns {@link #move} with another path for its {@link #moveScript}. */
+    public String moveWith(String path) {
+        return SCRIPT.matcher(move.orElseThrow()).replaceFirst(Matcher.quoteReplacement(path));
+    }
+
+    /** Returns a copy whose address moves by ARP, if it has a command for that. */
+    Entry withoutMove() {
+        return new Entry(
+                address,
+                prefixBits,
+                on,
+                Optional.empty(),
+                external,
+                balanced,
+                cache,
+                vcl,
+                haproxy,
+                tls);
+    }
 
     /** Returns the machines that run a load balancer for clients. */
     public List<String> balancers() {

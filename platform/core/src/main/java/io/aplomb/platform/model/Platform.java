@@ -29,6 +29,9 @@ public record Platform(
         Optional<Backups> backups,
         Alerts alerts,
         Optional<SiteLink> link) {
+    /** The port on which each node serves the metrics of the whole site. */
+    public static final int METRICS_PORT = 8405;
+
     /** Copies the collections. */
     public Platform {
         machines = Collections.unmodifiableMap(new LinkedHashMap<>(machines));
@@ -68,7 +71,7 @@ public record Platform(
 
     /**
      * Returns the platform as a lab runs it. Its machines have one disk each, and nothing outside
-     * the lab can be reached, so there are no backups, no alerts and no DNS updates.
+     * the lab can be reached, so there are no backups, no alerts, no DNS updates and no provider.
      */
     public Platform inLab() {
         return new Platform(
@@ -76,7 +79,7 @@ public record Platform(
                 machines,
                 witness,
                 timing,
-                entry,
+                entry.withoutMove(),
                 applications,
                 database.map(each -> each.withDataDirectory("/srv/database/data")),
                 files.map(SharedFiles::onRootDisk),

@@ -2,6 +2,7 @@ package io.aplomb.platform.plan;
 
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.LogFiles;
+import io.aplomb.platform.compile.Maintenance;
 import io.aplomb.platform.compile.Operation;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,6 +19,7 @@ final class FileSteps {
 
     private final Draft draft;
     private final Desired desired;
+    private final Maintenance maintenance;
 
     /** The texts after the steps so far, where they differ from the observed ones. */
     private final Map<Place, String> written = new HashMap<>();
@@ -32,6 +34,11 @@ final class FileSteps {
     FileSteps(Draft draft) {
         this.draft = draft;
         this.desired = draft.desired;
+        this.maintenance =
+                Maintenance.in(
+                        draft.observed.machines().keySet().stream()
+                                .map(machine -> draft.observed.file(machine, Desired.HAPROXY))
+                                .toList());
     }
 
     void accessLogs() {
@@ -87,6 +94,12 @@ final class FileSteps {
         boolean watched = Health.isActive(draft.observed.snapshot());
         configure(Desired.HAPROXY, machines, each -> wanted(each, Desired.HAPROXY), watched);
         configure(Desired.VCL, machines, each -> wanted(each, Desired.VCL), watched);
+        List<String> texts = machines.stream().map(each -> wanted(each, Desired.HAPROXY)).toList();
+        for (String name : new TreeSet<>(Maintenance.in(texts).applications())) {
+            draft.notes.add(
+                    "%s shows its maintenance page; to end that: aplomb app maintenance %1$s off"
+                            .formatted(name));
+        }
     }
 
     /** Updates the machines that do not serve clients, or no longer do. */
@@ -107,7 +120,7 @@ final class FileSteps {
      * has written stays.
      */
     private String wanted(String machine, String file) {
-        String text = desired.file(machine, file);
+        String text = maintenance.appliedTo(desired.file(machine, file));
         String current = current(machine, file);
         String route = desired.databaseRoute();
         if (!retired && current.contains(route) && !text.contains(route)) {

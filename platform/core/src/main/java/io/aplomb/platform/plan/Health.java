@@ -197,7 +197,7 @@ public final class Health {
         Platform platform = desired.platform();
         List<String> problems = new ArrayList<>();
         clusterProblem(platform, snapshot).ifPresent(problems::add);
-        if (location(snapshot, desired.address().id()).isEmpty()) {
+        if (desired.address().isPresent() && location(snapshot, Desired.ADDRESS).isEmpty()) {
             problems.add("no machine has the address " + platform.entry().address());
         }
         for (MachineStatus machine : snapshot.machines()) {

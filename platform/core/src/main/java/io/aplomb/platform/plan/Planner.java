@@ -80,8 +80,17 @@ final class Planner {
         deployment.prepare();
         if (platform.entry().balanced()) {
             instances.startAndReplace();
+            // A balancer orders its certificate at once, and the authority calls the address.
+            boolean addressFirst =
+                    desired.acmeDirectory().isPresent()
+                            && Definition.find(observed.cib(), Desired.ADDRESS).isEmpty();
+            if (addressFirst) {
+                address();
+            }
             files.balancers();
-            address();
+            if (!addressFirst) {
+                address();
+            }
             files.others();
         } else {
             files.others();
@@ -190,7 +199,12 @@ final class Planner {
     }
 
     private void address() {
-        draft.define("the address " + platform.entry().address(), desired.address());
+        if (desired.address().isPresent()) {
+            draft.define("the address " + platform.entry().address(), desired.address().get());
+        } else {
+            Definition.find(observed.cib(), Desired.ADDRESS)
+                    .ifPresent(known -> draft.changes.add(new Step.Delete("the address", known)));
+        }
     }
 
     private void alerts() {

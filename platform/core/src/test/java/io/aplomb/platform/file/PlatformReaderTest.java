@@ -90,6 +90,10 @@ class PlatformReaderTest {
                     command: server | service: a, database: b | 'database' applies only to tomcat and command and agent
                     witness: w | witness: w;files: {on: [n1, n2], disk: /d, mount: /m, owner: www} | the account of web could not use the shared files of www
                     web: | database: | the name 'database' is reserved
+                    address: 192.0.2.100 | cache: true | 'entry' needs 'address'
+                    100} | 100, external: true} | 'address' has no effect with 'external'
+                    100} | 100/24, move: route} | a prefix length has no effect with 'move'
+                    100} | 100, tls: {certificate: /a, ca-file: /b}} | 'ca-file' has no effect with 'certificate'
                     100} | 100, haproxy: own, cache: true} | 'cache' has no effect with your own 'haproxy'
                     100} | 100, tls: {acme: a@example.org}} | 'tls' needs either 'certificate', or 'acme' and 'domains'
                     witness: w | files: {on: [n1, n2], disk: /d, mount: /m} | two file servers need a third vote

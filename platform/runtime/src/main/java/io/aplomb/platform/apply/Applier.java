@@ -254,9 +254,7 @@ public final class Applier {
                                                 "%s is at %s"
                                                         .formatted(
                                                                 each.name(),
-                                                                desired.url(
-                                                                        each.routing().path()
-                                                                                + "/"))));
+                                                                desired.publicUrl(each))));
             }
         }
         plan.notes().forEach(each -> out.accept("Note: " + each));

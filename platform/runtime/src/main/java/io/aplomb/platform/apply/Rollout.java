@@ -111,11 +111,9 @@ public record Rollout(Cluster cluster, String application, Consumer<String> out)
         return new Instances(cluster, line -> out.accept(Applier.INDENT + line));
     }
 
-    private Element begin() throws IOException {
+    /** Fails if another machine holds the lock of {@code apply}. */
+    static void requireNoApply(Cluster cluster) throws IOException {
         PlatformSnapshot snapshot = cluster.snapshot();
-        if (!Health.isActive(snapshot)) {
-            throw new IOException("this is the standby site; run the command at the active one");
-        }
         for (MachineStatus each : snapshot.machines()) {
             if (each.reachable()
                     && !each.name().equals(snapshot.self())
@@ -123,6 +121,14 @@ public record Rollout(Cluster cluster, String application, Consumer<String> out)
                 throw new IOException("aplomb apply is running on " + each.name());
             }
         }
+    }
+
+    private Element begin() throws IOException {
+        PlatformSnapshot snapshot = cluster.snapshot();
+        if (!Health.isActive(snapshot)) {
+            throw new IOException("this is the standby site; run the command at the active one");
+        }
+        requireNoApply(cluster);
         Element cib = new Observer(cluster).cib();
         for (Instance each : Instance.of(cib, application)) {
             if (Definition.isHeld(cib, each.id())

@@ -6,12 +6,17 @@ import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.LocalFiles;
 import io.aplomb.platform.file.PlatformReader;
+import io.aplomb.platform.model.Account;
 import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.PlatformFile;
 import io.aplomb.platform.node.Archive;
 import io.aplomb.platform.node.SourceTree;
+import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -20,17 +25,29 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * A valid platform file on this computer. Immutable.
  *
- * @param directory the real path of the directory at which its relative paths begin
+ * @param file its absolute path
  * @param author the user ID of its owner
+ * @param paths the absolute paths of the local files, by the names that it has for them
  */
-public record Source(Path directory, int author, PlatformFile contents) {
+public record Source(Path file, int author, PlatformFile contents, Map<String, Path> paths) {
     /** The file that marks a machine of a lab. */
     public static final String LAB_MARKER = "/etc/lab/platform";
+
+    /** The directory of a bundle that has the platform file. */
+    private static final String BUNDLED_FILE = "platform";
+
+    /** Copies the map. */
+    public Source {
+        paths = Map.copyOf(paths);
+    }
 
     /**
      * Reads a file.
@@ -38,23 +55,82 @@ public record Source(Path directory, int author, PlatformFile contents) {
      * @throws IOException with all its errors
      */
     public static Source read(String file) throws IOException {
+        Path path = existing(file);
+        Path directory = Objects.requireNonNull(path.toAbsolutePath().getParent()).toRealPath();
+        return read(file, path, name -> directory.resolve(name).normalize());
+    }
+
+    /** Reads a file whose local files need not exist. */
+    public static PlatformFile describe(String file) throws IOException {
+        return parse(file, existing(file), _ -> true);
+    }
+
+    /** Unpacks what {@link #writeBundle} has written, in the directory of that, and reads it. */
+    public static Source readBundle(Path bundle) throws IOException {
+        Path directory = Files.createDirectory(Path.of(bundle + ".d")).toRealPath();
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(bundle))) {
+            Archive.extract(in, directory);
+        }
+        Map<String, Path> contents = new HashMap<>();
+        try (Stream<Path> all = Files.walk(directory, 2)) {
+            all.map(directory::relativize)
+                    .filter(each -> each.getNameCount() == 2)
+                    .forEach(
+                            each ->
+                                    contents.put(
+                                            each.getName(0).toString(), directory.resolve(each)));
+        }
+        Path file = Objects.requireNonNull(contents.get(BUNDLED_FILE));
+        return read(
+                String.valueOf(file.getFileName()),
+                file,
+                name -> contents.getOrDefault(key(name), directory.resolve(key(name))));
+    }
+
+    /** Writes the file and its local files, for a command on another machine. */
+    public void writeBundle(OutputStream out) throws IOException {
+        Map<String, SourceTree> trees = new HashMap<>();
+        trees.put(
+                BUNDLED_FILE,
+                new SourceTree(file.toRealPath(), String.valueOf(file.getFileName())));
+        for (String name : paths.keySet()) {
+            trees.put(key(name), tree(name));
+        }
+        Archive.write(trees, out);
+    }
+
+    /** A name can be absolute, or lead upwards, so it is no place in a bundle. */
+    private static String key(String name) {
+        return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString();
+    }
+
+    private static Path existing(String file) throws IOException {
         Path path = Path.of(file);
         if (!Files.isRegularFile(path)) {
             throw new IOException(
                     "there is no file %s; create one: aplomb init %s".formatted(file, file));
         }
-        Path directory = Objects.requireNonNull(path.toAbsolutePath().getParent()).toRealPath();
-        Diagnostics diagnostics = new Diagnostics();
-        Optional<PlatformFile> contents =
-                PlatformReader.read(
-                        file,
-                        Files.readString(path),
-                        name -> Files.exists(directory.resolve(name)),
-                        diagnostics);
+        return path;
+    }
+
+    private static Source read(String file, Path path, Function<String, Path> places)
+            throws IOException {
+        Map<String, Path> paths = new HashMap<>();
+        PlatformFile contents =
+                parse(file, path, name -> Files.exists(paths.computeIfAbsent(name, places)));
         return new Source(
-                directory,
-                (int) Files.getAttribute(path, "unix:uid"),
-                contents.orElseThrow(() -> new IOException(diagnostics.render().stripTrailing())));
+                path.toAbsolutePath(), (int) Files.getAttribute(path, "unix:uid"), contents, paths);
+    }
+
+    private static PlatformFile parse(String file, Path path, Predicate<String> exists)
+            throws IOException {
+        Diagnostics diagnostics = new Diagnostics();
+        return PlatformReader.read(file, Files.readString(path), exists, diagnostics)
+                .orElseThrow(() -> new IOException(diagnostics.render().stripTrailing()));
+    }
+
+    private Path path(String name) {
+        return Objects.requireNonNull(paths.get(name), name);
     }
 
     /**
@@ -62,7 +138,7 @@ public record Source(Path directory, int author, PlatformFile contents) {
      * they are root's or those of the file's author, who decides what runs as root anyway.
      */
     SourceTree tree(String name) throws IOException {
-        Path path = directory.resolve(name).normalize();
+        Path path = path(name);
         Path real = path.toRealPath();
         return new SourceTree(
                 !real.equals(path) && isTrusted(path) ? real : path,
@@ -80,23 +156,29 @@ public record Source(Path directory, int author, PlatformFile contents) {
         for (Application application : site.applications()) {
             String reader = application.account().name();
             for (String name : application.program().localPaths()) {
-                SourceTree tree = tree(name);
-                artifacts.add(
-                        new Artifact(
-                                name,
-                                reader,
-                                Archive.digest(tree, reader),
-                                tree.name(),
-                                Files.isDirectory(tree.path())));
+                artifacts.add(artifact(name, reader));
             }
+        }
+        for (String name : site.entry().moveScript().stream().toList()) {
+            artifacts.add(artifact(name, Account.ROOT.name()));
         }
         Map<String, String> texts = new HashMap<>();
         for (String name :
                 Stream.of(site.entry().haproxy(), site.entry().vcl())
                         .flatMap(Optional::stream)
                         .toList()) {
-            texts.put(name, Files.readString(directory.resolve(name)));
+            texts.put(name, Files.readString(path(name)));
         }
         return Desired.of(site, new LocalFiles(artifacts, texts));
+    }
+
+    private Artifact artifact(String name, String reader) throws IOException {
+        SourceTree tree = tree(name);
+        return new Artifact(
+                name,
+                reader,
+                Archive.digest(tree, reader),
+                tree.name(),
+                Files.isDirectory(tree.path()));
     }
 }

@@ -7,6 +7,11 @@ import java.util.Optional;
 public final class Terminal {
     private Terminal() {}
 
+    /** Returns whether standard input and standard output are a terminal. */
+    public static boolean exists() {
+        return Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
+    }
+
     /**
      * Asks a question, and returns the answer, or empty without a terminal.
      *

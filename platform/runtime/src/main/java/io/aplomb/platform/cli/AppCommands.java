@@ -47,6 +47,11 @@ record AppCommands(
             case "logs" -> new AppLogs(cluster, out, err).print(name, command);
             case "jobs" -> jobs(cib, name);
             case "releases" -> releases(cib, name);
+            case AppSpec.MAINTENANCE -> {
+                try (ApplyLock _ = PlatformCommands.lock(environment)) {
+                    new AppMaintenance(cluster, out).run(name, command);
+                }
+            }
             default -> rollOut(command, name);
         }
         return 0;

@@ -9,24 +9,18 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import picocli.CommandLine.ParseResult;
 
 /** One run of {@code aplomb app logs}. Not thread-safe. */
 final class AppLogs {
-    private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSX", Locale.ROOT)
-                    .withZone(ZoneOffset.UTC);
     private static final List<String> SOURCES =
             List.of("server", "static", "build", "release", "worker", "job", LogQuery.ACCESS);
     private static final int DEFAULT_LINES = 100;
@@ -75,15 +69,7 @@ final class AppLogs {
         entries.sort(Comparator.comparingLong(each -> each.line().timeUs()));
         for (Entry each :
                 entries.subList(Math.max(0, entries.size() - query.lines()), entries.size())) {
-            LogLine line = each.line();
-            out.println(
-                    "%s %s %s: %s"
-                            .formatted(
-                                    TIME.format(
-                                            Instant.EPOCH.plus(line.timeUs(), ChronoUnit.MICROS)),
-                                    each.machine(),
-                                    line.source(),
-                                    line.printable()));
+            out.println(each.line().labeled(each.machine()));
         }
     }
 

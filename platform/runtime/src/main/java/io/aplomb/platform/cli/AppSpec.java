@@ -11,6 +11,10 @@ final class AppSpec {
     static final String SINCE = "--since";
     static final String LINES = "--lines";
     static final String SOURCE = "--source";
+    static final String MAINTENANCE = "maintenance";
+    static final String PAGE = "--page";
+    static final String FILE = "--file";
+    static final String ON = "--on";
 
     private AppSpec() {}
 
@@ -58,7 +62,24 @@ final class AppSpec {
                                 .description("Its number (default: the one before the newest).")
                                 .build());
         add(app, "restart", "Restarts an application's instances one at a time, and its workers.");
+        addMaintenance(app);
         return app;
+    }
+
+    private static void addMaintenance(CommandSpec app) {
+        add(app, MAINTENANCE, "Makes the balancers show a page in place of an application.")
+                .addPositional(
+                        PositionalParamSpec.builder()
+                                .index("1")
+                                .arity("1")
+                                .required(true)
+                                .type(String.class)
+                                .paramLabel("on|off")
+                                .description("Whether the page is shown.")
+                                .build())
+                .addOption(
+                        CliOptions.text(
+                                PAGE, "FILE", "Show this page of HTML; - is standard input."));
     }
 
     private static CommandSpec add(CommandSpec app, String name, String about) {
@@ -67,6 +88,16 @@ final class AppSpec {
                         .name(name)
                         .exitCodeOnInvalidInput(1)
                         .addOption(CliOptions.help())
+                        .addOption(
+                                CliOptions.text(
+                                        FILE,
+                                        "FILE",
+                                        "Reach the machines of this platform file with ssh (default: platform.yaml, unless this machine is in a cluster)."))
+                        .addOption(
+                                CliOptions.text(
+                                        ON,
+                                        "MACHINE",
+                                        "With ssh, use this machine (default: the first that answers)."))
                         .addPositional(
                                 PositionalParamSpec.builder()
                                         .index("0")

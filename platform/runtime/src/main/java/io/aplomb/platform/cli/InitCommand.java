@@ -29,12 +29,10 @@ final class InitCommand {
 
     private static final String MACHINE = "[^\\s=,]+=[0-9A-Fa-f:.]+";
 
-    private final String self;
     private final BufferedReader in;
     private final PrintStream out;
 
-    InitCommand(String self, InputStream in, PrintStream out) {
-        this.self = self;
+    InitCommand(InputStream in, PrintStream out) {
         this.in = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
         this.out = out;
     }
@@ -81,8 +79,7 @@ final class InitCommand {
         Map<String, String> machines = new LinkedHashMap<>();
         String listed =
                 ask(
-                        "The machines, as %s=ADDRESS NAME=ADDRESS ... (of three, the last only votes)"
-                                .formatted(self),
+                        "The machines, as HOSTNAME=ADDRESS ... (of three, the last only votes)",
                         "",
                         "%1$s([\\s,]+%1$s)*".formatted(MACHINE));
         for (String each : listed.split("[\\s,]+", -1)) {
@@ -91,9 +88,9 @@ final class InitCommand {
         }
         String address =
                 ask(
-                        "A free address on their network, for the clients",
+                        "A free address on their network, for the clients; for rented machines, external",
                         "",
-                        "[0-9A-Fa-f:.]+(/[0-9]+)?");
+                        "[0-9A-Fa-f:.]+(/[0-9]+)?|" + Answers.EXTERNAL);
         List<String> application = askApplication();
         String engine =
                 ask(

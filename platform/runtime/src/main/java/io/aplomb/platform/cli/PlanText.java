@@ -5,6 +5,7 @@ import io.aplomb.host.text.TextDifference;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.plan.CommandLines;
+import io.aplomb.platform.plan.EntryAdvice;
 import io.aplomb.platform.plan.Plan;
 import io.aplomb.platform.plan.SinglePoints;
 import io.aplomb.platform.plan.Step;
@@ -36,6 +37,7 @@ final class PlanText {
                         .toList());
         out.section("Prevents any change", plan.obstacles());
         out.section("Notes", plan.notes());
+        out.section("Entry", EntryAdvice.of(site));
         List<String> points = SinglePoints.of(site);
         out.section("Single points of failure", points.isEmpty() ? List.of("none") : points);
         shown.ifPresent(desired -> out.generated(desired, plan));

@@ -1,6 +1,7 @@
 package io.aplomb.platform.cli;
 
 import io.aplomb.base.Suggestions;
+import io.aplomb.cluster.node.NodeFiles;
 import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.process.StateDirectory;
 import io.aplomb.host.rpc.Json;
@@ -15,6 +16,7 @@ import io.aplomb.platform.drill.Report;
 import io.aplomb.platform.drill.ReportHtml;
 import io.aplomb.platform.drill.ReportText;
 import io.aplomb.platform.model.Platform;
+import io.aplomb.platform.model.PlatformFile;
 import io.aplomb.platform.node.ApplyLock;
 import io.aplomb.platform.plan.Observed;
 import io.aplomb.platform.plan.Plan;
@@ -35,7 +37,8 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.ParseResult;
 
 /**
- * The commands of {@link PlatformSpec}, on this machine.
+ * The commands of {@link PlatformSpec}. They run on this machine if it is a node of the platform,
+ * and otherwise as {@link RemoteCommands}.
  *
  * @param labs returns the control of the lab in a directory
  */
@@ -52,11 +55,10 @@ public record PlatformCommands(
     public int run(ParseResult command) {
         try {
             return switch (command.commandSpec().name()) {
-                case "init" ->
-                        new InitCommand(EventJournal.nodeName(environment), in, out).run(command);
+                case "init" -> new InitCommand(in, out).run(command);
                 case "plan" -> plan(command);
                 case "apply" -> apply(command);
-                case "app" -> new AppCommands(cluster(), environment, out, err).run(command);
+                case "app" -> app(command);
                 default -> drill(command);
             };
         } catch (IOException failed) {
@@ -82,61 +84,84 @@ public record PlatformCommands(
         return source.compile(isInLab() ? site.inLab() : site);
     }
 
-    /**
-     * Runs the subcommand {@code plan}. On any other computer, it shows what empty machines would
-     * get.
-     */
-    private int plan(ParseResult command) throws IOException {
-        Source source = Source.read(PlatformSpec.file(command));
-        DaemonCluster cluster = cluster();
-        Optional<Platform> own =
-                source.contents()
-                        .siteOf(cluster.self())
-                        .filter(site -> site.nodes().contains(cluster.self()));
+    private RemoteCommands remote() {
+        return new RemoteCommands(environment, out, err);
+    }
+
+    private Source source(ParseResult command) throws IOException {
+        if (!command.hasMatchedOption(PlatformSpec.BUNDLE)) {
+            return Source.read(PlatformSpec.file(command));
+        }
+        Source source =
+                Source.readBundle(Path.of(command.matchedOptionValue(PlatformSpec.BUNDLE, "")));
+        if (ownSite(source.contents()).isEmpty()) {
+            throw new IOException(
+                    "the file has no node named '%s'"
+                            .formatted(EventJournal.nodeName(environment)));
+        }
+        return source;
+    }
+
+    /** Returns the site of which this machine is a node. */
+    private Optional<Platform> ownSite(PlatformFile file) {
+        String self = EventJournal.nodeName(environment);
+        return file.siteOf(self).filter(site -> site.nodes().contains(self));
+    }
+
+    private int app(ParseResult app) throws IOException, InterruptedException {
+        ParseResult command = app.hasSubcommand() ? app.subcommand() : app;
+        boolean remote =
+                command.hasMatchedOption(AppSpec.FILE)
+                        || command.hasMatchedOption(AppSpec.ON)
+                        || (app.hasSubcommand()
+                                && Files.exists(Path.of(PlatformSpec.DEFAULT_FILE))
+                                && new NodeFiles(StateDirectory.of(environment).path())
+                                        .membership()
+                                        .isEmpty());
+        if (!remote) {
+            return new AppCommands(cluster(), environment, out, err).run(app);
+        }
+        String file = command.matchedOptionValue(AppSpec.FILE, PlatformSpec.DEFAULT_FILE);
+        return remote().app(command, Source.describe(file));
+    }
+
+    private int plan(ParseResult command) throws IOException, InterruptedException {
+        Source source = source(command);
+        boolean offline = command.hasMatchedOption(PlatformSpec.OFFLINE);
+        Optional<Platform> own = ownSite(source.contents()).filter(_ -> !offline);
+        if (own.isEmpty() && !offline) {
+            return remote().plan(command, source);
+        }
         int code = OK;
         for (Platform site : own.map(List::of).orElse(source.contents().sites())) {
             Desired desired = compile(source, site);
             Observed observed =
-                    own.isPresent() ? new Observer(cluster).observe(desired) : Observed.nothing("");
+                    offline ? Observed.nothing("") : new Observer(cluster()).observe(desired);
             Plan plan = Plan.of(desired, observed, isInLab());
-            if (own.isEmpty()) {
-                out.printf(
-                        "%s is not a node of %s, so this plan assumes empty machines.%n",
-                        cluster.self(), site.name());
-            }
-            out.print(
-                    PlanText.of(
-                            site,
-                            plan,
-                            command.hasMatchedOption(PlatformSpec.SHOW)
-                                    ? Optional.of(desired)
-                                    : Optional.empty()));
+            out.print(PlanText.of(site, plan, PlatformSpec.shown(command, desired)));
             code = plan.obstacles().isEmpty() ? code : FAILED;
         }
         return code;
     }
 
-    private Platform ownSite(Source source, String self) throws IOException {
-        Optional<Platform> site =
-                source.contents().siteOf(self).filter(each -> each.nodes().contains(self));
-        if (site.isEmpty()) {
-            throw new IOException(
-                    "this machine is named '%s'; run the command on one of %s, or add --lab"
-                            .formatted(self, String.join(", ", source.contents().main().nodes())));
-        }
+    private void requireDaemon() throws IOException {
         Path socket = StateDirectory.of(environment).socket();
         if (!Files.exists(socket)) {
             throw new IOException(
                     "cannot reach a daemon at %s\n  run this as root, after: systemctl start aplomb"
                             .formatted(socket));
         }
-        return site.get();
     }
 
     private int apply(ParseResult command) throws IOException, InterruptedException {
-        Source source = Source.read(PlatformSpec.file(command));
+        Source source = source(command);
+        Optional<Platform> site = ownSite(source.contents());
+        if (site.isEmpty()) {
+            return remote().apply(command, source);
+        }
+        requireDaemon();
         DaemonCluster cluster = cluster();
-        Desired desired = compile(source, ownSite(source, cluster.self()));
+        Desired desired = compile(source, site.get());
         Applier.Options options =
                 new Applier.Options(
                         each ->
@@ -158,7 +183,7 @@ public record PlatformCommands(
                 .orElseThrow(() -> new IOException("aplomb apply is running on this machine"));
     }
 
-    private static boolean isConfirmed(ParseResult command, String name, String warning) {
+    static boolean isConfirmed(ParseResult command, String name, String warning) {
         return PlatformSpec.values(command, PlatformSpec.CONFIRM).contains(name)
                 || Terminal.ask("%s Type %s to go on: ".formatted(warning, name), false)
                         .map(String::strip)
@@ -166,8 +191,12 @@ public record PlatformCommands(
     }
 
     private int drill(ParseResult command) throws IOException, InterruptedException {
-        Source source = Source.read(PlatformSpec.file(command));
+        Source source = source(command);
         Set<Fault.Kind> kinds = kinds(PlatformSpec.values(command, PlatformSpec.ONLY));
+        if (ownSite(source.contents()).isEmpty()
+                && !command.hasMatchedOption(PlatformSpec.LAB_DIRECTORY)) {
+            return remote().drill(command, source);
+        }
         Report report =
                 prepareDrill(command, source)
                         .run(
@@ -204,7 +233,8 @@ public record PlatformCommands(
                     out::println);
         }
         DaemonCluster cluster = new DaemonCluster(environment, _ -> {});
-        Platform site = ownSite(source, cluster.self());
+        Platform site = ownSite(source.contents()).orElseThrow();
+        requireDaemon();
         if (!isConfirmed(
                 command,
                 site.name(),

@@ -1,6 +1,7 @@
 package io.aplomb.platform.cli;
 
 import io.aplomb.host.text.CliOptions;
+import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.drill.Fault;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,6 +24,11 @@ public final class PlatformSpec {
     /** The internal option that tells a drill inside a lab where the lab's sockets are. */
     public static final String LAB_DIRECTORY = "--lab-directory";
 
+    /** The internal option that names the copy of the files that {@code ssh} has brought. */
+    static final String BUNDLE = "--bundle";
+
+    static final String DEFAULT_FILE = "platform.yaml";
+    static final String OFFLINE = "--offline";
     static final String TEMPLATE = "--template";
     static final String SCHEMA = "--schema";
     static final String SHOW = "--show";
@@ -59,6 +65,11 @@ public final class PlatformSpec {
                                     CliOptions.flag(
                                             SHOW,
                                             "Also print the generated configurations and commands."))
+                            .addOption(
+                                    CliOptions.flag(
+                                            OFFLINE,
+                                            "Contact no machine, and assume that all are empty."))
+                            .addOption(hidden(BUNDLE))
                             .addOption(lab());
             case "apply" ->
                     command(name, "Makes the machines match a platform file.")
@@ -76,6 +87,7 @@ public final class PlatformSpec {
                                     CliOptions.flag(
                                             NO_ROLLBACK,
                                             "If a step fails, leave everything as it is."))
+                            .addOption(hidden(BUNDLE))
                             .addOption(lab());
             case "app" -> AppSpec.of();
             default -> drill();
@@ -107,18 +119,23 @@ public final class PlatformSpec {
                 .addOption(
                         CliOptions.text(
                                 HTML, "FILE", "Also write the report as a page with a chart."))
-                .addOption(
-                        OptionSpec.builder(LAB_DIRECTORY)
-                                .type(String.class)
-                                .arity("1")
-                                .hidden(true)
-                                .build());
+                .addOption(hidden(BUNDLE))
+                .addOption(hidden(LAB_DIRECTORY));
+    }
+
+    private static OptionSpec hidden(String name) {
+        return OptionSpec.builder(name).type(String.class).arity("1").hidden(true).build();
+    }
+
+    /** Returns a compiled platform if a command line asks to see it. */
+    static Optional<Desired> shown(ParseResult command, Desired desired) {
+        return Optional.of(desired).filter(_ -> command.hasMatchedOption(SHOW));
     }
 
     /** Returns the file that a command line names. */
     public static String file(ParseResult command) {
         String afterLab = command.matchedOptionValue(LAB, "");
-        return command.matchedPositionalValue(0, isFile(afterLab) ? afterLab : "platform.yaml");
+        return command.matchedPositionalValue(0, isFile(afterLab) ? afterLab : DEFAULT_FILE);
     }
 
     /** Returns the lab that a command line names. In {@code --lab FILE}, it names none. */

@@ -9,6 +9,7 @@ import io.aplomb.platform.job.JobState;
 import io.aplomb.platform.plan.History;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -29,6 +30,8 @@ public record ApplicationClient(Transport transport, String machine) {
     static final Operation<Empty, JobState[]> JOBS =
             new Operation<>("application.jobs", Empty.class, JobState[].class);
 
+    static final Operation<Empty, Texts> BALANCER_FILES =
+            new Operation<>("application.balancer-files", Empty.class, Texts.class);
     static final Operation<Empty, History> HISTORY =
             new Operation<>("application.history", Empty.class, History.class);
     static final Operation<History, Empty> RECORD =
@@ -40,6 +43,8 @@ public record ApplicationClient(Transport transport, String machine) {
      * @param failure how it has failed, such as "exited with status 1"
      */
     public record TaskStatus(boolean running, Optional<String> failure) {}
+
+    record Texts(Map<String, String> byMachine) {}
 
     /** Starts a task, unless one of its name is running on the machine. */
     public void start(Task task) throws IOException {
@@ -74,6 +79,11 @@ public record ApplicationClient(Transport transport, String machine) {
     /** Returns the states of the cluster's jobs, including removed ones. */
     public List<JobState> jobs() throws IOException {
         return List.of(transport.call(machine, JOBS, Operation.EMPTY));
+    }
+
+    /** Returns the committed haproxy.cfg of each member that has one, even if it is away. */
+    public Map<String, String> balancerFiles() throws IOException {
+        return transport.call(machine, BALANCER_FILES, Operation.EMPTY).byMachine();
     }
 
     /** Returns the releases of the cluster's applications. */

@@ -6,6 +6,7 @@ import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.SecretReferences;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.ReplicatedValue;
+import io.aplomb.cluster.node.ResourceStates;
 import io.aplomb.cluster.node.SecretStore;
 import io.aplomb.cluster.node.ValueType;
 import io.aplomb.cluster.secret.SecretSource;
@@ -13,19 +14,23 @@ import io.aplomb.daemon.capability.DaemonContext;
 import io.aplomb.daemon.capability.DaemonService;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.platform.compile.Artifact;
+import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.compile.LogFiles;
 import io.aplomb.platform.job.JobState;
 import io.aplomb.platform.plan.History;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The service that runs the applications' tasks and jobs, and keeps their logs. Thread-safe. */
 public final class ApplicationService implements DaemonService {
-    private static final ValueType<History> HISTORY =
+    static final ValueType<History> HISTORY =
             ValueType.of("releases", History::encode, History::decode);
+    static final String HISTORY_NAME = "history";
 
     private final OutputLogs output = new OutputLogs(Path.of(LogFiles.OUTPUT));
     private final JobAgent jobs = new JobAgent();
@@ -47,6 +52,11 @@ public final class ApplicationService implements DaemonService {
                         .onVoid(ApplicationClient.BUILD, tasks::start)
                         .onVoid(ApplicationClient.BUILT, releases::endBuild)
                         .on(ApplicationClient.STATUS, tasks::status)
+                        .on(
+                                ApplicationClient.BALANCER_FILES,
+                                _ ->
+                                        new ApplicationClient.Texts(
+                                                balancerFiles(ResourceStates.latest(store.node()))))
                         .on(ApplicationClient.LOGS, query -> logs(query).toArray(LogLine[]::new))
                         .on(
                                 ApplicationClient.SECRET,
@@ -70,7 +80,14 @@ public final class ApplicationService implements DaemonService {
     }
 
     private static ReplicatedValue<History> history(JournalStore store) throws IOException {
-        return new ReplicatedValue<>(store.node(), HISTORY, "history");
+        return new ReplicatedValue<>(store.node(), HISTORY, HISTORY_NAME);
+    }
+
+    static Map<String, String> balancerFiles(ClusterState state) {
+        Map<String, String> texts = new HashMap<>();
+        state.documents().find(Desired.HAPROXY).ifPresent(it -> texts.putAll(it.current().texts()));
+        texts.keySet().removeIf(machine -> state.membership().find(machine).isEmpty());
+        return texts;
     }
 
     private List<LogLine> logs(LogQuery query) throws IOException {

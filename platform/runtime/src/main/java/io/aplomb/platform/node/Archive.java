@@ -2,6 +2,7 @@ package io.aplomb.platform.node;
 
 import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.file.AtomicFile;
+import io.aplomb.platform.model.Account;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
@@ -19,6 +20,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -74,6 +76,19 @@ public final class Archive {
         source.walk(new Writer(out));
     }
 
+    /** Writes an archive for root that has some trees, each in a directory of its own. */
+    public static void write(Map<String, SourceTree> directories, OutputStream target)
+            throws IOException {
+        DataOutputStream out = new DataOutputStream(target);
+        out.writeUTF(Account.ROOT.name());
+        Writer writer = new Writer(out);
+        for (Map.Entry<String, SourceTree> each : directories.entrySet()) {
+            writer.directory(Path.of(each.getKey()));
+            SourceTree tree = each.getValue();
+            new SourceTree(tree.path(), each.getKey() + "/" + tree.name()).walk(writer);
+        }
+    }
+
     private record Writer(DataOutputStream out) implements SourceTree.Visitor {
         private void begin(int kind, Path entry) throws IOException {
             out.writeByte(kind);
@@ -104,7 +119,7 @@ public final class Archive {
      * Extracts an archive into an empty, private directory, and flushes it to disk. The files stay
      * root's. Only the reader's group can then enter the directory.
      */
-    static void extract(InputStream archive, Path directory) throws IOException {
+    public static void extract(InputStream archive, Path directory) throws IOException {
         DataInputStream in = new DataInputStream(archive);
         SystemAccount reader = SystemAccount.named(in.readUTF());
         Set<Path> directories = new HashSet<>(Set.of(directory));

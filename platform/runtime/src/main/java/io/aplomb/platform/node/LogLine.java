@@ -1,5 +1,10 @@
 package io.aplomb.platform.node;
 
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
@@ -9,8 +14,17 @@ import java.util.regex.Pattern;
  * @param source such as {@code server-8080}, {@code job-cleanup} or {@code access}
  */
 public record LogLine(long timeUs, String source, String text) {
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSX", Locale.ROOT)
+                    .withZone(ZoneOffset.UTC);
     private static final Pattern COLOR = Pattern.compile("\\e\\[[0-9;]*m");
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}&&[^\\t]]");
+
+    /** Returns the {@link #printable} text after its time, its machine and its source. */
+    public String labeled(String machine) {
+        String time = TIME.format(Instant.EPOCH.plus(timeUs, ChronoUnit.MICROS));
+        return "%s %s %s: %s".formatted(time, machine, source, printable());
+    }
 
     /**
      * Returns the text without the control characters, with which an application could command

@@ -68,18 +68,35 @@ record DrillSite(Desired desired, Cluster cluster, Optional<Power> power) {
                 .orElseThrow(() -> new IOException(resource + " is not running"));
     }
 
+    /** Returns the machine at which the drill's clients arrive first. */
+    String entryMachine() throws IOException {
+        return platform().entry().external()
+                ? platform().entry().on().getFirst()
+                : location(Desired.ADDRESS);
+    }
+
     /** Returns some pages at this site's address; by default the first page of each application. */
     List<RequestLoad.Page> pages(List<String> paths) {
         List<RequestLoad.Page> pages = new ArrayList<>();
+        List<String> others =
+                platform().entry().external()
+                        ? platform().entry().on().stream()
+                                .skip(1)
+                                .map(machine -> platform().address(machine).toString())
+                                .toList()
+                        : List.of();
         for (Application each : platform().applications()) {
             URI first = desired.url(each.routing().path() + "/");
             String host = each.routing().host().orElse(first.getAuthority());
             if (paths.isEmpty()) {
-                pages.add(new RequestLoad.Page(first, host));
+                pages.add(new RequestLoad.Page(first, host, others));
             }
             paths.stream()
                     .filter(path -> path.startsWith(each.routing().path() + "/"))
-                    .forEach(path -> pages.add(new RequestLoad.Page(desired.url(path), host)));
+                    .forEach(
+                            path ->
+                                    pages.add(
+                                            new RequestLoad.Page(desired.url(path), host, others)));
         }
         return pages;
     }

@@ -35,8 +35,15 @@ final class RequestLoad implements AutoCloseable {
 
     private static final int SERVER_ERROR = 500;
 
-    /** A URL, and the name by which clients know its host. */
-    record Page(URI url, String host) {}
+    /** The wait before a client tries the next address, as in RFC 8305, section 5. */
+    private static final int ATTEMPT_MS = 250;
+
+    /**
+     * A URL, and the name by which clients know its host.
+     *
+     * @param others the further addresses of that name, if the entry is external
+     */
+    record Page(URI url, String host, List<String> others) {}
 
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor();
@@ -80,13 +87,27 @@ final class RequestLoad implements AutoCloseable {
         String request =
                 "GET %s HTTP/1.1\r\nHost: %s\r\nCookie: aplomb-drill=1\r\nUser-Agent: aplomb-drill\r\nConnection: close\r\n\r\n"
                         .formatted(page.url().getRawPath(), page.host());
-        try (Socket plain = Endpoint.of(page.url().getHost(), port, TIMEOUT_MS).connect();
+        try (Socket plain = connect(page, port);
                 Socket socket = tls ? encrypted(plain, page.host()) : plain) {
             int status = HttpProbe.fetchBody(socket, request).status();
             return status < SERVER_ERROR ? Optional.empty() : Optional.of("status " + status);
         } catch (IOException | GeneralSecurityException failure) {
             return Optional.of(String.valueOf(failure.getMessage()));
         }
+    }
+
+    private static Socket connect(Page page, int port) throws IOException {
+        String address = page.url().getHost();
+        for (String next : page.others()) {
+            try {
+                Socket socket = Endpoint.of(address, port, ATTEMPT_MS).connect();
+                socket.setSoTimeout(TIMEOUT_MS);
+                return socket;
+            } catch (IOException unreachable) {
+                address = next;
+            }
+        }
+        return Endpoint.of(address, port, TIMEOUT_MS).connect();
     }
 
     /**

@@ -5,6 +5,7 @@ import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.databases.admin.DatabaseAdmin;
 import io.aplomb.databases.failover.Change;
 import io.aplomb.platform.apply.Cluster;
+import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.drill.Fault;
 import io.aplomb.platform.drill.Report;
@@ -93,7 +94,6 @@ final class Trial implements AutoCloseable {
     }
 
     private Event event(Fault fault) throws IOException {
-        String address = site.desired().address().id();
         return switch (fault.kind()) {
             case SWITCHOVER -> {
                 Change.Switchover request =
@@ -105,8 +105,8 @@ final class Trial implements AutoCloseable {
             }
             case ADDRESS ->
                     move(
-                            "move the address from " + site.location(address),
-                            () -> cluster.change(new ClusterChange.Move(address)));
+                            "move the address from " + site.entryMachine(),
+                            () -> cluster.change(new ClusterChange.Move(Desired.ADDRESS)));
             case APPLICATION -> {
                 Instance instance =
                         site.desired().instances().stream()
@@ -117,8 +117,8 @@ final class Trial implements AutoCloseable {
             }
             case BALANCER ->
                     kill(
-                            "kill the balancer on " + site.location(address),
-                            site.location(address),
+                            "kill the balancer on " + site.entryMachine(),
+                            site.entryMachine(),
                             Entry.HTTP_PORT);
             case DATABASE ->
                     kill(
@@ -138,7 +138,7 @@ final class Trial implements AutoCloseable {
 
     private String roles(String machine) throws IOException {
         List<String> roles = new ArrayList<>();
-        if (site.location(site.desired().address().id()).equals(machine)) {
+        if (site.desired().address().isPresent() && site.entryMachine().equals(machine)) {
             roles.add("address");
         }
         if (site.platform().database().isPresent() && site.primary().equals(machine)) {

@@ -3,10 +3,14 @@ package io.aplomb.platform.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.compile.Maintenance;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -106,6 +110,54 @@ class DeploymentTest {
         assertThat(apply(FILE.replace("[n1, n2]\n", "[n2, n1]\n"), 3))
                 .startsWith("run the release command of web on n2");
         assertThat(cluster.applications.ended).containsExactly("web.release", "web.release");
+    }
+
+    @Test
+    void maintenance_outlastsApply_andReachesANewBalancer() throws Exception {
+        apply(FILE, 1);
+        MaintenanceSwitch maintenance = new MaintenanceSwitch(cluster, "web");
+        maintenance.on("Back at noon".getBytes(StandardCharsets.UTF_8));
+        assertThat(apply(FILE, 1)).isEmpty();
+        assertThat(printed).anyMatch(line -> line.contains("app maintenance web off"));
+
+        String grown = FILE.replace("on: [n1, n2]}", "on: [n1, n2, n3], cache: true}");
+        apply(grown, 2);
+        assertThat(balancerTexts())
+                .hasSize(3)
+                .allMatch(text -> text.matches("(?s).*backend web\\s+http-request return.*noon.*"));
+
+        maintenance.off();
+        assertThat(balancerTexts()).noneMatch(text -> text.contains("noon"));
+        assertThat(apply(grown, 2)).isEmpty();
+        maintenance.off();
+        assertThat(cluster.log).isEmpty();
+    }
+
+    private List<String> balancerTexts() {
+        return cluster.files.values().stream().map(each -> each.get(Desired.HAPROXY)).toList();
+    }
+
+    @Test
+    void maintenance_withoutABackendOrWithALargePage_changesNothing() throws Exception {
+        apply(FILE, 1);
+        Map<String, Map<String, String>> before = cluster.files();
+        assertThatThrownBy(() -> new MaintenanceSwitch(cluster, "we").on(new byte[1]))
+                .hasMessageContaining("no balancer has a backend named 'we'");
+        byte[] large = new byte[Maintenance.MAX_PAGE_BYTES + 1];
+        assertThatThrownBy(() -> new MaintenanceSwitch(cluster, "web").on(large))
+                .hasMessageContaining("12288 bytes");
+        assertThat(cluster.files()).isEqualTo(before);
+    }
+
+    @Test
+    void acme_getsItsAddressBeforeTheFirstOrder() throws Exception {
+        String tls = "n2], tls: {acme: a@example.org, domains: example.org}}";
+        assertThat(apply(FILE.replace("n2]}", tls), 1))
+                .filteredOn(step -> step.contains("the address") || step.contains("haproxy.cfg"))
+                .first()
+                .asString()
+                .contains("the address");
+        assertThat(printed).contains("web is at https://example.org/");
     }
 
     @Test

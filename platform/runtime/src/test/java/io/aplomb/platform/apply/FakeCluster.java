@@ -387,6 +387,12 @@ final class FakeCluster implements Cluster {
         }
 
         @Override
+        public Map<String, String> balancerFiles() {
+            return files.keySet().stream()
+                    .collect(Collectors.toMap(each -> each, FakeCluster.this::balancerText));
+        }
+
+        @Override
         public boolean isApplying() {
             return applying.equals(machine);
         }

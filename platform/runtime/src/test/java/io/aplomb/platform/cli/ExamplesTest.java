@@ -35,6 +35,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -84,6 +85,27 @@ class ExamplesTest {
                 """);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    entry-move | {address: 203.0.113.7, move: "TOKEN={secret:provider} ./move $MACHINE"}
+                    entry-external | {external: true}
+                    """)
+    void entryOfRentedMachines_compilesAsRecorded(String name, String entry) throws IOException {
+        check(
+                name,
+                """
+                name: rented
+                machines: {a: 192.0.2.1, b: 198.51.100.2}
+                entry: %s
+                applications:
+                  web: {on: [a, b], service: web}
+                """
+                        .formatted(entry));
+    }
+
     @Test
     void ownHaproxy_isKeptAndGetsTheRouteToTheDatabase() throws IOException {
         Platform site =
@@ -124,6 +146,7 @@ class ExamplesTest {
         List<String> english = blocks("docs/getting-started/platform.md");
 
         assertThat(english).contains(Files.readString(EXAMPLES.resolve("portal/platform.yaml")));
+        assertThat(english).contains(Files.readString(EXAMPLES.resolve("wagtail/first.yaml")));
         assertThat(blocks("docs/guides/applications.md"))
                 .contains(Files.readString(EXAMPLES.resolve("wagtail/platform.yaml")));
         assertThat(blocks("docs/fr/plateforme.md")).containsExactlyElementsOf(english);
@@ -160,6 +183,10 @@ class ExamplesTest {
                                 !path.endsWith(".war")));
             }
         }
+        site.entry()
+                .moveScript()
+                .ifPresent(
+                        path -> artifacts.add(new Artifact(path, "root", "DIGEST", "move", false)));
         return Desired.of(
                 site, new LocalFiles(artifacts, Map.of("own.vcl", "vcl 4.1;", "own.cfg", haproxy)));
     }
@@ -223,7 +250,7 @@ class ExamplesTest {
                 """;
         Diagnostics diagnostics = new Diagnostics();
         Element cib = CibReader.read(empty, "cib.xml", diagnostics).orElseThrow();
-        List<Definition> all = new ArrayList<>(List.of(desired.address()));
+        List<Definition> all = new ArrayList<>(desired.address().stream().toList());
         desired.instances().forEach(each -> all.add(each.definition()));
         desired.background().forEach(each -> all.add(each.definition()));
         all.addAll(desired.alerts());

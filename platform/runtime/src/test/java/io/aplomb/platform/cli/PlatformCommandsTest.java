@@ -7,7 +7,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,10 +79,10 @@ class PlatformCommandsTest {
                             health: /health
                         database: {engine: postgresql, on: [a, b]}
                         """);
-        assertThat(run("", "plan")).isZero();
+        assertThat(run("", "plan", "--offline")).isZero();
         assertThat(printed())
                 .contains(
-                        "assumes empty machines",
+                        "moves by ARP",
                         "start web-b-8080",
                         "it needs the program useradd, the program server, the package postgresql");
     }
@@ -100,19 +99,6 @@ class PlatformCommandsTest {
     void init_withoutAnswers_writesNothing() {
         assertThat(run("shop\n", "init")).isOne();
         assertThat(file()).doesNotExist();
-    }
-
-    @Test
-    void applyAndDrill_onAnotherComputer_sayWhereToRunThem() throws IOException {
-        Files.writeString(file(), InitCommand.template("small"));
-        Files.createDirectory(directory.resolve("web"));
-
-        for (String command : List.of("apply", "drill")) {
-            assertThat(run("", command)).isOne();
-            assertThat(printed())
-                    .isEqualTo(
-                            "Error: this machine is named 'laptop'; run the command on one of node1, node2, or add --lab\n");
-        }
     }
 
     @ParameterizedTest

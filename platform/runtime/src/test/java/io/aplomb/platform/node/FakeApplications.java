@@ -42,6 +42,9 @@ public final class FakeApplications {
                 .onVoid(ApplicationClient.BUILT, machine::unpack)
                 .on(ApplicationClient.STATUS, task -> status(machine, task))
                 .on(ApplicationClient.LOGS, query -> query.newest(output).toArray(LogLine[]::new))
+                .on(
+                        ApplicationClient.BALANCER_FILES,
+                        _ -> new ApplicationClient.Texts(machine.balancerFiles()))
                 .on(ApplicationClient.HISTORY, _ -> history)
                 .onVoid(
                         ApplicationClient.RECORD,

@@ -5,6 +5,7 @@ import io.aplomb.platform.plan.Journal;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** A machine behind a real {@link MachineClient}, with the requests that {@code apply} sends. */
@@ -28,6 +29,9 @@ public interface FakeMachine {
     void createAccount(String name, int id) throws IOException;
 
     FakeApplications applications();
+
+    /** Returns the haproxy.cfg of each machine of the cluster. */
+    Map<String, String> balancerFiles();
 
     /** Makes a change that leaves no trace in the fake. */
     void change(String description) throws IOException;

@@ -1,0 +1,61 @@
+package io.aplomb.platform.plan;
+
+import io.aplomb.api.platform.ApplicationStatus;
+import io.aplomb.api.platform.ApplicationStatus.JobStatus;
+import io.aplomb.api.platform.ClusterOverview.ResourceStatus;
+import io.aplomb.api.platform.PlatformSnapshot;
+import io.aplomb.cluster.model.Element;
+import io.aplomb.platform.compile.Background;
+import io.aplomb.platform.compile.Instance;
+import io.aplomb.platform.compile.Maintenance;
+import io.aplomb.platform.job.JobState;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The parts of a cluster's state that make up the status of its applications. Immutable. */
+public record ApplicationOverview(
+        PlatformSnapshot snapshot,
+        Element cib,
+        History history,
+        List<JobState> jobs,
+        Maintenance maintenance) {
+    /** Returns the status of each application, by name. */
+    public List<ApplicationStatus> all() {
+        return Instance.all(cib).stream()
+                .map(Instance::application)
+                .distinct()
+                .sorted()
+                .map(this::status)
+                .toList();
+    }
+
+    private ApplicationStatus status(String name) {
+        Optional<History.Release> release =
+                history.of(name).reversed().stream().filter(each -> each.isIn(cib)).findFirst();
+        List<Background> background = Background.of(cib, name);
+        return new ApplicationStatus(
+                name,
+                release.map(History.Release::number).orElse(0),
+                release.map(History.Release::timeMs).orElse(0L),
+                maintenance.applications().contains(name),
+                resources(Instance.of(cib, name).stream().map(Instance::id)),
+                resources(background.stream().filter(each -> !each.isJob()).map(Background::id)),
+                background.stream().filter(Background::isJob).map(each -> job(each.id())).toList());
+    }
+
+    private List<ResourceStatus> resources(Stream<String> ids) {
+        return ids.sorted().flatMap(id -> Health.resource(snapshot, id).stream()).toList();
+    }
+
+    private JobStatus job(String id) {
+        JobState state =
+                jobs.stream()
+                        .filter(each -> each.id().equals(id))
+                        .findFirst()
+                        .orElse(JobState.initial(id));
+        JobState.Run run = state.run();
+        return new JobStatus(
+                id, run.startMs(), run.machine(), run.running(), run.failure(), state.missedMs());
+    }
+}

@@ -1,0 +1,52 @@
+package io.aplomb.platform.cli;
+
+import io.aplomb.platform.apply.Cluster;
+import io.aplomb.platform.apply.MaintenanceSwitch;
+import io.aplomb.platform.compile.Maintenance;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import picocli.CommandLine.ParseResult;
+
+/** The command {@code aplomb app maintenance}. The caller holds the lock of {@code apply}. */
+record AppMaintenance(Cluster cluster, PrintStream out) {
+    static final String STANDARD_INPUT = "-";
+
+    void run(String application, ParseResult command) throws IOException {
+        MaintenanceSwitch maintenance = new MaintenanceSwitch(cluster, application);
+        String state = command.matchedPositionalValue(1, "");
+        if (state.equals("on")) {
+            maintenance.on(page(command));
+            out.printf("The balancers show the maintenance page of %s.%n", application);
+        } else if (!state.equals("off")) {
+            throw new IOException("'%s' is not valid; write on or off".formatted(state));
+        } else if (command.hasMatchedOption(AppSpec.PAGE)) {
+            throw new IOException("--page has no effect with off; remove it");
+        } else {
+            maintenance.off();
+            out.printf("The balancers send requests to %s.%n", application);
+        }
+    }
+
+    /** Returns the page that a command line names, cut one byte after the greatest size. */
+    static byte[] page(ParseResult command) throws IOException {
+        try (InputStream page = open(command.matchedOptionValue(AppSpec.PAGE, ""))) {
+            return page.readNBytes(Maintenance.MAX_PAGE_BYTES + 1);
+        }
+    }
+
+    private static InputStream open(String name) throws IOException {
+        if (name.isEmpty()) {
+            return Objects.requireNonNull(
+                    AppMaintenance.class.getResourceAsStream("maintenance.html"));
+        } else if (name.equals(STANDARD_INPUT)) {
+            return System.in;
+        } else if (!Files.isReadable(Path.of(name))) {
+            throw new IOException("cannot read the page " + name);
+        }
+        return Files.newInputStream(Path.of(name));
+    }
+}

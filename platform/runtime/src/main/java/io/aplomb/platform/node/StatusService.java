@@ -1,0 +1,152 @@
+package io.aplomb.platform.node;
+
+import io.aplomb.api.platform.ApplicationStatus;
+import io.aplomb.api.platform.MachineStatus;
+import io.aplomb.api.platform.PlatformSnapshot;
+import io.aplomb.cluster.controller.ClusterState;
+import io.aplomb.cluster.controller.Member;
+import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.daemon.capability.DaemonContext;
+import io.aplomb.daemon.capability.DaemonService;
+import io.aplomb.daemon.console.ApplicationQueries;
+import io.aplomb.host.metrics.StatusServer;
+import io.aplomb.host.rpc.Operations;
+import io.aplomb.platform.compile.Maintenance;
+import io.aplomb.platform.model.Platform;
+import io.aplomb.platform.plan.ApplicationOverview;
+import io.aplomb.platform.plan.History;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The service that reports a platform's status to the console and to Prometheus. It reads the
+ * node's own copy of the state, so it also answers without a quorum. Thread-safe.
+ */
+public final class StatusService implements DaemonService {
+    private static final Logger LOG = LoggerFactory.getLogger(StatusService.class);
+
+    /** The port is open to anyone, whose requests must not keep the daemon busy. */
+    private static final long PAGE_LIFETIME_NS = 1_000_000_000;
+
+    private final Lock scraping = new ReentrantLock();
+
+    // The following fields are guarded by scraping.
+    private String page = "";
+    private long pageNs;
+
+    // The following fields are guarded by this.
+    private @Nullable StatusServer server;
+    private boolean warned;
+    private boolean closed;
+
+    @Override
+    public void addHandlers(Operations operations, DaemonContext daemon) {
+        var _ =
+                operations
+                        .on(
+                                ApplicationQueries.STATUS,
+                                _ ->
+                                        applications(daemon, daemon.snapshots().take())
+                                                .toArray(ApplicationStatus[]::new))
+                        .on(ApplicationQueries.LOG, request -> log(daemon, request));
+    }
+
+    private static List<ApplicationStatus> applications(
+            DaemonContext daemon, PlatformSnapshot snapshot) throws IOException {
+        ClusterState state = new JournalStore(daemon.state(), daemon.node()).node().state();
+        return new ApplicationOverview(
+                        snapshot,
+                        state.cib(),
+                        ApplicationService.HISTORY
+                                .read(state, ApplicationService.HISTORY_NAME)
+                                .orElse(History.EMPTY),
+                        JobRunner.TYPE.readAll(state),
+                        Maintenance.in(ApplicationService.balancerFiles(state).values()))
+                .all();
+    }
+
+    private static String[] log(DaemonContext daemon, ApplicationQueries.LogRequest request)
+            throws IOException {
+        LogQuery query = new LogQuery(request.application(), "", 0, request.lines());
+        List<Map.Entry<Long, String>> lines = new ArrayList<>();
+        for (MachineStatus machine : daemon.snapshots().take().machines()) {
+            if (machine.reachable()) {
+                new ApplicationClient(daemon.pooled(), machine.name())
+                        .logs(query)
+                        .forEach(
+                                it ->
+                                        lines.add(
+                                                Map.entry(
+                                                        it.timeUs(), it.labeled(machine.name()))));
+            }
+        }
+        return lines.stream()
+                .sorted(Map.Entry.comparingByKey())
+                .skip(Math.max(0, lines.size() - request.lines()))
+                .map(Map.Entry::getValue)
+                .toArray(String[]::new);
+    }
+
+    @Override
+    public void nodeStarted(ClusterNode node, DaemonContext daemon) {
+        var _ = node.subscribeState(state -> listen(node, state, daemon));
+    }
+
+    /** Opens the port once a platform has been applied. Each commit repeats a failed attempt. */
+    private synchronized void listen(ClusterNode node, ClusterState state, DaemonContext daemon) {
+        if (server != null || closed || !JournalStore.exists(state)) {
+            return;
+        }
+        Optional<Member> self = state.membership().find(node.self());
+        if (self.isEmpty() || self.get().kind() == Member.Kind.WITNESS) {
+            return;
+        }
+        InetSocketAddress address =
+                new InetSocketAddress(self.get().addresses().getFirst(), Platform.METRICS_PORT);
+        try {
+            server = StatusServer.open(address, requestLine -> respond(requestLine, daemon));
+        } catch (IOException taken) {
+            if (!warned) {
+                LOG.warn("cannot serve the metrics on {}: {}", address, taken.getMessage());
+            }
+            warned = true;
+        }
+    }
+
+    private String respond(String requestLine, DaemonContext daemon) {
+        if (!requestLine.matches("GET /metrics[ ?].*")) {
+            return StatusServer.response("404 Not Found", "The only page is /metrics.\n");
+        }
+        scraping.lock();
+        try {
+            if (page.isEmpty() || System.nanoTime() - pageNs > PAGE_LIFETIME_NS) {
+                PlatformSnapshot snapshot = daemon.snapshots().take();
+                page = PlatformMetrics.page(snapshot, applications(daemon, snapshot));
+                pageNs = System.nanoTime();
+            }
+            return StatusServer.response("200 OK", page);
+        } catch (IOException unavailable) {
+            return StatusServer.response(
+                    "503 Service Unavailable", unavailable.getMessage() + "\n");
+        } finally {
+            scraping.unlock();
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        if (server != null) {
+            server.close();
+        }
+    }
+}

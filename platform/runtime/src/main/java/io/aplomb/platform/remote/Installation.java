@@ -1,0 +1,171 @@
+package io.aplomb.platform.remote;
+
+import io.aplomb.host.process.SystemPrograms;
+import io.aplomb.platform.apply.Applier;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * The installation of Aplomb and of Debian's packages on one machine. It upgrades nothing, and can
+ * be repeated after an interruption. Immutable.
+ *
+ * <p>The machine gets a copy of this computer's Aplomb, in the place of the archive's installation.
+ */
+public record Installation(RemoteMachine machine) {
+    /** The files of Aplomb, below the prefix of an installation. */
+    private static final List<String> FILES =
+            List.of(
+                    "lib/aplomb",
+                    "lib/systemd/system/aplomb.service",
+                    "lib/sysusers.d/aplomb.conf");
+
+    private static final String UNPACK =
+            "umask 022; rm -rf /usr/local/lib/aplomb; tar -C /usr/local --no-same-owner -xzf -";
+
+    /** The command appears last, so a machine that has it has everything. */
+    private static final String LINK =
+            "umask 022; systemd-sysusers; mkdir -p /etc/aplomb; sync -f /usr/local;"
+                    + " ln -sf ../lib/aplomb/aplomb /usr/local/bin/aplomb";
+
+    private static final String START = "systemctl daemon-reload; systemctl enable --now aplomb";
+
+    /** A new machine may be installing its updates, and then holds the lock of dpkg. */
+    private static final String APT =
+            ("export DEBIAN_FRONTEND=noninteractive; if [ -e %1$s ]; then dpkg --configure -a || true; fi;"
+                            + " touch %1$s; apt-get -q update; apt-get -q -y -o DPkg::Lock::Timeout=600"
+                            + " --fix-broken --no-remove --no-install-recommends install \"$@\"; rm %1$s")
+                    .formatted(RemoteMachine.INSTALLING);
+
+    /** Returns what it does, or nothing if the machine has everything. */
+    public List<String> steps() {
+        List<String> steps = new ArrayList<>();
+        if (needsPackages()) {
+            steps.add(packageStep());
+        }
+        if (needsDaemon()) {
+            steps.add(daemonStep());
+        }
+        return steps;
+    }
+
+    /** Fails if it cannot be done. Changes nothing. */
+    public void check() throws IOException, InterruptedException {
+        if (machine.has(RemoteMachine.APLOMB)) {
+            return;
+        }
+        String architecture = SystemPrograms.run("uname", "-m").strip();
+        if (!machine.has(RemoteMachine.SYSTEMD) || !machine.architecture().equals(architecture)) {
+            throw new IOException(
+                    "this computer's Aplomb needs %s and systemd, unlike %s; install Aplomb there yourself"
+                            .formatted(architecture, machine.name()));
+        }
+        Path _ = prefix();
+    }
+
+    /**
+     * Carries out the steps.
+     *
+     * @return the directories of the empty databases that the packages have created, as {@code
+     *     NODE:DIRECTORY}
+     */
+    public List<String> run(Consumer<String> progress) throws IOException, InterruptedException {
+        List<String> created = new ArrayList<>();
+        if (needsPackages()) {
+            progress.accept("[install] " + packageStep());
+            String output = shell(APT, machine.missingPackages(), Ssh.Input.NONE);
+            output.lines()
+                    .filter(line -> line.contains(" newly installed"))
+                    .forEach(line -> progress.accept(Applier.INDENT + line));
+            created.addAll(newDataDirectories());
+        }
+        if (needsDaemon()) {
+            progress.accept("[install] " + daemonStep());
+            if (!machine.has(RemoteMachine.APLOMB)) {
+                copyAplomb();
+            }
+            shell(START, List.of(), Ssh.Input.NONE);
+        }
+        return created;
+    }
+
+    /** Without apt, the plan names what is missing. */
+    private boolean needsPackages() {
+        return machine.has(RemoteMachine.APT)
+                && (!machine.missingPackages().isEmpty() || machine.has(RemoteMachine.INSTALLING));
+    }
+
+    /** An administrator may have stopped the daemon of a member on purpose. */
+    private boolean needsDaemon() {
+        return !machine.hasDaemon() && !machine.isMember();
+    }
+
+    private String packageStep() {
+        List<String> names = machine.missingPackages();
+        return names.isEmpty()
+                ? "finish the installation of packages on " + machine.name()
+                : "install %s on %s".formatted(String.join(", ", names), machine.name());
+    }
+
+    private String daemonStep() {
+        return machine.has(RemoteMachine.APLOMB)
+                ? "start Aplomb on " + machine.name()
+                : "install Aplomb in /usr/local on %s, and start it".formatted(machine.name());
+    }
+
+    private List<String> newDataDirectories() throws IOException, InterruptedException {
+        List<String> patterns =
+                RemoteMachine.DATA_DIRECTORIES.stream().filter(each -> !machine.has(each)).toList();
+        return shell(
+                        "for each in $*; do [ ! -d \"$each\" ] || echo \"$each\"; done",
+                        patterns,
+                        Ssh.Input.NONE)
+                .lines()
+                .filter(line -> line.startsWith("/"))
+                .map(directory -> machine.name() + ":" + directory)
+                .toList();
+    }
+
+    private void copyAplomb() throws IOException, InterruptedException {
+        List<String> command =
+                List.of("tar", "-C", prefix().toString(), "-I", "gzip -1", "-cf", "-");
+        Process tar =
+                new ProcessBuilder(Stream.concat(command.stream(), FILES.stream()).toList())
+                        .redirectError(ProcessBuilder.Redirect.INHERIT)
+                        .start();
+        try {
+            shell(UNPACK, List.of(), out -> tar.getInputStream().transferTo(out));
+            if (tar.waitFor() != 0) {
+                throw new IOException("cannot read all of Aplomb's files in " + prefix());
+            }
+        } finally {
+            tar.destroy();
+        }
+        shell(LINK, List.of(), Ssh.Input.NONE);
+    }
+
+    private String shell(String line, List<String> arguments, Ssh.Input input)
+            throws IOException, InterruptedException {
+        return machine.ssh().output(Ssh.script(line, arguments), input);
+    }
+
+    /** Returns the installation that runs this command, or the one that its sources have built. */
+    private static Path prefix() throws IOException {
+        Path launcher = Path.of(System.getProperty("aplomb.program", "aplomb")).toAbsolutePath();
+        Path home = Objects.requireNonNull(launcher.getParent());
+        return Stream.of("../..", "packaging/target/tree")
+                .map(each -> home.resolve(each).normalize())
+                .filter(each -> FILES.stream().map(each::resolve).allMatch(Files::exists))
+                .findFirst()
+                .orElseThrow(
+                        () ->
+                                new IOException(
+                                        "there is no package to install; build it in %s: ./mvnw -Pdist package"
+                                                .formatted(home)));
+    }
+}

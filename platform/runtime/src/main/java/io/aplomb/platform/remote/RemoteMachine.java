@@ -1,0 +1,105 @@
+package io.aplomb.platform.remote;
+
+import io.aplomb.host.process.StateDirectory;
+import io.aplomb.platform.compile.Requirement;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What a machine has, as a shell finds it. It need not have Aplomb. Immutable.
+ *
+ * @param facts the lines that the script has printed, among any of the account's profile
+ * @param requirements those of the machine that a package can meet
+ */
+public record RemoteMachine(Ssh ssh, Set<String> facts, List<Requirement> requirements) {
+    /** The file that exists while packages are installed, and after an interruption of that. */
+    static final String INSTALLING = "/var/lib/aplomb-installing";
+
+    /** The directories in which Debian's packages create an empty database. */
+    static final List<String> DATA_DIRECTORIES =
+            List.of("/var/lib/postgresql/*/*", "/var/lib/mysql");
+
+    static final String APLOMB = "aplomb";
+    static final String APT = "apt-get";
+    static final String SYSTEMD = "/run/systemd/system";
+
+    private static final String SOCKET =
+            new StateDirectory(StateDirectory.DEFAULT).socket().toString();
+    private static final String MEMBERSHIP =
+            StateDirectory.DEFAULT.resolve("membership").toString();
+    private static final String NAME = "name ";
+    private static final String ARCHITECTURE = "architecture ";
+
+    private static final String SCRIPT =
+            "echo; echo \"name $(uname -n)\"; echo \"architecture $(uname -m)\"; for sign; do"
+                    + " if case $sign in /*) ls -d $sign;; *) command -v \"$sign\";; esac >/dev/null 2>&1;"
+                    + " then echo \"has $sign\"; fi; done";
+
+    /**
+     * Examines a machine, without changing anything.
+     *
+     * @param all requirements of any machines
+     * @throws IOException if it cannot be reached, or has another name than in the platform file
+     */
+    public static RemoteMachine examine(Ssh ssh, List<Requirement> all)
+            throws IOException, InterruptedException {
+        List<Requirement> own =
+                all.stream()
+                        .filter(each -> each.machine().equals(ssh.machine()))
+                        .filter(each -> each.debianPackage().isPresent())
+                        .toList();
+        List<String> signs = new ArrayList<>(DATA_DIRECTORIES);
+        signs.addAll(List.of(APLOMB, APT, SYSTEMD, SOCKET, MEMBERSHIP, INSTALLING));
+        own.forEach(each -> signs.addAll(each.anyOf()));
+        String output = ssh.output(Ssh.script(SCRIPT, signs), Ssh.Input.NONE);
+        RemoteMachine found = new RemoteMachine(ssh, Set.copyOf(output.lines().toList()), own);
+        if (!found.value(NAME).equals(ssh.machine())) {
+            throw new IOException(
+                    "the machine at %s is named '%s'; write that in the file, or run there: hostnamectl set-hostname %s"
+                            .formatted(ssh.destination(), found.value(NAME), ssh.machine()));
+        }
+        return found;
+    }
+
+    /** Returns its name. */
+    public String name() {
+        return ssh.machine();
+    }
+
+    /** Returns whether its daemon is running. */
+    public boolean hasDaemon() {
+        return has(APLOMB) && has(SOCKET);
+    }
+
+    /** Returns whether it belongs to a cluster. */
+    public boolean isMember() {
+        return has(MEMBERSHIP);
+    }
+
+    boolean has(String sign) {
+        return facts.contains("has " + sign);
+    }
+
+    String architecture() {
+        return value(ARCHITECTURE);
+    }
+
+    /** Returns the packages that it needs and lacks. */
+    List<String> missingPackages() {
+        return requirements.stream()
+                .filter(each -> each.anyOf().stream().noneMatch(this::has))
+                .flatMap(each -> each.debianPackage().stream())
+                .distinct()
+                .toList();
+    }
+
+    private String value(String key) {
+        return facts.stream()
+                .filter(line -> line.startsWith(key))
+                .map(line -> line.substring(key.length()))
+                .findFirst()
+                .orElse("");
+    }
+}

@@ -1,0 +1,128 @@
+package io.aplomb.platform.remote;
+
+import io.aplomb.platform.compile.Requirement;
+import io.aplomb.platform.model.Platform;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The machines of one site that {@code ssh} reaches. Immutable.
+ *
+ * @param machines in the order of the platform file
+ */
+public record RemoteSite(Platform platform, List<RemoteMachine> machines) {
+    /**
+     * Examines the machines in turn, since ssh may ask a question for each. Once there is a
+     * cluster, one of its nodes is enough.
+     *
+     * @param warnings receives the reasons for which the others are left out
+     */
+    public static RemoteSite examine(
+            Platform platform,
+            List<Requirement> requirements,
+            Map<String, String> environment,
+            Consumer<String> warnings)
+            throws IOException, InterruptedException {
+        List<RemoteMachine> machines = new ArrayList<>();
+        List<String> problems = new ArrayList<>();
+        for (String name : platform.machines().keySet()) {
+            Ssh ssh = Ssh.to(name, platform.address(name), environment);
+            try {
+                machines.add(RemoteMachine.examine(ssh, requirements));
+            } catch (IOException failed) {
+                problems.add(String.valueOf(failed.getMessage()));
+            }
+        }
+        RemoteSite site = new RemoteSite(platform, List.copyOf(machines));
+        if (!problems.isEmpty() && site.member().isEmpty()) {
+            throw unreachable(problems);
+        }
+        problems.forEach(warnings);
+        return site;
+    }
+
+    /**
+     * Returns the first of some machines whose daemon is running.
+     *
+     * @param candidates the sites of the machines, by name
+     */
+    public static Ssh firstRunning(
+            Map<String, Platform> candidates, Map<String, String> environment)
+            throws IOException, InterruptedException {
+        List<String> problems = new ArrayList<>();
+        for (Map.Entry<String, Platform> each : candidates.entrySet()) {
+            Ssh ssh = Ssh.to(each.getKey(), each.getValue().address(each.getKey()), environment);
+            try {
+                if (RemoteMachine.examine(ssh, List.of()).hasDaemon()) {
+                    return ssh;
+                }
+                problems.add("Aplomb is not running on " + each.getKey());
+            } catch (IOException failed) {
+                problems.add(String.valueOf(failed.getMessage()));
+            }
+        }
+        throw unreachable(problems);
+    }
+
+    private static IOException unreachable(List<String> problems) {
+        return new IOException(
+                "this computer is not a node of the platform, and cannot use its machines:\n  "
+                        + String.join("\n  ", problems)
+                        + "\nssh must reach them as root, or as an account that can use sudo without a password; see ssh_config(5)."
+                        + "\nWithout machines, use: aplomb plan --offline, or: aplomb lab up FILE");
+    }
+
+    private Optional<RemoteMachine> member() {
+        return nodes().stream().filter(each -> each.isMember() && each.hasDaemon()).findFirst();
+    }
+
+    private List<RemoteMachine> nodes() {
+        return machines.stream().filter(each -> platform.nodes().contains(each.name())).toList();
+    }
+
+    /** Returns the node that runs the commands: a member of the cluster, or else its founder. */
+    public RemoteMachine coordinator() throws IOException {
+        if (member().isEmpty() && nodes().stream().anyMatch(RemoteMachine::isMember)) {
+            throw new IOException(
+                    "Aplomb is not running on any node of %s; run there: systemctl start aplomb"
+                            .formatted(platform.name()));
+        }
+        return member().orElseGet(() -> nodes().getFirst());
+    }
+
+    /** Returns the installations of the machines that lack something. */
+    public List<Installation> installations() {
+        return machines.stream()
+                .map(Installation::new)
+                .filter(each -> !each.steps().isEmpty())
+                .toList();
+    }
+
+    /** Gives the coordinator a token of each machine that it will have to add to the cluster. */
+    public void introduce(Consumer<String> progress) throws IOException, InterruptedException {
+        RemoteMachine coordinator = coordinator();
+        for (RemoteMachine each : machines) {
+            if (!each.isMember() && !each.equals(coordinator)) {
+                progress.accept(
+                        "[cluster] authenticate %s to %s"
+                                .formatted(each.name(), coordinator.name()));
+                String token =
+                        each.ssh()
+                                .output(List.of("aplomb", "cluster", "token"), Ssh.Input.NONE)
+                                .lines()
+                                .reduce("", (_, last) -> last);
+                String address = "addr=" + platform.address(each.name());
+                coordinator
+                        .ssh()
+                        .output(
+                                List.of("aplomb", "host", "auth", each.name(), address, "-p", "-"),
+                                out -> out.write(token.getBytes(StandardCharsets.UTF_8)));
+            }
+        }
+    }
+}

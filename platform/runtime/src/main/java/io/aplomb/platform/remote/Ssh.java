@@ -1,0 +1,156 @@
+package io.aplomb.platform.remote;
+
+import io.aplomb.base.net.IpAddress;
+import io.aplomb.cluster.pcs.ShellQuoting;
+import io.aplomb.host.process.ProcessRunner;
+import io.aplomb.host.process.SystemPrograms;
+import io.aplomb.platform.apply.Terminal;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
+
+/**
+ * Root on one machine, reached with the user's {@code ssh} and, for another account, with {@code
+ * sudo}. The user's configuration decides the account, the keys and the jump hosts. Each method
+ * blocks, and opens a connection. Immutable.
+ *
+ * @param machine its name in the platform file
+ * @param destination its name or its address, for {@code ssh}
+ */
+public record Ssh(String machine, String destination, Map<String, String> environment) {
+    /** A machine that does not answer ends a command after 15 s, or after a minute of silence. */
+    private static final List<String> OPTIONS =
+            List.of("-o", "ConnectTimeout=15", "-o", "ServerAliveInterval=20");
+
+    private static final String AS_ROOT =
+            "[ \"$(id -u)\" = 0 ] && exec \"$@\"; exec sudo -n -- \"$@\"";
+
+    /** Enough for the report of a drill. */
+    private static final int MAX_OUTPUT_BYTES = 16 << 20;
+
+    /** The writer of a command's standard input. */
+    public interface Input {
+        /** No input. */
+        Input NONE = _ -> {};
+
+        /** Writes the input, without closing the stream. */
+        void writeTo(OutputStream out) throws IOException;
+    }
+
+    /**
+     * Returns the access to a machine, without connecting. It uses the machine's name if the user's
+     * configuration gives that a {@code HostName}, and otherwise its address.
+     */
+    public static Ssh to(String machine, IpAddress address, Map<String, String> environment)
+            throws IOException, InterruptedException {
+        Ssh byName = new Ssh(machine, machine, environment);
+        boolean configured =
+                collect("ssh", byName.ssh(List.of("-G", machine)), Input.NONE)
+                        .lines()
+                        .noneMatch(("hostname " + machine)::equalsIgnoreCase);
+        return configured ? byName : new Ssh(machine, address.toString(), environment);
+    }
+
+    /** Returns the command that runs a script of one line, with the usual search path of root. */
+    public static List<String> script(String line, List<String> arguments) {
+        String path = "PATH=$PATH:" + SystemPrograms.SEARCH_PATH;
+        return Stream.concat(Stream.of("sh", "-ec", path + "; " + line, "sh"), arguments.stream())
+                .toList();
+    }
+
+    /**
+     * Runs a command, and returns its standard output. Secrets belong in the input, because other
+     * users of both computers can read the arguments.
+     *
+     * @throws IOException if the connection or the command fails, with the end of its errors
+     */
+    public String output(List<String> command, Input input)
+            throws IOException, InterruptedException {
+        return collect("ssh to " + machine, remote(command, false), input);
+    }
+
+    /**
+     * Runs a command with the standard streams of this process, and on a terminal if it has one.
+     * Returns its exit code, or 255 if the connection fails.
+     */
+    public int attach(List<String> command) throws IOException, InterruptedException {
+        Process process = remote(command, Terminal.exists()).inheritIO().start();
+        // Otherwise ssh would go on when only this process gets a signal, as in a canceled CI job.
+        Thread hook = new Thread(process::destroy);
+        Runtime.getRuntime().addShutdownHook(hook);
+        return process.waitFor();
+    }
+
+    private ProcessBuilder remote(List<String> command, boolean terminal) throws IOException {
+        List<String> asRoot = new ArrayList<>(List.of("sh", "-c", AS_ROOT, "sh"));
+        asRoot.addAll(command);
+        List<String> arguments = new ArrayList<>(OPTIONS);
+        arguments.addAll(terminal ? List.of("-t", "-o", "LogLevel=ERROR") : List.of("-T"));
+        arguments.addAll(List.of("--", destination, ShellQuoting.line(asRoot)));
+        return ssh(arguments);
+    }
+
+    /** {@link ProcessRunner} would take away the terminal at which ssh asks for a passphrase. */
+    private ProcessBuilder ssh(List<String> arguments) throws IOException {
+        String program =
+                ProcessRunner.find("ssh", environment.getOrDefault("PATH", ""))
+                        .orElseThrow(
+                                () ->
+                                        new IOException(
+                                                SystemPrograms.notInstalled(
+                                                        "ssh", "openssh-client")))
+                        .toString();
+        ProcessBuilder builder = new ProcessBuilder(program);
+        builder.command().addAll(arguments);
+        builder.environment().putAll(environment);
+        return builder;
+    }
+
+    private static String collect(String what, ProcessBuilder builder, Input input)
+            throws IOException, InterruptedException {
+        Process process = builder.start();
+        try {
+            FutureTask<String> output = read(process.getInputStream());
+            FutureTask<String> errors = read(process.getErrorStream());
+            IOException unsent = null;
+            try (OutputStream out = new BufferedOutputStream(process.getOutputStream())) {
+                input.writeTo(out);
+            } catch (IOException failed) {
+                unsent = failed;
+            }
+            // If the command has ended early, its errors say more than the broken pipe does.
+            if (process.waitFor() != 0) {
+                throw SystemPrograms.failure(what, process.exitValue(), errors.get());
+            } else if (unsent != null) {
+                throw unsent;
+            }
+            return output.get();
+        } catch (ExecutionException unread) {
+            throw new IOException(what + ": " + unread.getMessage(), unread);
+        } finally {
+            process.destroy();
+        }
+    }
+
+    private static FutureTask<String> read(InputStream stream) {
+        FutureTask<String> text =
+                new FutureTask<>(
+                        () -> {
+                            try (stream) {
+                                return new String(
+                                        stream.readNBytes(MAX_OUTPUT_BYTES),
+                                        StandardCharsets.UTF_8);
+                            }
+                        });
+        Thread.startVirtualThread(text);
+        return text;
+    }
+}

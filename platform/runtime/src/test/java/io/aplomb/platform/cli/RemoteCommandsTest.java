@@ -1,0 +1,164 @@
+package io.aplomb.platform.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.platform.apply.Source;
+import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.remote.Ssh;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/**
+ * Tests the commands of a computer that is not a node, with scripts in place of {@code ssh}. {@code
+ * tests/soak/from-laptop} uses the real one.
+ */
+class RemoteCommandsTest {
+    private static final String FILE =
+            """
+            name: shop
+            machines: {n1: 192.0.2.11, n2: 192.0.2.12}
+            entry: {address: 203.0.113.7, move: ./move}
+            applications:
+              web: {on: [n1, n2], files: ../web, command: python3 server.py}
+            """;
+
+    /**
+     * The configuration knows n1. A machine answers with the file of its name, and records its
+     * standard input and its command.
+     */
+    private static final String SSH =
+            """
+            cd "${0%/*}"
+            if [ "$1" = -G ]; then [ "$2" = n1 ] && echo hostname n1.example || echo "hostname $2"; exit; fi
+            while [ "$1" != -- ]; do shift; done
+            [ -e "$2" ] || { echo "no route to $2" >&2; exit 255; }
+            case $3 in *'uname -n'*) cat "$2" ;; *) { echo "$2 $3"; cat; } >>calls ;; esac
+            """;
+
+    private static final String RUNNING =
+            "has aplomb\nhas /var/lib/aplomb/cluster/admin.sock\nhas apt-get\n";
+
+    @TempDir private Path directory;
+    private Path file;
+    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+
+    @BeforeEach
+    void writeFiles() throws IOException {
+        file = Files.createDirectory(directory.resolve("project")).resolve("platform.yaml");
+        Files.writeString(file, FILE);
+        program("project/move", "true");
+        Files.createDirectories(directory.resolve("web/static"));
+        program("web/server.py", "true");
+        Files.createSymbolicLink(
+                directory.resolve("web/static/link"),
+                directory.toRealPath().resolve("web/server.py"));
+        program("ssh", SSH);
+    }
+
+    private void program(String name, String script) throws IOException {
+        Files.setPosixFilePermissions(
+                Files.writeString(directory.resolve(name), "#!/bin/sh\n" + script),
+                PosixFilePermissions.fromString("rwxr-xr-x"));
+    }
+
+    private Map<String, String> environment() {
+        return Map.of("APLOMB_NODE", "laptop", "PATH", directory + ":" + System.getenv("PATH"));
+    }
+
+    private int run(String command, String... arguments) {
+        output.reset();
+        PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
+        return new PlatformCommands(
+                        environment(),
+                        _ -> {
+                            throw new AssertionError("there is no lab");
+                        },
+                        InputStream.nullInputStream(),
+                        out,
+                        out)
+                .run(new CommandLine(PlatformSpec.of(command)).parseArgs(arguments));
+    }
+
+    private String printed() {
+        return output.toString(StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void arguments_passBothShellsUnchanged_withSudoForAnotherAccount() throws Exception {
+        program("ssh", "while [ \"$1\" != -- ]; do shift; done; exec sh -c \"$3\"");
+        program("id", "echo 1000");
+        program("sudo", "printf sudo; shift 2; exec \"$@\"");
+        List<String> arguments = List.of("a b", "", "it's", "$(id)", "`id`;\n*", "\\\"", "-n");
+        List<String> command = new ArrayList<>(List.of("printf", "[%s]"));
+        command.addAll(arguments);
+
+        assertThat(new Ssh("n1", "n1", environment()).output(command, Ssh.Input.NONE))
+                .isEqualTo("sudo[" + String.join("][", arguments) + "]");
+    }
+
+    @Test
+    void bundle_compilesLikeTheOriginal() throws IOException {
+        Source original = Source.read(file.toString());
+        try (OutputStream out = Files.newOutputStream(directory.resolve("bundle"))) {
+            original.writeBundle(out);
+        }
+        Desired expected = original.compile(original.contents().main());
+        Files.delete(directory.resolve("web/server.py"));
+
+        Source copy = Source.readBundle(directory.resolve("bundle"));
+
+        assertThat(copy.compile(copy.contents().main())).isEqualTo(expected);
+    }
+
+    @Test
+    void commands_withoutAnyMachine_giveEachReason() {
+        for (String command : List.of("plan", "apply", "drill")) {
+            assertThat(run(command, file.toString())).isOne();
+            assertThat(printed()).contains("no route to n1", "no route to 192.0.2.12", "--offline");
+        }
+    }
+
+    @Test
+    void apply_withoutConsentOrOnAnotherMachine_changesNothing() throws IOException {
+        Files.writeString(directory.resolve("n1"), "name n1\nhas python3\n" + RUNNING);
+        Files.writeString(directory.resolve("192.0.2.12"), "name n2\n" + RUNNING);
+        assertThat(run("apply", file.toString())).isOne();
+        assertThat(printed())
+                .contains("install python3 on n2", "add: --confirm install")
+                .doesNotContain("on n1");
+
+        Files.writeString(directory.resolve("192.0.2.12"), "name mail\n" + RUNNING);
+        assertThat(run("apply", file.toString(), "--confirm", "install")).isOne();
+        assertThat(printed()).contains("the machine at 192.0.2.12 is named 'mail'");
+        assertThat(directory.resolve("calls")).doesNotExist();
+    }
+
+    @Test
+    void app_usesTheNextMachine_andSendsThePageAsInput() throws IOException {
+        Files.writeString(directory.resolve("192.0.2.12"), "name n2\n" + RUNNING);
+        Path page = Files.writeString(directory.resolve("page"), "<p>Soon");
+
+        assertThat(run("app", "maintenance", "web", "on", "--file=" + file, "--page=" + page))
+                .as(printed())
+                .isZero();
+
+        assertThat(directory.resolve("calls"))
+                .content()
+                .startsWith("192.0.2.12 ")
+                .endsWith(" aplomb app maintenance --page - -- web on\n<p>Soon");
+    }
+}
