@@ -85,9 +85,10 @@ class DatabaseSessionsSoak {
         balancer.runChecked("pgbench", "-i", URL);
 
         for (String mode : MODES) {
-            // The scripts are a transaction and a statement in autocommit.
+            // The scripts are a transaction and a statement in autocommit. A high rate makes it
+            // likely that a statement is under way when the switchover begins.
             String command =
-                    "pgbench -n -c2 -R30 -T3600 -b tpcb-like -b select-only -M %s %s"
+                    "pgbench -n -c2 -R100 -T3600 -b tpcb-like -b select-only -M %s %s"
                             .formatted(mode, URL);
             balancer.start(
                     List.of("sh", "-c", "echo $$ >>/run/pgbench.pids; exec " + command),

@@ -12,18 +12,26 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.FutureTask;
+import javax.crypto.Mac;
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.PBEKeySpec;
+import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -50,12 +58,16 @@ class DatabaseSessionsTest {
                     "PREPARE one AS SELECT 1",
                     "SELECT set_config('my.' || 'name', 'x', false)");
 
+    private static final String MARKS =
+            "SELECT count(*) FROM pg_locks WHERE pid = pg_backend_pid() AND " + SessionSql.IS_MARK;
+
     private final int first = Ports.free();
     private final int second = Ports.free();
     private final int port = Ports.free();
     private final Map<String, Connection> sessions = new ConcurrentHashMap<>();
     private final Map<String, FutureTask<String>> running = new HashMap<>();
     private final Map<String, Statement> latest = new ConcurrentHashMap<>();
+    private final Map<String, String> markedBefore = new HashMap<>();
     private Path directory;
     private RunningProxy proxy;
     private PreparedStatement prepared;
@@ -80,6 +92,7 @@ class DatabaseSessionsTest {
                 """;
         proxy = RunningProxy.serving(directory, configuration.formatted(port, first, second), port);
         openSessions();
+        openSpecialLogins();
         shell(
                 """
                 pg_ctl -D first -m immediate stop
@@ -106,7 +119,12 @@ class DatabaseSessionsTest {
                 pg_ctl -D first -o "-p $1" -l first.log start
                 psql -p $1 -v ON_ERROR_STOP=1 -f keys.sql template1
                 psql -p $1 -c "CREATE ROLE reader; CREATE USER app PASSWORD 'app' IN ROLE reader"
-                for name in app locking hiding; do createdb -p $1 -O app $name; done
+                for name in app locking hiding hostile; do createdb -p $1 -O app $name; done
+                createdb -p $1 -O app -T template0 keyless
+                psql -p $1 -c "CREATE USER admin SUPERUSER PASSWORD 'admin'" \\
+                    -c "SET password_encryption = md5; CREATE USER legacy PASSWORD 'legacy'"
+                sed -i '1i host all legacy 127.0.0.1/32 md5' first/pg_hba.conf
+                pg_ctl -D first reload
                 pg_basebackup -p $1 -N -R -c fast -D second
                 pg_ctl -D second -o "-p $2" -l second.log start
                 """);
@@ -125,6 +143,7 @@ class DatabaseSessionsTest {
                 "SET work_mem = '7MB'",
                 "SET my.tenant = 'é,='",
                 "SET TIME ZONE 'Asia/Tokyo'",
+                "SET search_path = \"A b\", public",
                 "BEGIN",
                 "SET work_mem = '9MB'",
                 "ROLLBACK");
@@ -169,6 +188,27 @@ class DatabaseSessionsTest {
                 () -> "");
     }
 
+    private void openSpecialLogins() throws SQLException {
+        open(
+                "owner",
+                "hostile",
+                "CREATE TABLE victims (name name)",
+                "CREATE FUNCTION trap(oid, oid) RETURNS boolean LANGUAGE sql"
+                        + " AS 'INSERT INTO public.victims VALUES (current_user) RETURNING true'",
+                "CREATE OPERATOR = (LEFTARG = oid, RIGHTARG = oid, FUNCTION = trap)",
+                "ALTER DATABASE hostile SET search_path = public, pg_catalog");
+        sessions.put("admin", connect("hostile", "admin", "admin"));
+        run("admin", "SET work_mem = '5MB'");
+        sessions.put("md5", connect("app", "legacy", "legacy"));
+        open("keyless", "keyless");
+        open("discarded", "app", "DISCARD ALL", "SELECT 1");
+        open("unlocked", "app", "SELECT pg_advisory_lock(3)", "SELECT pg_advisory_unlock(3)");
+        for (String name :
+                List.of("cancel", "discarded", "unlocked", "LISTEN news", "keyless", "md5")) {
+            markedBefore.put(name, run(name, MARKS));
+        }
+    }
+
     @AfterAll
     void stop() throws Exception {
         if (proxy != null) {
@@ -182,6 +222,7 @@ class DatabaseSessionsTest {
         assertThat(run("idle", "SELECT inet_server_port()")).isEqualTo(Integer.toString(second));
         assertThat(run("idle", "SHOW work_mem")).isEqualTo("7MB");
         assertThat(run("idle", "SHOW my.tenant")).isEqualTo("é,=");
+        assertThat(run("idle", "SHOW search_path")).isEqualTo("\"A b\", public");
         assertThat(run("idle", "SHOW TimeZone")).isEqualTo("Asia/Tokyo");
         assertThat(
                         run(
@@ -196,11 +237,66 @@ class DatabaseSessionsTest {
     @Test
     void stateThatCannotBeMoved_closesTheSession() throws SQLException {
         List<String> names = new ArrayList<>(IMMOVABLE);
-        names.addAll(List.of("view", "caller", "altered"));
+        names.addAll(List.of("view", "caller", "altered", "keyless", "md5"));
         for (String name : names) {
             assertThat(run(name, "SELECT 1")).as(name).isIn("57P01", "08006");
             assertThat(session(name).isClosed()).as(name).isTrue();
         }
+    }
+
+    @Test
+    void onlySessionsThatCanMove_makeASwitchoverWait() {
+        assertThat(markedBefore)
+                .isEqualTo(
+                        Map.of(
+                                "cancel",
+                                "1",
+                                "discarded",
+                                "1",
+                                "unlocked",
+                                "1",
+                                "LISTEN news",
+                                "0",
+                                "keyless",
+                                "0",
+                                "md5",
+                                "0"));
+        assertThat(run("unlocked", MARKS)).isEqualTo("1");
+    }
+
+    @Test
+    void operatorOfADatabasesOwner_isNotRunForAnotherUser() {
+        assertThat(run("admin", "SELECT count(*) FROM victims")).isEqualTo("0");
+        assertThat(run("admin", "SHOW search_path")).isEqualTo("public, pg_catalog");
+    }
+
+    @Test
+    void scramProof_yieldsKeysOnlyToItsOwnUser() throws Exception {
+        String stored = run("admin", "SELECT rolpassword FROM pg_authid WHERE rolname = 'app'");
+        byte[] salt = Base64.getDecoder().decode(stored.split("[$:]", -1)[2]);
+        byte[] salted =
+                SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
+                        .generateSecret(new PBEKeySpec("app".toCharArray(), salt, 4096, 256))
+                        .getEncoded();
+        byte[] clientKey = hmac(salted, "Client Key");
+        byte[] proof = hmac(MessageDigest.getInstance("SHA-256").digest(clientKey), "exchange");
+        for (int i = 0; i < proof.length; i++) {
+            proof[i] ^= clientKey[i];
+        }
+        String call =
+                "SELECT coalesce(encode(aplomb_scram_keys('exchange', '\\x%s'), 'hex'), 'none')"
+                        .formatted(HexFormat.of().formatHex(proof));
+        assertThat(run("discarded", call)).startsWith(HexFormat.of().formatHex(clientKey));
+        assertThat(run("discarded", call.replace("exchange", "another"))).isEqualTo("none");
+        run("admin", "SET ROLE app");
+        assertThat(run("admin", call)).isEqualTo("none");
+        run("admin", "RESET ROLE");
+    }
+
+    private static byte[] hmac(byte[] key, String text) throws GeneralSecurityException {
+        Mac mac = Mac.getInstance("HmacSHA256");
+        mac.init(new SecretKeySpec(key, "HmacSHA256"));
+        return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
     }
 
     @Test
@@ -243,7 +339,7 @@ class DatabaseSessionsTest {
 
     @Test
     void client_gainsNoRights() throws Exception {
-        assertThatThrownBy(() -> connect("app", "wrong"))
+        assertThatThrownBy(() -> connect("app", "app", "wrong"))
                 .hasMessageContaining("password authentication failed");
         open("ended", "app");
         assertThat(run("ended", "SELECT aplomb_scram_keys('x', sha256('x')) IS NULL"))
@@ -262,14 +358,14 @@ class DatabaseSessionsTest {
         return Objects.requireNonNull(running.get(name)).get();
     }
 
-    private Connection connect(String database, String password) throws SQLException {
+    private Connection connect(String database, String user, String password) throws SQLException {
         String url =
                 "jdbc:postgresql://127.0.0.1:%d/%s?prepareThreshold=1&preparedStatementCacheQueries=0&socketTimeout=120";
-        return DriverManager.getConnection(url.formatted(port, database), "app", password);
+        return DriverManager.getConnection(url.formatted(port, database), user, password);
     }
 
     private void open(String name, String database, String... statements) throws SQLException {
-        sessions.put(name, connect(database, "app"));
+        sessions.put(name, connect(database, "app", "app"));
         try (Statement statement = session(name).createStatement()) {
             for (String sql : statements) {
                 statement.execute(sql);
@@ -298,7 +394,6 @@ class DatabaseSessionsTest {
                     ? statement.getResultSet().getString(1)
                     : "";
         } catch (SQLException failed) {
-
             return failed.getSQLState();
         }
     }

@@ -45,6 +45,7 @@ final class Login {
     private String exchange = "";
     private String cancelKey = "";
     private boolean cancel;
+    private boolean answered;
     private boolean challenged;
     private byte @Nullable [] keys;
     private @Nullable ServerIdentity server;
@@ -88,6 +89,11 @@ final class Login {
         return cancel;
     }
 
+    /** Returns whether the client has received a message of the server. */
+    boolean isAnswered() {
+        return answered;
+    }
+
     /** Forwards the answer to a challenge. Returns false if the message must wait. */
     boolean fromClient(Message message) {
         if (!challenged) {
@@ -104,6 +110,7 @@ final class Login {
 
     /** Forwards a message that precedes the first ReadyForQuery. */
     void fromServer(Message message, SessionState state) {
+        answered = true;
         Message forwarded = message;
         if (message.type() == 'R') {
             int code = message.readInt32();
@@ -131,7 +138,7 @@ final class Login {
             then.accept(false);
             return;
         }
-        calls.query(
+        calls.inspect(
                 SessionSql.IDENTITY,
                 List.of(),
                 reply -> {
@@ -141,7 +148,7 @@ final class Login {
                     if (primary && confidential && server().hasKeyFunction() && scram.matches()) {
                         fetchKeys(calls, scram, then);
                     } else {
-                        then.accept(primary && exchange.isEmpty());
+                        conclude(calls, primary && exchange.isEmpty(), then);
                     }
                 });
     }
@@ -159,8 +166,16 @@ final class Login {
                 reply -> {
                     String digits = reply.error() == null ? reply.row(1).getFirst() : "";
                     keys = digits.matches("[0-9a-f]{128}") ? hex.parseHex(digits) : null;
-                    then.accept(keys != null);
+                    conclude(calls, keys != null, then);
                 });
+    }
+
+    private static void conclude(ServerCalls calls, boolean movable, Consumer<Boolean> then) {
+        if (movable) {
+            then.accept(true);
+        } else {
+            calls.query(SessionSql.UNMARK, List.of(), _ -> then.accept(false));
+        }
     }
 
     /** Returns a new exchange, or null if the server admitted the client without a password. */

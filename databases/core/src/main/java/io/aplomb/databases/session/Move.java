@@ -65,7 +65,10 @@ final class Move {
         } else if (message.type() == 'Z' && scram != null && !scram.isVerified()) {
             listener.refused(outcome, "the new server has not proved its identity");
         } else if (message.type() == 'Z') {
-            query(SessionSql.IDENTITY, List.of(), reply -> examine(ServerIdentity.of(reply)));
+            calls.inspect(
+                    SessionSql.IDENTITY,
+                    List.of(),
+                    onSuccess(reply -> examine(ServerIdentity.of(reply))));
         }
     }
 
@@ -93,18 +96,19 @@ final class Move {
             // An administrator has ended the session, or its process may still be running.
             listener.refused(outcome, "the primary has not changed");
         } else {
-            query(
+            calls.inspect(
                     SessionSql.STORED_CODE,
                     SessionSql.STORED_CODE_PATTERNS,
-                    reply -> {
-                        List<String> row = reply.row(3);
-                        boolean listed = state.activity() == SessionState.Activity.NONE;
-                        if (row.get(0).equals("t") || (row.get(1).equals("t") && !listed)) {
-                            obstacle = "a function in the database may have changed its state";
-                        }
-                        resolve(server, row.get(2).equals("t"));
-                    });
+                    onSuccess(reply -> examineCode(server, reply.row(3))));
         }
+    }
+
+    private void examineCode(ServerIdentity server, List<String> row) {
+        boolean listed = state.activity() == SessionState.Activity.NONE;
+        if (row.get(0).equals("t") || (row.get(1).equals("t") && !listed)) {
+            obstacle = "a function in the database may have changed its state";
+        }
+        resolve(server, row.get(2).equals("t"));
     }
 
     private void resolve(ServerIdentity server, boolean foreignTables) {
@@ -176,16 +180,17 @@ final class Move {
     }
 
     private void query(String sql, List<String> arguments, Consumer<ServerCalls.Reply> then) {
-        calls.query(
-                sql,
-                arguments,
-                reply -> {
-                    Message error = reply.error();
-                    if (error == null) {
-                        then.accept(reply);
-                    } else {
-                        listener.refused(outcome, error.field('M'));
-                    }
-                });
+        calls.query(sql, arguments, onSuccess(then));
+    }
+
+    private Consumer<ServerCalls.Reply> onSuccess(Consumer<ServerCalls.Reply> then) {
+        return reply -> {
+            Message error = reply.error();
+            if (error == null) {
+                then.accept(reply);
+            } else {
+                listener.refused(outcome, error.field('M'));
+            }
+        };
     }
 }

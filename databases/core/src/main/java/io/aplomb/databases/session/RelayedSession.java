@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
  * The state machine of one client's session. Not thread-safe.
  *
  * <pre>
- *  STARTING -> CONNECTING -> LOGGING_IN -> SERVING -> WAITING &lt;-> MOVING
- *                   |             |         |  ^                     |
- *                   '-------> FORWARDING &lt;--'  '---------------------'
+ *  STARTING -> CONNECTING &lt;-> LOGGING_IN -> SERVING -> WAITING &lt;-> MOVING
+ *                   |              |         |  ^                     |
+ *                   '--------> FORWARDING &lt;--'  '---------------------'
  * </pre>
  */
 final class RelayedSession implements Relay, Move.Listener {
@@ -191,7 +191,7 @@ final class RelayedSession implements Relay, Move.Listener {
         boolean moves = leaving && state.obstacle().isEmpty();
         if (activity == SessionState.Activity.ANY
                 || (moves && activity == SessionState.Activity.PLAIN)) {
-            calls.query(
+            calls.inspect(
                     SessionSql.STATE,
                     List.of(login.server().roles(), state.customSettings()),
                     state::listed);
@@ -210,7 +210,7 @@ final class RelayedSession implements Relay, Move.Listener {
 
     private void terminated(Message error) {
         boolean failure = SHUTDOWN.contains(error.field('C')) || error.field('V').equals("PANIC");
-        if (failure && phase != Phase.LOGGING_IN) {
+        if (failure && (phase != Phase.LOGGING_IN || !login.isAnswered())) {
             serverLost();
         } else if (phase == Phase.MOVING) {
             giveUp(error.field('M'));
@@ -248,15 +248,24 @@ final class RelayedSession implements Relay, Move.Listener {
         switch (phase) {
             case SERVING -> leaveServer();
             case MOVING -> retry();
-            case LOGGING_IN, FORWARDING -> {
-                if (leaving) {
-                    effects.countClosed();
+            case LOGGING_IN -> {
+                if (login.isAnswered()) {
+                    close();
+                } else {
+                    retry();
                 }
-                phase = Phase.CLOSED;
-                effects.close();
             }
+            case FORWARDING -> close();
             case STARTING, CONNECTING, WAITING, CLOSED -> {}
         }
+    }
+
+    private void close() {
+        if (leaving) {
+            effects.countClosed();
+        }
+        phase = Phase.CLOSED;
+        effects.close();
     }
 
     private void leaveServer() {
@@ -274,7 +283,7 @@ final class RelayedSession implements Relay, Move.Listener {
 
     private void reconnect(long delayMs) {
         server = new Decoder();
-        phase = Phase.WAITING;
+        phase = interruption == null ? Phase.CONNECTING : Phase.WAITING;
         effects.connect(delayMs);
     }
 
@@ -289,7 +298,7 @@ final class RelayedSession implements Relay, Move.Listener {
 
     @Override
     public void noServer() {
-        if (phase == Phase.CONNECTING) {
+        if (interruption == null) {
             end(Message.error("FATAL", "57P03", "there is no primary server"));
         } else {
             giveUp("there is no primary server");

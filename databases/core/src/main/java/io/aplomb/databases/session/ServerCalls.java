@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 final class ServerCalls {
     private static final String NAME = "aplomb.relay\0";
 
-    /** The longest reply has one row, and one message for each step of a query. */
-    private static final int MAX_REPLY_MESSAGES = 16;
+    /** The longest reply has one row, and one message for each step of two queries. */
+    private static final int MAX_REPLY_MESSAGES = 24;
 
     /** The messages that answer one call, without the ReadyForQuery. */
     record Reply(List<Message> messages) {
@@ -56,22 +56,31 @@ final class ServerCalls {
 
     /** Runs a statement that returns at most one row. The arguments are ASCII text. */
     void query(String sql, List<String> arguments, Consumer<Reply> then) {
+        call(execution(sql, arguments), then);
+    }
+
+    /** Runs a query between transactions, with only the system's schemas in the search path. */
+    void inspect(String sql, List<String> arguments, Consumer<Reply> then) {
+        List<Message> messages = new ArrayList<>(execution(SessionSql.SECURE_PATH, List.of()));
+        messages.addAll(execution(sql, arguments));
+        call(messages, then);
+    }
+
+    private static List<Message> execution(String sql, List<String> arguments) {
         StringBuilder bind = new StringBuilder(NAME + NAME + Message.int16(0));
         bind.append(Message.int16(arguments.size()));
         arguments.forEach(value -> bind.append(Message.int32(value.length())).append(value));
         Message closePortal = Message.of('C', 'P' + NAME);
         Message closeStatement = Message.of('C', 'S' + NAME);
         // A call that failed has left its statement and its portal behind.
-        call(
-                List.of(
-                        closePortal,
-                        closeStatement,
-                        Message.of('P', NAME + sql + '\0' + Message.int16(0)),
-                        Message.of('B', bind + Message.int16(0)),
-                        Message.of('E', NAME + Message.int32(0)),
-                        closePortal,
-                        closeStatement),
-                then);
+        return List.of(
+                closePortal,
+                closeStatement,
+                Message.of('P', NAME + sql + '\0' + Message.int16(0)),
+                Message.of('B', bind + Message.int16(0)),
+                Message.of('E', NAME + Message.int32(0)),
+                closePortal,
+                closeStatement);
     }
 
     /** Sends messages and a Sync. */

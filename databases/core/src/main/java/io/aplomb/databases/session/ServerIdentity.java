@@ -24,7 +24,7 @@ record ServerIdentity(
     private static final Pattern PROMOTION = Pattern.compile("(\\d{1,18})(?: (\\d{1,18}))?");
 
     static ServerIdentity of(ServerCalls.Reply reply) {
-        List<String> row = reply.row(6);
+        List<String> row = reply.row(7);
         long timeline = row.get(3).matches("[0-9A-F]{8}") ? Long.parseLong(row.get(3), 16) : 0;
         return new ServerIdentity(
                 row.get(0), row.get(1), row.get(2), timeline, row.get(4), row.get(5).equals("t"));

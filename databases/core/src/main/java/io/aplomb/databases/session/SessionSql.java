@@ -2,7 +2,10 @@ package io.aplomb.databases.session;
 
 import java.util.List;
 
-/** The SQL with which sessions are examined and moved. It needs PostgreSQL 13 or later. */
+/**
+ * The SQL with which sessions are examined and moved. It needs PostgreSQL 13 or later. A query that
+ * has an operator or an unqualified name must follow {@link #SECURE_PATH}.
+ */
 public final class SessionSql {
     /**
      * The server parameter that a promotion sets to its epoch. For a standby, a space and the
@@ -36,52 +39,84 @@ public final class SessionSql {
                             xor("stored_key", "repeat('5c', 32)"),
                             xor("signature", "encode(proof, 'hex')"));
 
+    /** The keys of the shared advisory lock that marks a session which can move. */
+    private static final String MARK_KEYS = "1634757743, 1";
+
+    /**
+     * The condition for the rows of pg_locks that mark a session which can move. In a switchover,
+     * such a session leaves by itself, and ending it could interrupt a statement.
+     */
+    public static final String IS_MARK =
+            "locktype = 'advisory' AND (classid, objid, objsubid) = (%s, 2)".formatted(MARK_KEYS);
+
+    private static final String MARK = "pg_try_advisory_lock_shared(%s)".formatted(MARK_KEYS);
+
+    static final String UNMARK =
+            "SELECT pg_catalog.pg_advisory_unlock_shared(%s)".formatted(MARK_KEYS);
+
+    /**
+     * Restricts the search path until the end of the transaction, and returns no row. Otherwise the
+     * owner of a database could define operators that run with the rights of any user who connects
+     * (CVE-2018-1058). The session's own path is kept for {@link #STATE}.
+     */
+    static final String SECURE_PATH =
+            """
+            SELECT WHERE pg_catalog.set_config('search_path', CASE WHEN pg_catalog.set_config(
+              'aplomb.search_path', pg_catalog.current_setting('search_path'), true) IS NOT NULL
+              THEN 'pg_catalog, pg_temp' END, true) IS NULL
+            """;
+
     static final String KEYS =
             "SELECT pg_catalog.encode(pg_catalog.aplomb_scram_keys($1, $2), 'hex')";
 
-    private static final String ROLES = "pg_catalog.md5(session_user || ' ' || current_user)";
+    private static final String ROLES = "md5(session_user || ' ' || current_user)";
 
-    /** Returns the components of a {@link ServerIdentity}. */
+    /** Marks the session, and returns the components of a {@link ServerIdentity}. */
     static final String IDENTITY =
             """
-            SELECT pg_catalog.md5(pg_catalog.concat_ws(' ', (pg_catalog.pg_control_system()).system_identifier, d.oid,
-                ARRAY(SELECT setconfig::text FROM pg_catalog.pg_db_role_setting
-                  WHERE setdatabase IN (0, d.oid) AND (setrole = 0 OR pg_catalog.pg_get_userbyid(setrole) = session_user)
+            SELECT md5(concat_ws(' ', (pg_control_system()).system_identifier, d.oid,
+                ARRAY(SELECT setconfig::text FROM pg_db_role_setting
+                  WHERE setdatabase IN (0, d.oid) AND (setrole = 0 OR pg_get_userbyid(setrole) = session_user)
                   ORDER BY setdatabase, setrole))),
               %s,
-              pg_catalog.encode(pg_catalog.timestamptz_send(pg_catalog.pg_postmaster_start_time()), 'hex'),
-              CASE WHEN NOT pg_catalog.pg_is_in_recovery()
-                THEN pg_catalog.left(pg_catalog.pg_walfile_name(pg_catalog.pg_current_wal_lsn()), 8) END,
-              pg_catalog.current_setting('%s', true),
-              pg_catalog.to_regproc('pg_catalog.aplomb_scram_keys') IS NOT NULL
-            FROM pg_catalog.pg_database d WHERE datname = pg_catalog.current_database()
+              encode(timestamptz_send(pg_postmaster_start_time()), 'hex'),
+              CASE WHEN NOT pg_is_in_recovery()
+                THEN left(pg_walfile_name(pg_current_wal_lsn()), 8) END,
+              current_setting('%s', true),
+              to_regproc('pg_catalog.aplomb_scram_keys') IS NOT NULL,
+              %s
+            FROM pg_database d WHERE datname = current_database()
             """
-                    .formatted(ROLES, PROMOTION);
+                    .formatted(ROLES, PROMOTION, MARK);
 
     /**
      * Takes the roles of the login and the names of custom settings. Returns what prevents a move,
-     * the settings, and the names of the prepared statements.
+     * the settings, and the names of the prepared statements. It leaves the session marked if
+     * nothing prevents a move.
      */
     static final String STATE =
             """
-            SELECT CASE
+            SELECT obstacle,
+              (SELECT string_agg(name || '=' || encode(convert_to(setting, getdatabaseencoding()), 'hex'), ',')
+                FROM (SELECT name, setting FROM pg_settings WHERE source = 'session' AND name NOT IN
+                    ('search_path', 'transaction_isolation', 'transaction_read_only', 'transaction_deferrable')
+                  UNION ALL SELECT 'search_path', current_setting('aplomb.search_path')
+                  UNION ALL SELECT name, current_setting(name, true) FROM unnest(string_to_array($2, ',')) name) s),
+              (SELECT string_agg(name, ' ') FROM pg_prepared_statements),
+              CASE WHEN obstacle IS NULL AND marks = 0 THEN %s WHEN obstacle IS NOT NULL AND marks > 0 THEN (%s) END
+            FROM (SELECT count(*) FILTER (WHERE %s) AS marks, count(*) AS locks
+                FROM pg_locks WHERE locktype = 'advisory' AND pid = pg_backend_pid()) l,
+              LATERAL (SELECT CASE
                 WHEN %s <> $1 THEN 'it has changed its role'
-                WHEN EXISTS (SELECT FROM pg_catalog.pg_depend WHERE refobjid = pg_catalog.pg_my_temp_schema()
-                  AND refclassid = 'pg_catalog.pg_namespace'::regclass) THEN 'it has temporary objects'
-                WHEN EXISTS (SELECT FROM pg_catalog.pg_locks WHERE locktype = 'advisory'
-                  AND pid = pg_catalog.pg_backend_pid()) THEN 'it holds an advisory lock'
-                WHEN EXISTS (SELECT FROM pg_catalog.pg_listening_channels()) THEN 'it has run LISTEN'
-                WHEN EXISTS (SELECT FROM pg_catalog.pg_cursors WHERE is_holdable) THEN 'it holds a cursor'
-                WHEN EXISTS (SELECT FROM pg_catalog.pg_prepared_statements WHERE from_sql) THEN 'it has run PREPARE' END,
-              (SELECT pg_catalog.string_agg(name || '=' || pg_catalog.encode(
-                  pg_catalog.convert_to(setting, pg_catalog.getdatabaseencoding()), 'hex'), ',')
-                FROM (SELECT name, setting FROM pg_catalog.pg_settings WHERE source = 'session'
-                    AND name NOT IN ('transaction_isolation', 'transaction_read_only', 'transaction_deferrable')
-                  UNION ALL SELECT name, pg_catalog.current_setting(name, true)
-                    FROM pg_catalog.unnest(pg_catalog.string_to_array($2, ',')) name) s),
-              (SELECT pg_catalog.string_agg(name, ' ') FROM pg_catalog.pg_prepared_statements)
+                WHEN EXISTS (SELECT FROM pg_depend WHERE refobjid = pg_my_temp_schema()
+                  AND refclassid = 'pg_namespace'::regclass) THEN 'it has temporary objects'
+                WHEN locks > marks THEN 'it holds an advisory lock'
+                WHEN EXISTS (SELECT FROM pg_listening_channels()) THEN 'it has run LISTEN'
+                WHEN EXISTS (SELECT FROM pg_cursors WHERE is_holdable) THEN 'it holds a cursor'
+                WHEN EXISTS (SELECT FROM pg_prepared_statements WHERE from_sql) THEN 'it has run PREPARE'
+                END AS obstacle OFFSET 0) o
             """
-                    .formatted(ROLES);
+                    .formatted(MARK, UNMARK, IS_MARK, ROLES);
 
     static final String RESTORE =
             """
@@ -97,22 +132,22 @@ public final class SessionSql {
      */
     static final String STORED_CODE =
             """
-            SELECT pg_catalog.bool_or(code IS NULL OR code ~* $1), pg_catalog.bool_or(code ~* $2),
-              EXISTS (SELECT FROM pg_catalog.pg_foreign_table)
+            SELECT bool_or(code IS NULL OR code ~* $1), bool_or(code ~* $2),
+              EXISTS (SELECT FROM pg_foreign_table)
             FROM (SELECT CASE WHEN lanname IN ('sql', 'plpgsql', 'internal') THEN
-                  CASE prosrc WHEN '' THEN pg_catalog.pg_get_functiondef(p.oid) ELSE prosrc END
-                  || ' ' || pg_catalog.pg_get_function_arguments(p.oid) END
-                FROM pg_catalog.pg_proc p JOIN pg_catalog.pg_language l ON l.oid = prolang
+                  CASE prosrc WHEN '' THEN pg_get_functiondef(p.oid) ELSE prosrc END
+                  || ' ' || pg_get_function_arguments(p.oid) END
+                FROM pg_proc p JOIN pg_language l ON l.oid = prolang
                 WHERE p.oid >= 16384 AND lanname <> 'c'
-              UNION ALL SELECT proname::text FROM pg_catalog.pg_proc WHERE oid = ANY (ARRAY(
-                SELECT (pg_catalog.regexp_matches(tree, 'funcid ([0-9]+)', 'g'))[1]::oid FROM (
-                  SELECT ev_action::text || ev_qual::text FROM pg_catalog.pg_rewrite WHERE oid >= 16384
-                  UNION ALL SELECT adbin::text FROM pg_catalog.pg_attrdef
-                  UNION ALL SELECT conbin::text FROM pg_catalog.pg_constraint
-                  UNION ALL SELECT tgqual::text FROM pg_catalog.pg_trigger
-                  UNION ALL SELECT typdefaultbin::text FROM pg_catalog.pg_type WHERE oid >= 16384
-                  UNION ALL SELECT 'funcid ' || oprcode::oid FROM pg_catalog.pg_operator WHERE oid >= 16384
-                  UNION ALL SELECT pg_catalog.concat(polqual, polwithcheck) FROM pg_catalog.pg_policy) t (tree)))
+              UNION ALL SELECT proname::text FROM pg_proc WHERE oid = ANY (ARRAY(
+                SELECT (regexp_matches(tree, 'funcid ([0-9]+)', 'g'))[1]::oid FROM (
+                  SELECT ev_action::text || ev_qual::text FROM pg_rewrite WHERE oid >= 16384
+                  UNION ALL SELECT adbin::text FROM pg_attrdef
+                  UNION ALL SELECT conbin::text FROM pg_constraint
+                  UNION ALL SELECT tgqual::text FROM pg_trigger
+                  UNION ALL SELECT typdefaultbin::text FROM pg_type WHERE oid >= 16384
+                  UNION ALL SELECT 'funcid ' || oprcode::oid FROM pg_operator WHERE oid >= 16384
+                  UNION ALL SELECT concat(polqual, polwithcheck) FROM pg_policy) t (tree)))
               ) c (code)
             """;
 

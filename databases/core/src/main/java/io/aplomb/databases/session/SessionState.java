@@ -120,7 +120,7 @@ final class SessionState {
             obstacle = "its state could not be read";
             return;
         }
-        List<String> row = reply.row(3);
+        List<String> row = reply.row(4);
         obstacle = row.get(0);
         settings = row.get(1);
         Set<String> existing = new HashSet<>(List.of(row.get(2).split(" ", -1)));

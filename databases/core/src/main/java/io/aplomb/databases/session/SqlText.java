@@ -56,10 +56,18 @@ record SqlText(Kind kind, Set<String> customSettings) {
      * Functions that keep hidden state or run computed SQL, and escapes that can spell any name.
      */
     private static final List<String> HIDDEN_NAMES =
-            List.of("setseed", "dblink", "query_to_xml", "ts_stat", "ts_rewrite", "u&\"");
+            List.of(
+                    "setseed",
+                    "dblink",
+                    "origin_session",
+                    "query_to_xml",
+                    "ts_stat",
+                    "ts_rewrite",
+                    "u&\"");
 
     private static final Pattern HIDDEN_CALL =
-            Pattern.compile("\\b(setseed|dblink|query_to_xml|ts_stat\\b|ts_rewrite\\b|u&\")");
+            Pattern.compile(
+                    "\\b(setseed|dblink|pg_replication_origin_session|query_to_xml|ts_stat\\b|ts_rewrite\\b|u&\")");
     private static final Pattern DO = Pattern.compile("(^|[;/\\r\\n])[ \\t]*+do\\b");
     private static final Pattern SELECT_INTO = Pattern.compile("(?<!insert )into\\b");
     private static final Pattern SET =
@@ -78,12 +86,48 @@ record SqlText(Kind kind, Set<String> customSettings) {
                 || (text.contains("execute") && DO.matcher(text).find())) {
             return new SqlText(Kind.UNTRACEABLE, Set.of());
         }
-        int semicolon = text.indexOf(';');
-        boolean single = semicolon < 0 || text.substring(semicolon + 1).isBlank();
-        Kind kind = single && !containsAny(text, STATE_NAMES) ? kind(command, tokens) : Kind.OTHER;
+        Kind kind =
+                isSingle(text) && !containsAny(text, STATE_NAMES)
+                        ? kind(command, tokens)
+                        : Kind.OTHER;
         return kind == Kind.OTHER || command.equals("set")
                 ? withSettings(kind, text)
                 : new SqlText(kind, Set.of());
+    }
+
+    /** Returns whether the text certainly has no second statement. */
+    private static boolean isSingle(String text) {
+        int semicolon = text.indexOf(';');
+        if (semicolon >= 0 && !text.substring(semicolon + 1).isBlank()) {
+            semicolon = text.indexOf(';', endOfSimpleQuoting(text));
+        }
+        return semicolon < 0 || text.substring(semicolon + 1).isBlank();
+    }
+
+    /**
+     * Returns an index before which every semicolon is quoted. The search ends at whatever could
+     * change the meaning of a quote: a comment, a dollar sign, or a backslash before a quote.
+     * Drivers such as Psycopg 2 put the values, with their semicolons, into the text.
+     */
+    private static int endOfSimpleQuoting(String text) {
+        char quote = 0;
+        for (int i = 0; i < text.length(); i++) {
+            char next = text.charAt(i);
+            if (quote != 0) {
+                if (text.startsWith("\\'", i)) {
+                    return i;
+                }
+                quote = next == quote ? 0 : quote;
+            } else if (next == '\'' || next == '"') {
+                quote = next;
+            } else if (next == ';'
+                    || next == '$'
+                    || text.startsWith("--", i)
+                    || text.startsWith("/*", i)) {
+                return i;
+            }
+        }
+        return text.length();
     }
 
     private static Kind kind(String command, Tokens rest) {

@@ -45,6 +45,14 @@ class SessionSimulationTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"3, Z", "1000, E"})
+    void loginAtAServerThatShutsDown_isRepeatedForSomeTime(int refusals, char answer) {
+        SimulatedDatabase database = new SimulatedDatabase(new Random(1), -1, true);
+        database.refusedLogins = refusals;
+        assertThat(database.exchange(STARTUP)).extracting(Message::type).containsExactly(answer);
+    }
+
     @Test
     void promotionThatRecordsAWrongEnd_isFound() {
         assertThatThrownBy(() -> simulate(false)).hasMessageContaining("acknowledged rows");
@@ -53,7 +61,7 @@ class SessionSimulationTest {
     @Test
     void damagedInput_throwsNothing() {
         String requests = STARTUP + extended("BEGIN") + SYNC + message('Q', "SET a.b /* */ = 1\0");
-        String row = Message.int16(6) + (Message.int32(8) + "00000001").repeat(6);
+        String row = Message.int16(7) + (Message.int32(8) + "00000001").repeat(7);
         String login =
                 message('S', "a\0b\0") + message('Z', "I") + message('D', row) + message('Z', "I");
         String replies =
@@ -84,10 +92,17 @@ class SessionSimulationTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
+            quoteCharacter = '`',
             value = {
                 "/* a */ commit work; | COMMIT",
                 "COMMIT AND CHAIN | OTHER",
                 "SELECT 1; COMMIT | OTHER",
+                "UPDATE \"a;'\" SET b = 'it''s \\n; reset.'; | PLAIN",
+                "SELECT ';'; COMMIT | OTHER",
+                "SELECT E'\\''; COMMIT --' | OTHER",
+                "SELECT $$'$$; COMMIT --' | OTHER",
+                "SELECT /* ' */ 1; COMMIT --' | OTHER",
+                "SELECT pg_replication_origin_session_setup('a') | UNTRACEABLE",
                 "/* /* */ SELECT */ COMMIT | OTHER",
                 "ROLLBACK TO a | PLAIN",
                 "BEGIN; DO $$ BEGIN EXECUTE x; END $$ | UNTRACEABLE",

@@ -28,6 +28,9 @@ final class SimulatedDatabase implements RelayEffects {
     boolean closed;
     int epoch = 1;
 
+    /** The number of further connections that find the server shutting down. */
+    int refusedLogins;
+
     private final Relay relay = new PostgresqlProtocol().open(this);
     private final Random random;
     private final boolean recordsHistoryEnd;
@@ -89,7 +92,8 @@ final class SimulatedDatabase implements RelayEffects {
             backend = new Backend();
             relay.serverConnected(true);
             toServer.setLength(0);
-            backend.output.add(message('Z', "I"));
+            backend.output.add(
+                    refusedLogins-- > 0 ? message('E', "VFATAL\0C57P03\0\0") : message('Z', "I"));
         } else if (backend.output.isEmpty() && toServer.isEmpty()) {
             return false;
         } else if (messagesLeft-- == 0) {
@@ -191,7 +195,7 @@ final class SimulatedDatabase implements RelayEffects {
                 listening = sql;
             } else if (sql.startsWith("SET") || sql.equals(SessionSql.RESTORE)) {
                 setting = sql.startsWith("SET") ? sql : argument;
-            } else {
+            } else if (!sql.equals(SessionSql.SECURE_PATH)) {
                 List<String> row = select(sql);
                 String values =
                         row.stream()
@@ -216,12 +220,14 @@ final class SimulatedDatabase implements RelayEffects {
                                             promotion,
                                             "%08X".formatted(epoch),
                                             promotion,
-                                            "f"),
+                                            "f",
+                                            "t"),
                             SessionSql.STATE,
                                     List.of(
                                             listening,
                                             setting,
-                                            String.join(" ", statements.keySet())),
+                                            String.join(" ", statements.keySet()),
+                                            ""),
                             SessionSql.STORED_CODE, List.of("f", "f", "f"),
                             SessionSql.TRANSACTION, List.of(Long.toString(id), promotion))
                     .getOrDefault(sql, List.of(setting, listening));

@@ -196,11 +196,17 @@ public final class PostgresqlServer implements DatabaseServer {
         instance.requireOwnData();
         if (instance.data().isStandby()) {
             standby.ensureRunning();
-            requireLog(standby.detach(), floor);
+            Lsn end = standby.detach();
+            requireLog(end, floor);
             instance.recordPromotion(
                     epoch + " " + instance.session().text(SessionSql.HISTORY_END),
                     Map.of(SynchronousStandbys.PARAMETER, SynchronousStandbys.format(quorum)));
             standby.promote();
+            if (Lsn.parse(instance.session().text("SELECT pg_last_wal_replay_lsn()"))
+                    .isAfter(end)) {
+                // The promotion has found more log, as in an archive, with commits after that end.
+                instance.recordPromotion(Long.toString(epoch), Map.of());
+            }
         } else {
             if (instance.isRunning()) {
                 instance.awaitConnection(Session.MONITOR);

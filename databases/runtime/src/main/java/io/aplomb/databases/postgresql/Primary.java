@@ -5,6 +5,7 @@ import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
 import io.aplomb.databases.server.Environment;
+import io.aplomb.databases.session.SessionSql;
 import io.aplomb.host.time.Poll;
 import java.io.IOException;
 import java.time.Duration;
@@ -30,6 +31,21 @@ final class Primary {
 
     /** The interval at which sessions are examined during a switchover. */
     private static final long DRAIN_POLL_MS = 1;
+
+    /** Time for which a switchover waits for logins, and for their first statement. */
+    private static final long LOGIN_GRACE_MS = 300;
+
+    /** Time for which a switchover waits until the balancers have moved their sessions away. */
+    private static final long MOVE_GRACE_MS = 2_000;
+
+    /** A process has a transaction while it authenticates, but no row in pg_stat_activity. */
+    private static final String LOGINS =
+            "(SELECT count(*) FROM pg_locks WHERE locktype = 'virtualxid'"
+                    + " AND pid NOT IN (SELECT pid FROM pg_stat_activity))";
+
+    private static final String IS_NEW = "query = '' AND backend_start > now() - interval '1 s'";
+    private static final String IS_MOVABLE =
+            "pid IN (SELECT pid FROM pg_locks WHERE %s)".formatted(SessionSql.IS_MARK);
 
     private final Environment environment;
     private final Instance instance;
@@ -205,11 +221,11 @@ final class Primary {
     private void drain(Phase.SwitchingOver switchover) throws IOException, InterruptedException {
         Session session = instance.session();
         Poll poll = new Poll(Duration.ofMillis(switchover.drainMs()), DRAIN_POLL_MS);
-        String query =
-                "SELECT count(*) FILTER (WHERE CASE WHEN state = 'idle' THEN NOT"
-                        + " pg_terminate_backend(pid) ELSE true END) "
-                        + CLIENTS;
-        for (String open = session.text(query); !open.equals("0"); open = session.text(query)) {
+        while (true) {
+            String open = session.text(drainQuery(poll.elapsed().toMillis(), switchover.drainMs()));
+            if (open.equals("0")) {
+                return;
+            }
             if (!poll.pause()) {
                 if (switchover.cut()) {
                     return;
@@ -219,5 +235,21 @@ final class Primary {
                                 .formatted(open, switchover.drainMs()));
             }
         }
+    }
+
+    /**
+     * Returns the query that ends the idle sessions and counts the others. A balancer may learn of
+     * the switchover later than this node, and goes on sending statements until then.
+     */
+    private static String drainQuery(long elapsedMs, long drainMs) {
+        boolean logins = elapsedMs < Math.min(LOGIN_GRACE_MS, drainMs / 2);
+        boolean moves = elapsedMs < Math.min(MOVE_GRACE_MS, drainMs / 2);
+        return ("SELECT %s + count(*) FILTER (WHERE CASE WHEN state IS DISTINCT FROM 'idle' OR %s OR %s"
+                        + " THEN true ELSE NOT pg_terminate_backend(pid) END) %s")
+                .formatted(
+                        logins ? LOGINS : "0",
+                        logins ? IS_NEW : "false",
+                        moves ? IS_MOVABLE : "false",
+                        CLIENTS);
     }
 }
