@@ -76,6 +76,19 @@ final class Clients {
                 .collect(Collectors.toSet());
     }
 
+    /** Returns the sessions whose last command is more recent than a time. MySQL counts seconds. */
+    static Set<Long> activeWithin(Session session, Dialect dialect, long periodMs)
+            throws IOException {
+        String idleMs = dialect instanceof MysqlDialect ? "time * 1000" : "time_ms";
+        return session
+                .rows(
+                        "SELECT id AS i FROM information_schema.processlist WHERE %s < %d"
+                                .formatted(idleMs, periodMs))
+                .stream()
+                .map(row -> row.number("i"))
+                .collect(Collectors.toSet());
+    }
+
     /** Closes a session's connection, and rolls back its transaction. */
     static void kill(Session session, Client client) throws IOException {
         try {

@@ -10,12 +10,19 @@ import io.aplomb.databases.server.DiskSpace;
 import io.aplomb.host.time.Poll;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The operations that begin and end a server's time as the primary. Not thread-safe. */
 final class Primary implements AutoCloseable {
+    /** A session that has been idle for less than this may be in the middle of a request. */
+    private static final long REQUEST_PAUSE_MS = 100;
+
+    /** Time for which a switchover waits for such requests, and for logins. */
+    private static final long REQUEST_GRACE_MS = 500;
+
     private final Instance instance;
     private final Dialect dialect;
     private final SemiSync semiSync;
@@ -138,12 +145,17 @@ final class Primary implements AutoCloseable {
             throws IOException, InterruptedException {
         Poll poll = new Poll(Duration.ofMillis(switchover.drainMs()));
         while (true) {
+            List<Clients.Client> all = Clients.list(session);
             List<Clients.Client> open =
-                    Clients.list(session).stream()
+                    all.stream()
                             .filter(each -> each.isApplication(instance.installation()))
                             .toList();
-            Set<Long> busy = Clients.inTransaction(session);
+            Set<Long> busy = new HashSet<>(Clients.inTransaction(session));
             boolean waits = false;
+            if (poll.elapsed().toMillis() < Math.min(REQUEST_GRACE_MS, switchover.drainMs() / 2)) {
+                busy.addAll(Clients.activeWithin(session, dialect, REQUEST_PAUSE_MS));
+                waits = all.stream().anyMatch(Clients.Client::isLoggingIn);
+            }
             for (Clients.Client each : open) {
                 if (each.isIdle() && !busy.contains(each.id())) {
                     Clients.kill(session, each);
