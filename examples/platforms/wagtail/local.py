@@ -7,7 +7,7 @@ from .base import INSTALLED_APPS
 
 SECRET_KEY = os.environ["SECRET_KEY"]
 ALLOWED_HOSTS = ["192.0.2.100", "localhost"]  # the balancers' checks use localhost
-# With the health checks, Django replaces a connection that a failover has closed.
+# Sessions survive a failover. The health checks replace a connection that has been closed nevertheless.
 DATABASES = {"default": dj_database_url.config(conn_max_age=600, conn_health_checks=True)}
 MEDIA_ROOT = os.environ["FILES"]
 INSTALLED_APPS += ["django.contrib.postgres", "django_tasks", "django_tasks.backends.database"]

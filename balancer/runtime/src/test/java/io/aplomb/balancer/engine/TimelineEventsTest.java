@@ -126,6 +126,21 @@ class TimelineEventsTest {
         assertThat(emitted).hasSizeBetween(10, 20);
     }
 
+    @Test
+    void databaseSessions_areReportedAtOnce_evenAfterManyErrors() {
+        RequestEventEmitter emitter = new RequestEventEmitter(sink);
+        for (int second = 0; second <= 20; second++) {
+            count(Counter.CONNECT_ERRORS, 1);
+            poll(emitter, second * 1_000L);
+        }
+        count(Counter.SESSIONS_CLOSED, 2);
+        poll(emitter, 21_000);
+        assertThat(emitted.getLast()).startsWith("REQUESTS_LOST").contains("SESSIONS_CLOSED=2");
+        count(Counter.SESSIONS_MOVED, 7);
+        poll(emitter, 22_000);
+        assertThat(emitted.getLast()).isEqualTo("REQUESTS_SAVED app  {SESSIONS_MOVED=7}");
+    }
+
     private void count(Counter counter, long amount) {
         backend.counters().add(0, counter, amount);
     }

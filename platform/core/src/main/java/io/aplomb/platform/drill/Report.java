@@ -1,5 +1,7 @@
 package io.aplomb.platform.drill;
 
+import io.aplomb.api.event.Event;
+import io.aplomb.api.event.Measurement;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -26,6 +28,7 @@ public record Report(
      * @param kind the label of its {@link Fault.Kind}
      * @param writes the rows; empty without a database
      * @param fileWrites the appends to the shared files; empty without those
+     * @param sessions empty unless the balancers move database sessions, and all have answered
      * @param recoveryMs the time until every part was in service again
      * @param problem what had not recovered when the drill gave up, or empty
      */
@@ -35,6 +38,7 @@ public record Report(
             Requests requests,
             Optional<Writes> writes,
             Optional<Writes> fileWrites,
+            Optional<Sessions> sessions,
             long recoveryMs,
             String problem) {
         Stream<Writes> allWrites() {
@@ -71,6 +75,29 @@ public record Report(
         /** Returns the number of lost writes that no announcement covers. */
         public long unannounced() {
             return lost - announced.map(Announced::lost).orElse(0L);
+        }
+    }
+
+    /**
+     * The applications' database sessions that have lost their server.
+     *
+     * @param moved those that have continued on another server
+     * @param closed those that could not
+     */
+    public record Sessions(long moved, long closed) {
+        /** No session. */
+        public static final Sessions NONE = new Sessions(0, 0);
+
+        /** Returns the counts in an event of a balancer, or zeros for any other event. */
+        public static Sessions of(Event event) {
+            return new Sessions(
+                    event.measurement(Measurement.SESSIONS_MOVED),
+                    event.measurement(Measurement.SESSIONS_CLOSED));
+        }
+
+        /** Returns the sums. */
+        public Sessions plus(Sessions other) {
+            return new Sessions(moved + other.moved, closed + other.closed);
         }
     }
 

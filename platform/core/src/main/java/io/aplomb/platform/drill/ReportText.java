@@ -97,6 +97,16 @@ public final class ReportText {
                         "First failure after '%s': %s."
                                 .formatted(each.event(), each.requests().firstFailure()));
             }
+            each.sessions()
+                    .filter(sessions -> !sessions.equals(Report.Sessions.NONE))
+                    .ifPresent(
+                            sessions ->
+                                    lines.add(
+                                            "Database sessions after '%s': %d moved, %d closed."
+                                                    .formatted(
+                                                            each.event(),
+                                                            sessions.moved(),
+                                                            sessions.closed())));
             announcement("database", each.writes()).ifPresent(lines::add);
             announcement("shared files", each.fileWrites()).ifPresent(lines::add);
             if (!each.problem().isEmpty()) {

@@ -22,7 +22,7 @@ record DataReader(YamlReader yaml, SiteMachines machines) {
             Optional.ofNullable(value.children("options").get(option.label()))
                     .ifPresent(given -> check(option, given, engine));
         }
-        boolean moveSessions = value.flag("move-sessions", false);
+        boolean moveSessions = value.flag("move-sessions", engine == Engine.POSTGRESQL);
         if (moveSessions && engine != Engine.POSTGRESQL) {
             yaml.error(
                     value.at("move-sessions"),

@@ -251,7 +251,7 @@ final class Grammar {
                     optional(
                             "move-sessions",
                             new Flag(),
-                            "Whether sessions survive a change of PostgreSQL's primary. Default: false."),
+                            "Whether sessions survive a change of PostgreSQL's primary. Default: true."),
                     optional("port", PORT, "The servers' port. Default: the engine's usual one."),
                     optional(
                             "data-directory",

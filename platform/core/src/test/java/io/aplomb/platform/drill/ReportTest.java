@@ -17,6 +17,7 @@ class ReportTest {
                         new Report.Requests(80, 0, 0, 0, 40, ""),
                         Optional.of(new Report.Writes(70, 100, 0, Optional.empty())),
                         Optional.empty(),
+                        Optional.of(Report.Sessions.NONE),
                         1500,
                         "");
         Report.Trial outage =
@@ -26,6 +27,7 @@ class ReportTest {
                         new Report.Requests(300, 2, 40, 3000, 3100, "Connection reset"),
                         Optional.of(new Report.Writes(200, 6000, lost, Optional.empty())),
                         Optional.empty(),
+                        Optional.of(new Report.Sessions(7, 1)),
                         20_000,
                         problem);
         return new Report(
@@ -45,6 +47,7 @@ class ReportTest {
 
                         No request is retried. The outage is the time in which requests failed or took more than 0.9 s.
                         First failure after 'cut n1': Connection reset.
+                        Database sessions after 'cut n1': 7 moved, 1 closed.
                         Not tried: the site.
                         Passed: the platform recovered from 2 event(s), and lost no acknowledged write.
                         """);
@@ -68,6 +71,7 @@ class ReportTest {
                         new Report.Requests(300, 200, 0, 10_000, 15_000, "status 503"),
                         Optional.of(new Report.Writes(200, 6000, 0, Optional.empty())),
                         Optional.of(new Report.Writes(90, 9000, lostInFiles, announced)),
+                        Optional.empty(),
                         20_000,
                         "");
         return new Report("progres", "2026-01-01T00:00:00Z", 900, List.of(trial), List.of());

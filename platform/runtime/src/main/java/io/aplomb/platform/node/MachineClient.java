@@ -7,6 +7,7 @@ import io.aplomb.base.Bytes;
 import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.rpc.Operation.Empty;
 import io.aplomb.host.rpc.Transport;
+import io.aplomb.platform.drill.Report;
 import io.aplomb.platform.model.Account;
 import io.aplomb.platform.model.SharedFiles;
 import io.aplomb.platform.plan.Journal;
@@ -49,6 +50,8 @@ public record MachineClient(Transport transport, String machine) {
             new Operation<>("platform.check", Page.class, Problem.class);
     static final Operation<Integer, Integer> CONNECTIONS =
             new Operation<>("platform.connections", Integer.class, Integer.class);
+    static final Operation<Long, Report.Sessions> SESSIONS =
+            new Operation<>("platform.sessions", Long.class, Report.Sessions.class);
     static final Operation<Integer, Empty> KILL = Operation.of("platform.kill", Integer.class);
     static final Operation<DrillLine, Empty> DRILL_APPEND =
             Operation.of("platform.drill-append", DrillLine.class);
@@ -208,6 +211,11 @@ public record MachineClient(Transport transport, String machine) {
      */
     public void kill(int port) throws IOException {
         transport.run(machine, KILL, port);
+    }
+
+    /** Returns the database sessions that the machine's timeline counts in the last period. */
+    public Report.Sessions sessions(long periodMs) throws IOException {
+        return transport.call(machine, SESSIONS, periodMs);
     }
 
     /** Appends a line to a writer's drill file in the shared directory, and flushes it to disk. */

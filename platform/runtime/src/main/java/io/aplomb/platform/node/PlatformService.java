@@ -4,9 +4,11 @@ import io.aplomb.api.event.EventKind;
 import io.aplomb.daemon.capability.DaemonContext;
 import io.aplomb.daemon.capability.DaemonService;
 import io.aplomb.doctor.facts.FileCheck;
+import io.aplomb.host.events.EventHistory;
 import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.platform.compile.Artifact;
+import io.aplomb.platform.drill.Report;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -49,6 +51,7 @@ public final class PlatformService implements DaemonService {
                                 new MachineClient.Problem(
                                         LocalSystem.check(page.address(), page.host())))
                 .on(MachineClient.CONNECTIONS, TcpSockets::connections)
+                .on(MachineClient.SESSIONS, PlatformService::sessions)
                 .onVoid(MachineClient.KILL, PlatformService::kill)
                 .onVoid(
                         MachineClient.DRILL_APPEND,
@@ -71,6 +74,14 @@ public final class PlatformService implements DaemonService {
     @Override
     public List<FileCheck> fileChecks() {
         return List.of(new PlatformFileCheck());
+    }
+
+    private static Report.Sessions sessions(long periodMs) throws IOException {
+        long startMs = System.currentTimeMillis() - periodMs;
+        return EventHistory.parse(EventHistory.lines(System.getenv())).stream()
+                .filter(event -> event.at().wallMs() >= startMs)
+                .map(Report.Sessions::of)
+                .reduce(Report.Sessions.NONE, Report.Sessions::plus);
     }
 
     /**

@@ -72,7 +72,12 @@ final class Clients implements AutoCloseable {
      *
      * @param problem what has not recovered, or empty
      */
-    Report.Trial finish(String kind, String event, long recoveryMs, Optional<String> problem)
+    Report.Trial finish(
+            String kind,
+            String event,
+            Optional<Report.Sessions> sessions,
+            long recoveryMs,
+            Optional<String> problem)
             throws InterruptedException {
         writes().forEach(WriteLoad::close);
         Report.Requests measured = requests.finish();
@@ -85,6 +90,7 @@ final class Clients implements AutoCloseable {
                 measured,
                 rowWrites,
                 fileWrites,
+                sessions,
                 recoveryMs,
                 String.join("; ", problems));
     }

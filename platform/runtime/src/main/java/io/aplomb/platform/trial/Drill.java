@@ -162,6 +162,7 @@ public record Drill(
                     new Report.Requests(0, 0, 0, 0, 0, ""),
                     Optional.empty(),
                     Optional.empty(),
+                    Optional.empty(),
                     0,
                     "the drill could not measure it: " + failed.getMessage());
         }

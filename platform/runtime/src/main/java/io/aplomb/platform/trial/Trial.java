@@ -73,8 +73,24 @@ final class Trial implements AutoCloseable {
         return clients.finish(
                 fault.kind().label(),
                 event.description(),
+                sessionsSince(startMs),
                 healthySinceMs - startMs,
                 problem.or(() -> unrecovered));
+    }
+
+    private Optional<Report.Sessions> sessionsSince(long startMs) {
+        if (site.platform().database().filter(Database::moveSessions).isEmpty()) {
+            return Optional.empty();
+        }
+        Report.Sessions sum = Report.Sessions.NONE;
+        try {
+            for (String machine : site.platform().applicationMachines()) {
+                sum = sum.plus(site.machine(machine).sessions(cluster.nowMs() - startMs));
+            }
+            return Optional.of(sum);
+        } catch (IOException _) {
+            return Optional.empty();
+        }
     }
 
     /**

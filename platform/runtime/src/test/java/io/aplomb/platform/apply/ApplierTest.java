@@ -92,10 +92,10 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
     }
 
     @Test
-    void movingSessions_isSwitchedOnAndOff() throws Exception {
+    void movingSessions_isSwitchedOffAndOn() throws Exception {
         apply(SMALL);
         for (String yaml :
-                List.of(SMALL.replace("postgresql,", "postgresql, move-sessions: true,"), SMALL)) {
+                List.of(SMALL.replace("postgresql,", "postgresql, move-sessions: false,"), SMALL)) {
             assertThat(apply(yaml)).singleElement().asString().contains("haproxy.cfg");
             assertConverged(yaml);
         }

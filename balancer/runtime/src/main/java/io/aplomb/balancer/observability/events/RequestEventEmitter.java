@@ -78,14 +78,16 @@ public final class RequestEventEmitter {
         BackendState state = backends.computeIfAbsent(backend, _ -> new BackendState(now));
         Map<Measurement, Long> before = state.seen;
         state.seen = now;
-        if (grew(Measurement.FAILED, before, now)
-                || grew(Measurement.SESSIONS_MOVED, before, now)
-                || grew(Measurement.SESSIONS_CLOSED, before, now)
+        boolean lostServer =
+                grew(Measurement.SESSIONS_MOVED, before, now)
+                        || grew(Measurement.SESSIONS_CLOSED, before, now);
+        if (lostServer
+                || grew(Measurement.FAILED, before, now)
                 || grew(Measurement.RETRIED, before, now)
                 || grew(Measurement.REDISPATCHED, before, now)) {
-            // Sessions move only when the primary changes, which is a new incident.
-            if (state.lastMs < nowMs - QUIET_PERIOD_MS
-                    || grew(Measurement.SESSIONS_MOVED, before, now)) {
+            // Database sessions lose their server when the primary changes, which is a new
+            // incident.
+            if (state.lastMs < nowMs - QUIET_PERIOD_MS || lostServer) {
                 state.pauseMs = FIRST_PAUSE_MS;
                 state.nextMs = nowMs;
             }
