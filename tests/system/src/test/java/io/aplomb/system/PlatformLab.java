@@ -111,6 +111,20 @@ final class PlatformLab {
         }
     }
 
+    /** Moves the primary to a machine, as soon as that is a replica which can take over. */
+    void switchOver(String machine) throws Exception {
+        String command =
+                "aplomb lab exec %1$s aplomb db switchover database %1$s".formatted(machine);
+        Polling.await(
+                machine + " is the primary",
+                () -> {
+                    Outcome outcome = run(command);
+                    assertThat(outcome.output()).doesNotContain("is still the primary");
+                    return outcome.exitCode() == 0;
+                },
+                () -> "");
+    }
+
     /** Drills the platform of a file, requires that it passes, and returns the trials. */
     List<JsonObject> drill(String arguments) throws Exception {
         must("aplomb drill --lab --json drill.json " + arguments);

@@ -3,6 +3,7 @@ package io.aplomb.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.google.gson.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,6 +20,7 @@ class WagtailSoak {
     private static final String SITE = "http://192.0.2.100";
     private static final String APP = "aplomb lab exec node2 aplomb app ";
     private static final String APPLY = "aplomb apply --lab trial";
+    private static final int SWITCHOVERS = 10;
 
     @TempDir private Path directory;
     private PlatformLab lab;
@@ -31,9 +33,9 @@ class WagtailSoak {
 
     @Test
     void wagtail_isInstalledUpdatedAndDrilled() throws Exception {
-
         try {
             install();
+            switchOver();
             useCommands();
             lab.underLoad(
                     SITE + "/",
@@ -42,7 +44,9 @@ class WagtailSoak {
                         releaseBrokenMigration();
                         return rollBack();
                     });
-            lab.drill("");
+            JsonObject sessions = lab.drill("").getFirst().getAsJsonObject("sessions");
+            assertThat(sessions.get("moved").getAsInt()).isPositive();
+            assertThat(sessions.get("closed").getAsInt()).isZero();
             checkJob();
         } finally {
             lab.printLogsAndRemove();
@@ -52,6 +56,9 @@ class WagtailSoak {
     private void install() throws Exception {
         lab.copy("examples/platforms/wagtail/.", ".");
         lab.must(WAGTAIL + "/bin/wagtail start cms && cp local.py cms/cms/settings");
+        // Without its health checks, Django fails a request for each session that is closed.
+        lab.must(
+                "sed -i 's/, conn_health_checks=True//' cms/cms/settings/local.py && grep -F '(conn_max_age=600)' cms/cms/settings/local.py");
         // The job runs every minute, and prints that minute.
         lab.must(
                 "sed -i 's,/opt/wagtail,%s,; s,\\*/10,*,; s,python manage.py publish,date +minute-%%H%%M \\&\\& &,' platform.yaml"
@@ -65,6 +72,21 @@ class WagtailSoak {
         return lab.must(
                 "aplomb lab exec client curl -fsSi %s%s >page && head -n 30 page"
                         .formatted(SITE, path));
+    }
+
+    private void switchOver() throws Exception {
+        String timeline =
+                lab.underLoad(
+                        SITE + "/",
+                        () -> {
+                            for (int i = 0; i < SWITCHOVERS; i++) {
+                                lab.switchOver(i % 2 == 0 ? "node2" : "node1");
+                            }
+                            return lab.must("aplomb timeline");
+                        });
+        assertThat(timeline)
+                .contains("database session(s) moved")
+                .doesNotContain("session(s) closed");
     }
 
     private void useCommands() throws Exception {
