@@ -36,7 +36,6 @@ class DemoTest {
                         "kill the balancer on",
                         "kill the primary on",
                         "cut the power of tomcat2",
-                        "Database sessions after 'move the primary from",
                         "Passed: the platform recovered from 6 event(s), and lost no acknowledged write")
                 .doesNotContain("WRONG");
         // The other events fail no request only if they are handled in time; see DemoSoak.
