@@ -63,7 +63,8 @@ class WagtailSoak {
         lab.must(
                 "sed -i 's,/opt/wagtail,%s,; s,\\*/10,*,; s,python manage.py publish,date +minute-%%H%%M \\&\\& &,' platform.yaml"
                         .formatted(WAGTAIL));
-        assertThat(lab.must("aplomb lab up platform.yaml --name trial"))
+        // The build turns the timeline off, from which the drill takes its counts of sessions.
+        assertThat(lab.must("env -u APLOMB_EVENTS aplomb lab up platform.yaml --name trial"))
                 .contains("static files copied", "Applying wagtailcore.");
         assertThat(get("/static/css/welcome_page.css")).contains("text/css");
     }
@@ -82,7 +83,7 @@ class WagtailSoak {
                             for (int i = 0; i < SWITCHOVERS; i++) {
                                 lab.switchOver(i % 2 == 0 ? "node2" : "node1");
                             }
-                            return lab.must("aplomb timeline");
+                            return lab.must("env -u APLOMB_EVENTS aplomb timeline");
                         });
         assertThat(timeline)
                 .contains("database session(s) moved")
