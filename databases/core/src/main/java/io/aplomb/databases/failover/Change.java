@@ -92,6 +92,9 @@ public sealed interface Change {
     /** Adds a replica, which is cloned when the cluster starts the resource on its node. */
     record AddMember(String node) implements Change {}
 
+    /** Removes a replica that is offline, and on which the primary no longer relies. */
+    record RemoveMember(String node) implements Change {}
+
     /** Requests work of a replica. */
     record Request(String node, Member.Request request) implements Change {}
 
@@ -100,6 +103,9 @@ public sealed interface Change {
 
     /** Changes an option. */
     record SetOption(Option option, String value) implements Change {}
+
+    /** Replaces the {@linkplain io.aplomb.databases.model.Settings#parameters parameters}. */
+    record SetParameters(Map<String, String> parameters) implements Change {}
 
     /** A consequence of the site's ticket, or of the other site's report. It may be repeated. */
     sealed interface OfSite extends Change {}

@@ -118,15 +118,30 @@ final class Requests {
 
     static ReplicaSet add(ReplicaSet set, String node, Facts facts) throws RefusedException {
         requireManaged(set, facts);
-        if (set.isGalera()) {
-            throw new RefusedException("a server cannot be added to a Galera cluster");
+        requireServing(set);
+        return set.find(node).isPresent() ? set : set.withNewMember(node);
+    }
+
+    static ReplicaSet remove(ReplicaSet set, String node, Facts facts) throws RefusedException {
+        if (set.find(node).isEmpty()) {
+            return set;
         }
+        requireManaged(set, facts);
+        requireServing(set);
+        replica(set, node);
+        if (set.reliesOn(node)) {
+            throw new RefusedException(
+                    "%s is running, or may have a write that no other replica has".formatted(node));
+        }
+        return set.withoutMember(node);
+    }
+
+    private static void requireServing(ReplicaSet set) throws RefusedException {
         if (!(set.phase() instanceof Phase.Serving)) {
             throw new RefusedException(
                     "the set has no primary that serves; see why: aplomb db explain %s"
                             .formatted(set.name()));
         }
-        return set.find(node).isPresent() ? set : set.withNewMember(node);
     }
 
     private static void requireManaged(ReplicaSet set, Facts facts) throws RefusedException {

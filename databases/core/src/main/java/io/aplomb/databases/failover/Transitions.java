@@ -69,9 +69,12 @@ public final class Transitions {
             case Change.Switchover it -> Requests.switchover(set, it, facts);
             case Change.Failover it -> Requests.failover(set, it, facts);
             case Change.AddMember it -> Requests.add(set, it.node(), facts);
+            case Change.RemoveMember it -> Requests.remove(set, it.node(), facts);
             case Change.Request it -> Requests.work(set, it, facts);
             case Change.Completed it -> set.withMember(it.node(), each -> completed(each, it));
             case Change.SetOption it -> set.with(set.settings().with(it.option(), it.value()));
+            case Change.SetParameters it ->
+                    set.with(set.settings().withParameters(it.parameters()));
             case Change.OfSite it -> SiteTransitions.changed(set, it, nowMs);
             case Change.SetTags it -> set.withMember(it.node(), each -> each.with(it.tags()));
         };

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * The committed state of one primary and its replicas. Immutable.
@@ -100,6 +101,23 @@ public record ReplicaSet(
                 : voters.nodes().contains(node);
     }
 
+    /**
+     * Returns whether a member must stay in the set. The primary drops an offline voter only once
+     * another has every write. If writes block without a replica, it never drops the last voters,
+     * although it has all of their writes itself.
+     */
+    public boolean reliesOn(String node) {
+        boolean blocked =
+                settings.blocksWithoutReplica()
+                        && voters.nodes().stream().allMatch(each -> member(each).isDown());
+        return node.equals(primary)
+                || member(node).state() != Member.State.OFFLINE
+                || (voters.nodes().contains(node) && !blocked)
+                || component.nodes().contains(node)
+                || component.view().contains(node)
+                || component.writers().contains(node);
+    }
+
     /** Returns the member on a node. */
     public Optional<Member> find(String node) {
         return members.stream().filter(each -> each.node().equals(node)).findFirst();
@@ -172,6 +190,32 @@ public record ReplicaSet(
         all.add(new Member(node, Member.Tags.DEFAULT, Member.Status.UNKNOWN, Member.Request.CLONE));
         return new ReplicaSet(
                 settings, identity, epoch, primary, phase, voters, component, all, history);
+    }
+
+    /**
+     * Returns a copy without a member. If that was a voter, the others may lack a write, so there
+     * is no failover until the primary has confirmed them.
+     */
+    public ReplicaSet withoutMember(String node) {
+        Voters others =
+                new Voters(
+                        without(voters.nodes(), node),
+                        voters.synchronous() && !voters.nodes().contains(node),
+                        voters.floor());
+        return new ReplicaSet(
+                settings,
+                identity,
+                epoch,
+                primary,
+                phase,
+                others,
+                component.withDiverged(without(component.diverged(), node)),
+                members.stream().filter(each -> !each.node().equals(node)).toList(),
+                history);
+    }
+
+    private static Set<String> without(Set<String> nodes, String node) {
+        return nodes.stream().filter(each -> !each.equals(node)).collect(Collectors.toSet());
     }
 
     /** Returns a copy in which the member on a node is replaced. */

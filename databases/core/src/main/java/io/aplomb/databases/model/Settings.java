@@ -13,7 +13,8 @@ import java.util.stream.IntStream;
  * The administrator's settings of a replica set. Immutable.
  *
  * @param name the name of the set, and of its cluster resource
- * @param options the valid values that were set, by {@link Option#label}
+ * @param options the valid values that were set, by {@link Option#label}, and the {@link
+ *     #parameters}
  * @param remoteServers the IP addresses of the set's servers at the other site, by node
  */
 public record Settings(
@@ -23,6 +24,7 @@ public record Settings(
         Map<String, String> remoteServers) {
     private static final int PATRONI_PORT = 8008;
     private static final int CLUSTERCHECK_PORT = 9200;
+    private static final String PARAMETER = "parameter.";
 
     /** Copies the maps. */
     public Settings {
@@ -116,6 +118,29 @@ public record Settings(
     public Settings with(Option option, String value) {
         Map<String, String> changed = new TreeMap<>(options);
         changed.put(option.label(), value);
+        return new Settings(name, engine, changed, remoteServers);
+    }
+
+    /**
+     * Returns the administrator's parameters of the servers, by name. An empty value stands for a
+     * parameter that the servers are yet to reset.
+     */
+    public Map<String, String> parameters() {
+        Map<String, String> found = new TreeMap<>();
+        options.forEach(
+                (key, value) -> {
+                    if (key.startsWith(PARAMETER)) {
+                        found.put(key.substring(PARAMETER.length()), value);
+                    }
+                });
+        return found;
+    }
+
+    /** Returns a copy with other parameters. */
+    public Settings withParameters(Map<String, String> parameters) {
+        Map<String, String> changed = new TreeMap<>(options);
+        changed.keySet().removeIf(key -> key.startsWith(PARAMETER));
+        parameters.forEach((key, value) -> changed.put(PARAMETER + key, value));
         return new Settings(name, engine, changed, remoteServers);
     }
 }

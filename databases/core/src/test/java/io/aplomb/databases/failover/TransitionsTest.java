@@ -77,6 +77,52 @@ class TransitionsTest {
     }
 
     @Test
+    void member_isRemovedOnlyOnceItIsOffline_andAnotherVoterHasItsWrites() throws Exception {
+        assertThatThrownBy(() -> apply(new Change.RemoveMember("a")))
+                .hasMessageContaining("is the primary");
+        assertThatThrownBy(() -> apply(new Change.RemoveMember("b")))
+                .hasMessageContaining("is running");
+        lose("b");
+        assertThatThrownBy(() -> apply(new Change.RemoveMember("b")))
+                .hasMessageContaining("no other replica has");
+
+        apply(new Change.SetVoters(1, Set.of("c"), true));
+        apply(new Change.RemoveMember("b"));
+        apply(new Change.RemoveMember("b"));
+
+        assertThat(set.members()).map(Member::node).containsExactly("a", "c");
+        assertThat(set.isProtected()).isTrue();
+    }
+
+    @Test
+    void member_isNotRemovedDuringAnElection_whichMayNeedItsLog() throws Exception {
+        lose("a", "b");
+
+        assertThatThrownBy(() -> apply(new Change.RemoveMember("b")))
+                .hasMessageContaining("no primary");
+    }
+
+    @Test
+    void lastVoter_ofASetThatBlocks_isRemoved_andItsSuccessorMustCatchUpBeforeAFailover()
+            throws Exception {
+        apply(new Change.SetOption(Option.ON_LAST_REPLICA_LOST, "block"));
+        apply(new Change.SetVoters(1, Set.of("b"), true));
+        lose("b");
+
+        apply(new Change.RemoveMember("b"));
+        var server =
+                new Observation.Primary(
+                        Position.START, new Quorum(Set.of("c"), true), Set.of("c"), "");
+        VoterPlanner planner = new VoterPlanner();
+        assertThat(VoterPlanner.wanted(set).required()).isTrue();
+        apply(((Step.Commit) planner.next(set, server, false, 0).orElseThrow()).change());
+
+        assertThat(set.isProtected()).isFalse();
+        assertThat(planner.next(set, server, false, 0))
+                .containsInstanceOf(Step.CommitWhenReplicated.class);
+    }
+
+    @Test
     void election_choosesTheLongestLog_notTheHighestPriority() throws Exception {
         apply(new Change.SetTags("b", new Member.Tags(true, true, true, 100)));
         lose("a");

@@ -38,6 +38,23 @@ public interface DatabaseAdmin {
     void addReplica(String set, String node, List<String> overwrite)
             throws CommandFailure, IOException, InterruptedException;
 
+    /**
+     * Removes a member, dead or alive, if the set has it. Its data stays on its disk. A primary
+     * first hands over. It refuses unless another node serves, and refuses to remove a working
+     * server if only one would remain.
+     */
+    void removeReplica(String set, String node)
+            throws CommandFailure, IOException, InterruptedException;
+
+    /**
+     * Gives all servers these parameters, resets the former ones, and restarts one server at a time
+     * if that is necessary. If a server does not start, the former parameters are restored.
+     *
+     * @param parameters by name, as the server spells it
+     */
+    void setParameters(String set, Map<String, String> parameters)
+            throws CommandFailure, IOException, InterruptedException;
+
     /** Creates a database and its owner, unless they exist. */
     void createDatabase(String set, OwnedDatabase database)
             throws CommandFailure, IOException, InterruptedException;

@@ -3,11 +3,13 @@ package io.aplomb.databases.admin;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.pki.HostIdentity;
+import io.aplomb.databases.failover.Change;
 import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Option;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.Settings;
+import io.aplomb.databases.node.SetStore;
 import io.aplomb.databases.server.Inspection;
 import io.aplomb.host.security.Pem;
 import java.io.IOException;
@@ -45,6 +47,29 @@ final class GaleraSetup {
         return needed && !others.isEmpty()
                 ? settings.with(Option.ARBITRATOR, others.getFirst())
                 : settings;
+    }
+
+    /**
+     * Chooses the arbitrator again after a change of the servers. One that is still possible stays,
+     * and so does the choice of none.
+     */
+    static void updateArbitrator(LocalDatabaseAdmin admin, SetStore store)
+            throws CommandFailure, IOException, InterruptedException {
+        ReplicaSet set = store.set();
+        ClusterState cluster = admin.node().state();
+        String known = set.settings().text(Option.ARBITRATOR);
+        if (!set.isGalera()
+                || known.equals("none")
+                || (cluster.membership().find(known).isPresent() && set.find(known).isEmpty())) {
+            return;
+        }
+        List<String> servers = set.members().stream().map(Member::node).toList();
+        Settings next =
+                withArbitrator(set.settings().with(Option.ARBITRATOR, ""), servers, cluster);
+        List<String> errors = inspectArbitrator(admin, set.with(next));
+        errors.forEach(each -> admin.progress("Warning: there is no arbitrator: " + each));
+        String chosen = errors.isEmpty() ? next.text(Option.ARBITRATOR) : "";
+        LocalDatabaseAdmin.commit(store, new Change.SetOption(Option.ARBITRATOR, chosen));
     }
 
     /** Returns whether a new set and another would use the same port of Galera on some node. */

@@ -11,6 +11,7 @@ import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.SecretStore;
 import io.aplomb.databases.failover.Change;
+import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Option;
 import io.aplomb.databases.model.OwnedDatabase;
 import io.aplomb.databases.model.Phase;
@@ -39,6 +40,7 @@ public record LocalDatabaseAdmin(ResourceSetup resources, MemberClient peers, Pa
     /** The longest wait for a new primary. */
     public static final Duration PROMOTION_LIMIT = Duration.ofMinutes(5);
 
+    private static final Duration SETTLE_LIMIT = Duration.ofMinutes(10);
     private static final long PAUSE_MS = 20;
 
     @Override
@@ -68,7 +70,32 @@ public record LocalDatabaseAdmin(ResourceSetup resources, MemberClient peers, Pa
     @Override
     public void addReplica(String set, String node, List<String> overwrite)
             throws CommandFailure, IOException, InterruptedException {
-        ReplicaAddition.run(this, store(set), node, overwrite);
+        new ReplicaChanges(this, store(set)).add(node, overwrite);
+    }
+
+    @Override
+    public void removeReplica(String set, String node)
+            throws CommandFailure, IOException, InterruptedException {
+        new ReplicaChanges(this, store(set)).remove(node);
+    }
+
+    @Override
+    public void setParameters(String set, Map<String, String> parameters)
+            throws CommandFailure, IOException, InterruptedException {
+        new ParameterChange(this, store(set)).run(parameters);
+    }
+
+    /** Requests work of a replica, and waits until it is up to date again. */
+    public void request(SetStore store, String node, Member.Request request)
+            throws CommandFailure, IOException, InterruptedException {
+        commit(store, new Change.Request(node, request));
+        await(store, Members.CLONE_LIMIT, set -> Members.isDone(set.member(node)));
+        awaitSettled(store, node);
+    }
+
+    void awaitSettled(SetStore store, String node)
+            throws CommandFailure, IOException, InterruptedException {
+        await(store, SETTLE_LIMIT, set -> Members.isSettled(set, set.member(node)));
     }
 
     @Override

@@ -1,16 +1,13 @@
 package io.aplomb.databases.cli;
 
-import io.aplomb.base.RefusedException;
 import io.aplomb.cluster.cli.Arguments;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.databases.admin.Members;
-import io.aplomb.databases.failover.Change;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.node.SetStore;
 import io.aplomb.databases.server.Inspection;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,20 +15,17 @@ import java.util.List;
 final class MemberCommands {
     static final String OVERWRITE = "--overwrite";
 
-    private static final Duration SETTLE_LIMIT = Duration.ofMinutes(10);
-
     private MemberCommands() {}
 
-    static int rejoin(DatabaseCall call)
-            throws CommandFailure, RefusedException, IOException, InterruptedException {
+    static int rejoin(DatabaseCall call) throws CommandFailure, IOException, InterruptedException {
         List<String> operands = call.arguments().operands();
         SetStore store = call.store(operands.getFirst());
-        request(call, store, operands.get(1), Member.Request.REJOIN);
+        call.admin().request(store, operands.get(1), Member.Request.REJOIN);
         return call.finish(store);
     }
 
     static int cloneData(DatabaseCall call)
-            throws CommandFailure, RefusedException, IOException, InterruptedException {
+            throws CommandFailure, IOException, InterruptedException {
         Arguments arguments = call.arguments();
         SetStore store = call.store(arguments.operands().getFirst());
         String node = arguments.operands().get(1);
@@ -42,12 +36,11 @@ final class MemberCommands {
                 Members.confirmOverwrite(call.tool(), call.list(OVERWRITE), node, found);
             }
         }
-        request(call, store, node, Member.Request.CLONE);
+        call.admin().request(store, node, Member.Request.CLONE);
         return call.finish(store);
     }
 
-    static int restart(DatabaseCall call)
-            throws CommandFailure, RefusedException, IOException, InterruptedException {
+    static int restart(DatabaseCall call) throws CommandFailure, IOException, InterruptedException {
         List<String> operands = call.arguments().operands();
         SetStore store = call.store(operands.getFirst());
         ReplicaSet set = store.set();
@@ -64,16 +57,8 @@ final class MemberCommands {
                 call.admin().switchOverToBest(store);
             }
             call.progress("restarting " + node);
-            request(call, store, node, Member.Request.RESTART);
+            call.admin().request(store, node, Member.Request.RESTART);
         }
         return call.finish(store);
-    }
-
-    private static void request(
-            DatabaseCall call, SetStore store, String node, Member.Request request)
-            throws CommandFailure, RefusedException, IOException, InterruptedException {
-        store.commit(new Change.Request(node, request));
-        call.admin().await(store, Members.CLONE_LIMIT, set -> Members.isDone(set.member(node)));
-        call.admin().await(store, SETTLE_LIMIT, set -> Members.isSettled(set, set.member(node)));
     }
 }

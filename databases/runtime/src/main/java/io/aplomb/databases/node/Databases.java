@@ -224,6 +224,13 @@ public final class Databases implements AutoCloseable {
                 .onVoid(
                         MemberClient.CREATE,
                         request -> member(request.set()).createDatabase(request.database()))
+                .onVoid(
+                        MemberClient.CHECK_PARAMETERS,
+                        request -> member(request.set()).checkParameters(request.values()))
+                .on(
+                        MemberClient.HAS_PARAMETERS,
+                        request -> member(request.set()).hasParameters(request.values()))
+                .on(MemberClient.NEEDS_RESTART, set -> member(set).needsRestart())
                 .on(MemberClient.COPY, request -> member(request.set()).copyData(request.id()))
                 .onVoid(MemberClient.REMOVE_COPY, set -> member(set).removeCopy());
     }

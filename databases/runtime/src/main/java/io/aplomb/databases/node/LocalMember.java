@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -171,6 +172,18 @@ final class LocalMember {
 
     void createDatabase(OwnedDatabase database) throws IOException {
         server.createDatabase(database);
+    }
+
+    void checkParameters(Map<String, String> values) throws IOException, InterruptedException {
+        server.checkParameters(values);
+    }
+
+    boolean hasParameters(Map<String, String> values) {
+        return worker.parameters().equals(values);
+    }
+
+    boolean needsRestart() throws IOException {
+        return server.needsRestart();
     }
 
     void removeCopy() throws IOException, InterruptedException {

@@ -10,6 +10,7 @@ import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.rpc.Operation.Empty;
 import io.aplomb.host.rpc.Transport;
 import java.io.IOException;
+import java.util.Map;
 import java.util.Optional;
 
 /** A client of the {@link Databases} of any machine. Thread-safe; its calls block. */
@@ -26,6 +27,15 @@ public record MemberClient(Transport transport) {
             new Operation<>("databases.copy", Copy.class, String.class);
     static final Operation<String, Empty> REMOVE_COPY =
             Operation.of("databases.remove-copy", String.class);
+
+    static final Operation<Parameters, Empty> CHECK_PARAMETERS =
+            Operation.of("databases.check-parameters", Parameters.class);
+    static final Operation<Parameters, Boolean> HAS_PARAMETERS =
+            new Operation<>("databases.has-parameters", Parameters.class, Boolean.class);
+    static final Operation<String, Boolean> NEEDS_RESTART =
+            new Operation<>("databases.needs-restart", String.class, Boolean.class);
+
+    record Parameters(String set, Map<String, String> values) {}
 
     record Load(Optional<DatabaseLoad> load) {}
 
@@ -78,5 +88,22 @@ public record MemberClient(Transport transport) {
     /** Has the primary create a database and its owner, unless they exist. */
     public void createDatabase(String node, String set, OwnedDatabase database) throws IOException {
         transport.run(node, CREATE, new Create(set, database));
+    }
+
+    /** Fails unless a node's server knows some parameters, and accepts their values. */
+    public void checkParameters(String node, String set, Map<String, String> values)
+            throws IOException {
+        transport.run(node, CHECK_PARAMETERS, new Parameters(set, values));
+    }
+
+    /** Returns whether a node's running server has reloaded exactly these parameters. */
+    public boolean hasParameters(String node, String set, Map<String, String> values)
+            throws IOException {
+        return transport.call(node, HAS_PARAMETERS, new Parameters(set, values));
+    }
+
+    /** Returns whether a node's server has a parameter that takes effect only with a restart. */
+    public boolean needsRestart(String node, String set) throws IOException {
+        return transport.call(node, NEEDS_RESTART, set);
     }
 }

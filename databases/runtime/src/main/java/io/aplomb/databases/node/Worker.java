@@ -76,6 +76,9 @@ final class Worker {
     /** The number of members that it is known to admit; 0 before the first step, -1 if unknown. */
     private int admittedMembers;
 
+    /** The administrator's parameters that it is known to have read. */
+    private volatile Map<String, String> parameters = Map.of();
+
     /** Whether an earlier commit of this node may still take effect. */
     private boolean uncertain = true;
 
@@ -193,11 +196,19 @@ final class Worker {
                                     .anyMatch(each -> each.request() == Member.Request.CLONE);
             admittedMembers = grown ? -1 : members;
         }
-        boolean changed = !wanted.equals(admitted) || members != admittedMembers;
+        Map<String, String> values = set.settings().parameters();
+        boolean changed =
+                !wanted.equals(admitted)
+                        || members != admittedMembers
+                        || !values.equals(parameters);
         if (running && changed && !set.identity().isEmpty()) {
             try {
                 server.admitServers();
+                if (members < admittedMembers) {
+                    server.forgetServers();
+                }
                 admitted = wanted;
+                parameters = values;
                 admittedMembers = members;
             } catch (IOException failed) {
                 LOG.debug(
@@ -361,6 +372,10 @@ final class Worker {
         if (stalled) {
             wake();
         }
+    }
+
+    Map<String, String> parameters() {
+        return parameters;
     }
 
     Observation observation() {

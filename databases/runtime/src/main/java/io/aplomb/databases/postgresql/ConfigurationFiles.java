@@ -55,6 +55,7 @@ final class ConfigurationFiles {
         account.write(
                 installation.data().resolve(PASSWORD_FILE),
                 "*:*:*:%s:%s\n".formatted(Session.REPLICATION, password));
+        setAdministratorParameters();
         Map<String, String> parameters = fixedParameters();
         if (account.read(automatic).contains(CERTIFICATE_FILE)
                 || installation.configured("ssl").equals("off")) {
@@ -208,10 +209,25 @@ final class ConfigurationFiles {
 
     /** Sets parameters as ALTER SYSTEM does, without the server. */
     void set(Map<String, String> parameters) throws IOException, InterruptedException {
+        replace(parameters.keySet(), parameters);
+    }
+
+    /** Sets and resets the parameters that the set's settings name. */
+    void setAdministratorParameters() throws IOException, InterruptedException {
+        Map<String, String> all = environment.settings().parameters();
+        if (!all.isEmpty()) {
+            Map<String, String> values = new TreeMap<>(all);
+            values.values().removeIf(String::isEmpty);
+            replace(all.keySet(), values);
+        }
+    }
+
+    private void replace(Set<String> names, Map<String, String> parameters)
+            throws IOException, InterruptedException {
         String known = account.read(automatic);
         StringBuilder text = new StringBuilder();
         known.lines()
-                .filter(line -> !parameters.containsKey(line.strip().split("[\\s=]", 2)[0]))
+                .filter(line -> !names.contains(line.strip().split("[\\s=]", 2)[0]))
                 .forEach(line -> text.append(line).append('\n'));
         new TreeMap<>(parameters)
                 .forEach((name, value) -> text.append("%s = '%s'\n".formatted(name, value)));

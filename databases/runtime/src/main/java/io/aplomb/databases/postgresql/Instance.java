@@ -156,8 +156,12 @@ final class Instance implements AutoCloseable {
         Map<String, String> parameters = new HashMap<>(upstream);
         parameters.put(SynchronousStandbys.PARAMETER, SynchronousStandbys.format(quorum));
         files.set(parameters);
+        files.setAdministratorParameters();
         close();
-        processes.start(installation.account(), installation.postgres(socketArguments()));
+        List<String> options = new ArrayList<>(List.of(socketArguments()));
+        options.addAll(new ParameterState(environment, this).startOptions());
+        processes.start(
+                installation.account(), installation.postgres(options.toArray(String[]::new)));
         awaitConnection(user);
     }
 

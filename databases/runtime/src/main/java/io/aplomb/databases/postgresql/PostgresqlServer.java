@@ -201,6 +201,11 @@ public final class PostgresqlServer implements DatabaseServer {
                     epoch + " " + instance.session().text(SessionSql.HISTORY_END),
                     Map.of(SynchronousStandbys.PARAMETER, SynchronousStandbys.format(quorum)));
             standby.promote();
+            if (new ParameterState(environment, instance).hasRaisedLimits()) {
+                // A limit can fall only on a primary, and no client is connected yet.
+                instance.stop();
+                instance.start(Instance.DETACHED, quorum, Session.MONITOR);
+            }
         } else {
             if (instance.isRunning()) {
                 instance.awaitConnection(Session.MONITOR);
@@ -251,6 +256,22 @@ public final class PostgresqlServer implements DatabaseServer {
     @Override
     public void admitServers() throws IOException, InterruptedException {
         instance.install(false);
+    }
+
+    @Override
+    public void forgetServers() throws IOException {
+        primary.dropFormerSlots();
+    }
+
+    @Override
+    public void checkParameters(Map<String, String> values)
+            throws IOException, InterruptedException {
+        new ParameterState(environment, instance).check(values);
+    }
+
+    @Override
+    public boolean needsRestart() throws IOException {
+        return new ParameterState(environment, instance).needsRestart();
     }
 
     @Override

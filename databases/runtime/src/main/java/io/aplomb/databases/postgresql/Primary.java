@@ -59,12 +59,7 @@ final class Primary {
      * replica tries again, and reports it.
      */
     private void reserveSlots() {
-        String slots =
-                Stream.concat(
-                                environment.set().replicas().stream().map(Member::node),
-                                environment.settings().remoteServers().keySet().stream())
-                        .map(node -> "('" + Upstream.slot(node) + "')")
-                        .collect(Collectors.joining(", "));
+        String slots = slots().map(name -> "('" + name + "')").collect(Collectors.joining(", "));
         if (slots.isEmpty()) {
             return;
         }
@@ -77,6 +72,24 @@ final class Primary {
         } catch (IOException failed) {
             LOG.warn("cannot create the replication slots: {}", failed.getMessage());
         }
+    }
+
+    private Stream<String> slots() {
+        return Stream.concat(
+                        environment.set().replicas().stream().map(Member::node),
+                        environment.settings().remoteServers().keySet().stream())
+                .map(Upstream::slot);
+    }
+
+    /** Drops the slots of the replicas that have been removed, which would retain the log. */
+    void dropFormerSlots() throws IOException {
+        instance.session()
+                .execute(
+                        ("SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots"
+                                        + " WHERE starts_with(slot_name, '%s') AND NOT active AND slot_name NOT IN ('%s')")
+                                .formatted(
+                                        Upstream.SLOT_PREFIX,
+                                        slots().collect(Collectors.joining("', '"))));
     }
 
     /**

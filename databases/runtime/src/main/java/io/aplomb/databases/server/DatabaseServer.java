@@ -10,6 +10,7 @@ import io.aplomb.databases.model.Settings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 
 /**
  * The local server of one replica set, as an engine drives it.
@@ -117,9 +118,21 @@ public interface DatabaseServer extends AutoCloseable {
 
     /**
      * Lets new members and the {@linkplain Settings#remoteServers servers of the other site}
-     * connect.
+     * connect, and has the server read its {@linkplain Settings#parameters parameters}.
      */
     default void admitServers() throws IOException, InterruptedException {}
+
+    /** Releases what the server keeps for members that have been removed. */
+    default void forgetServers() throws IOException {}
+
+    /** Fails unless the server accepts some parameters. It changes nothing, and is thread-safe. */
+    default void checkParameters(Map<String, String> values)
+            throws IOException, InterruptedException {}
+
+    /** Returns whether a parameter takes effect only with a restart. Thread-safe. */
+    default boolean needsRestart() throws IOException {
+        return false;
+    }
 
     /**
      * Copies the data of the stopped server, for a second server that affects nothing else.

@@ -1,0 +1,62 @@
+package io.aplomb.databases.model;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** The rules for the parameters that an administrator gives to the servers of a replica set. */
+public final class ServerParameters {
+    /**
+     * The parameters that must not be lower on a standby than on its primary, with their labels in
+     * the output of pg_controldata. Source: PostgreSQL manual, "Hot Standby".
+     */
+    public static final Map<String, String> LIMITS =
+            Map.of(
+                    "max_connections", "max_connections",
+                    "max_worker_processes", "max_worker_processes",
+                    "max_wal_senders", "max_wal_senders",
+                    "max_prepared_transactions", "max_prepared_xacts",
+                    "max_locks_per_transaction", "max_locks_per_xact");
+
+    /** The parameters that Aplomb sets itself, or on which replication or durability depends. */
+    private static final Pattern RESERVED =
+            Pattern.compile(
+                    "aplomb\\..*|(primary|recovery|synchronous|unix_socket)_.*|include.*"
+                            + "|(config|hba|ident|external_pid|promote_trigger|ssl_cert|ssl_key)_file"
+                            + "|data_directory|listen_addresses|port|ssl|hot_standby|fsync"
+                            + "|full_page_writes|restart_after_crash|restore_command"
+                            + "|default_transaction_read_only|max_slot_wal_keep_size"
+                            + "|wal_(log_hints|keep_size|retrieve_retry_interval)"
+                            + "|wal_(receiver|sender)_timeout");
+
+    private ServerParameters() {}
+
+    /**
+     * Returns why a parameter cannot be set, if it cannot. Only the server knows whether it exists.
+     *
+     * @param linked whether the set has a copy at another site
+     */
+    public static Optional<String> problem(
+            Engine engine, String name, String value, boolean linked) {
+        if (engine != Engine.POSTGRESQL) {
+            return Optional.of(
+                    "only PostgreSQL's settings can be given; use an option file of "
+                            + engine.label());
+        }
+        if (!name.matches("[a-z][a-z0-9_.]*") || !value.matches("[^'\\\\\\p{Cntrl}]+")) {
+            return Optional.of(
+                    "'%s' needs a name in lower case, and a value without quotes or backslashes"
+                            .formatted(name));
+        }
+        if (RESERVED.matcher(name).matches()
+                || (name.equals("wal_level") && value.equalsIgnoreCase("minimal"))) {
+            return Optional.of(
+                    "%s cannot be set, because replication or failover depends on it"
+                            .formatted(name));
+        }
+        return Optional.of(
+                        "%s must change at both sites in a certain order, which Aplomb does not arrange"
+                                .formatted(name))
+                .filter(_ -> linked && LIMITS.containsKey(name));
+    }
+}

@@ -1,0 +1,91 @@
+package io.aplomb.databases.admin;
+
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.databases.failover.Change;
+import io.aplomb.databases.model.Member;
+import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.model.ServerParameters;
+import io.aplomb.databases.node.SetStore;
+import io.aplomb.host.time.Poll;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A change of the servers' parameters. Each member writes and reloads them by itself. The restarts
+ * have one order for all changes:
+ *
+ * <ol>
+ *   <li>The replicas restart, so that they have a higher limit before a primary uses it.
+ *   <li>The primary hands over. Its successor takes a lower limit while it is promoted.
+ *   <li>The replicas that had to keep a higher limit restart again.
+ * </ol>
+ */
+record ParameterChange(LocalDatabaseAdmin admin, SetStore store) {
+    private static final Duration RELOAD_LIMIT = Duration.ofMinutes(2);
+
+    void run(Map<String, String> wanted) throws CommandFailure, IOException, InterruptedException {
+        check(wanted);
+        Map<String, String> former = store.set().settings().parameters();
+        commit(wanted);
+        try {
+            restartReplicas();
+        } catch (CommandFailure failed) {
+            admin.progress("restoring the former settings");
+            commit(former);
+            throw failed;
+        }
+        ReplicaSet set = store.set();
+        if (!set.isPassive() && needsRestart(set.primary())) {
+            admin.progress("switching over from " + set.primary());
+            admin.switchOverToBest(store);
+            restartReplicas();
+        }
+        LocalDatabaseAdmin.commit(store, new Change.SetParameters(wanted));
+    }
+
+    private void check(Map<String, String> wanted) throws CommandFailure, IOException {
+        ReplicaSet set = store.set();
+        boolean linked = !set.settings().remoteServers().isEmpty();
+        for (Map.Entry<String, String> each : wanted.entrySet()) {
+            Optional<String> problem =
+                    ServerParameters.problem(
+                            set.settings().engine(), each.getKey(), each.getValue(), linked);
+            if (problem.isPresent()) {
+                throw CommandFailure.because(problem.get());
+            }
+        }
+        for (Member each : set.members()) {
+            admin.peers().checkParameters(each.node(), set.name(), wanted);
+        }
+    }
+
+    /** Commits the parameters, and the reset of the others that the servers may have. */
+    private void commit(Map<String, String> wanted)
+            throws CommandFailure, IOException, InterruptedException {
+        Map<String, String> all = new HashMap<>(wanted);
+        store.set().settings().parameters().keySet().forEach(name -> all.putIfAbsent(name, ""));
+        LocalDatabaseAdmin.commit(store, new Change.SetParameters(all));
+    }
+
+    private void restartReplicas() throws CommandFailure, IOException, InterruptedException {
+        for (Member each : store.set().replicas()) {
+            admin.awaitSettled(store, each.node());
+            if (needsRestart(each.node())) {
+                admin.progress("restarting " + each.node());
+                admin.request(store, each.node(), Member.Request.RESTART);
+            }
+        }
+    }
+
+    private boolean needsRestart(String node) throws IOException, InterruptedException {
+        ReplicaSet set = store.set();
+        Poll poll = new Poll(RELOAD_LIMIT);
+        while (!admin.peers().hasParameters(node, set.name(), set.settings().parameters())) {
+            poll.pauseOrFail(node + " has not read the settings");
+        }
+        return admin.peers().needsRestart(node, set.name());
+    }
+}
