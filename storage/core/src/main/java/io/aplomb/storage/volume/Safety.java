@@ -107,6 +107,25 @@ public final class Safety {
     }
 
     /**
+     * Returns why the bricks of a node must not be given up, as far as the reports show. Unlike a
+     * stop, that is final, so each other brick of their sets must be online.
+     *
+     * @param volume the volume with current reports
+     */
+    public static Optional<String> objectionToRemoval(Volume volume, String node) {
+        for (Brick leaving : volume.bricksOn(node)) {
+            for (Brick other : volume.definition().setOf(leaving)) {
+                if (!other.equals(leaving) && !volume.report(other).isOnline()) {
+                    return Optional.of(
+                            "the brick on %s is not online, so %s may have the only good copy of some files"
+                                    .formatted(volume.node(other), node));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
      * Returns the brick that forbids {@code gluster volume start force}, if there is one. That
      * command starts the offline bricks of all servers, and turns an empty directory into a brick.
      * A bare mount point would then be served from the root disk.

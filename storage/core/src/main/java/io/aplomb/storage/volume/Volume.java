@@ -100,6 +100,13 @@ public record Volume(
         return new Volume(name, engine, version, definition, all, reports);
     }
 
+    /** Returns a copy that knows only the servers that have bricks. */
+    public Volume withoutFormerServers() {
+        Map<String, String> used = new HashMap<>(servers);
+        used.keySet().retainAll(definition.bricks().stream().map(Brick::server).toList());
+        return new Volume(name, engine, version, definition, used, reports);
+    }
+
     /** Returns the hosts from which a client can fetch the definition, the online ones first. */
     public List<String> hosts() {
         return definition.bricks().stream()

@@ -106,6 +106,15 @@ class VolumeDecisionsTest {
     }
 
     @Test
+    void removal_needsAllOtherBricks_butNotItsOwn() {
+        assertThat(Safety.objectionToRemoval(with(HEALTHY, B, BrickState.UNKNOWN, 0), "b"))
+                .isEmpty();
+        assertThat(Safety.objectionToRemoval(with(HEALTHY, A, MISSING, 0), "b")).isPresent();
+        assertThat(Safety.objectionToRemoval(with(HEALTHY, ARBITER, BrickState.UNKNOWN, 0), "b"))
+                .isPresent();
+    }
+
+    @Test
     void reset_needsAnAbsentBrickAndAnotherCopy() {
         Volume replaced = with(HEALTHY, A, MISSING, 0);
         assertThat(Safety.objectionToReset(replaced, A)).isEmpty();

@@ -6,7 +6,9 @@ import io.aplomb.linux.ChildProcess;
 import io.aplomb.linux.Processes;
 import io.aplomb.linux.RunningProcess;
 import io.aplomb.storage.program.Program;
+import io.aplomb.storage.volume.Brick;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /** Gluster's management daemon on this machine. It starts the bricks, which outlive it. */
@@ -74,6 +77,55 @@ public final class Glusterd {
                 ensureRunning();
             }
         }
+    }
+
+    /**
+     * Makes a daemon without volumes the successor of a lost server at the same address. It then
+     * fetches the volumes from the pool. The UUID is written last, so it shows that all is done.
+     *
+     * @param peers the hosts of the pool's other servers, by UUID
+     */
+    public static void assumeIdentity(String id, Map<String, String> peers)
+            throws IOException, InterruptedException {
+        synchronized (START_LOCK) {
+            if (!entries("vols").isEmpty()) {
+                throw new IOException(
+                        "its glusterd has volumes of another pool; use a clean machine");
+            }
+            ensureRunning();
+            String former = id();
+            stop();
+            for (Map.Entry<String, String> each : peers.entrySet()) {
+                // State 3 is "Peer in Cluster".
+                write(
+                        STATE.resolve("peers/" + UUID.fromString(each.getKey())),
+                        "uuid=%s\nstate=3\nhostname1=%s\n"
+                                .formatted(each.getKey(), each.getValue()));
+            }
+            Path info = STATE.resolve("glusterd.info");
+            write(info, Files.readString(info).replace(former, id));
+            ensureRunning();
+        }
+    }
+
+    /** Stops the daemon, and starts it again. */
+    public static void restart() throws IOException, InterruptedException {
+        synchronized (START_LOCK) {
+            stop();
+            ensureRunning();
+        }
+    }
+
+    private static void write(Path file, String text) throws IOException {
+        AtomicFile.writeSecret(file, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Returns the name under which the other bricks record the changes that a brick has missed. */
+    static String brickId(String volume, Brick brick) throws IOException {
+        String file = brick.host() + ':' + brick.path().replace('/', '-');
+        return value(STATE.resolve("vols/" + volume + "/bricks/" + file), "brick-id")
+                .orElseThrow(
+                        () -> new IOException("glusterd does not know the brick " + brick.name()));
     }
 
     private static void stop() throws IOException, InterruptedException {

@@ -19,12 +19,16 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /**
@@ -39,6 +43,15 @@ public record LocalBrick(String volume, Brick brick) {
     private static final int OTHERS_ENTER = 0011;
 
     private static final Duration ERASE_LIMIT = Duration.ofDays(1);
+    private static final String INDEX = ".glusterfs/indices/xattrop";
+
+    /** The number of files whose attributes one program reads. */
+    private static final int BATCH = 1_000;
+
+    /** The counters of missed changes, if one of them is not zero. */
+    private static final Pattern MISSED =
+            Pattern.compile("(?m)^trusted\\.afr\\.[^=]+=0x0*[1-9a-f]");
+
     private static final int GFID_LENGTH = 36;
     private static final String TCP_ESTABLISHED = "01";
     private static final int LOCAL_ADDRESS_FIELD = 1;
@@ -122,7 +135,7 @@ public record LocalBrick(String volume, Brick brick) {
      * last change did not reach all bricks.
      */
     private long pending() throws IOException {
-        try (Stream<Path> index = Files.list(root().resolve(".glusterfs/indices/xattrop"))) {
+        try (Stream<Path> index = Files.list(root().resolve(INDEX))) {
             return index.filter(each -> String.valueOf(each.getFileName()).length() == GFID_LENGTH)
                     .limit(MAX_PENDING)
                     .count();
@@ -130,6 +143,36 @@ public record LocalBrick(String volume, Brick brick) {
             return 0;
         } catch (UncheckedIOException failed) {
             throw new IOException(failed.getMessage(), failed);
+        }
+    }
+
+    /**
+     * Returns whether one of the pending files has changes that another brick has missed. Source:
+     * Gluster's manual, "Troubleshooting Self-heal".
+     */
+    public boolean hasChangesFor(Brick other) throws IOException, InterruptedException {
+        String attribute = "trusted.afr." + Glusterd.brickId(volume, other);
+        try (Stream<Path> index = Files.list(root().resolve(INDEX))) {
+            Iterator<List<String>> batches =
+                    index.map(each -> String.valueOf(each.getFileName()))
+                            .filter(each -> each.length() == GFID_LENGTH)
+                            .map(
+                                    each ->
+                                            "%s/.glusterfs/%.2s/%.2s/%s"
+                                                    .formatted(
+                                                            root(), each, each.substring(2), each))
+                            .gather(Gatherers.windowFixed(BATCH))
+                            .iterator();
+            while (batches.hasNext()) {
+                List<String> arguments = new ArrayList<>(List.of("-e", "hex", "-n", attribute));
+                arguments.addAll(batches.next());
+                if (MISSED.matcher(Program.GETFATTR.attempt(arguments).output()).find()) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (NoSuchFileException _) {
+            return false;
         }
     }
 

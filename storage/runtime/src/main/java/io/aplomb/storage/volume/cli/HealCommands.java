@@ -58,7 +58,16 @@ final class HealCommands {
                     "the volume has no brick '%s'".formatted(label),
                     "  " + Suggestions.advice(label, labels));
         }
-        Brick brick = bricks.get(labels.indexOf(label));
+        reset(
+                call,
+                volume,
+                bricks.get(labels.indexOf(label)),
+                call.arguments().has(NewBricks.ALLOW_ROOT_DISK));
+    }
+
+    static void reset(VolumeCall call, Volume volume, Brick brick, boolean rootDisk)
+            throws CommandFailure, IOException, InterruptedException {
+        String label = volume.node(brick) + ':' + brick.path();
         if (volume.report(brick).isOnline()) {
             return;
         }
@@ -68,7 +77,7 @@ final class HealCommands {
                     "%s was not changed: %s".formatted(label, objection.get()),
                     "  see: aplomb volume status " + volume.name());
         }
-        boolean ownDisk = !brick.arbiter() && !call.arguments().has(NewBricks.ALLOW_ROOT_DISK);
+        boolean ownDisk = !brick.arbiter() && !rootDisk;
         call.peers().prepareReset(volume, brick, ownDisk);
         call.progress("creating the brick " + label);
         call.peers()

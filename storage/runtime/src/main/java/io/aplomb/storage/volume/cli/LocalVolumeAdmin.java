@@ -6,6 +6,7 @@ import io.aplomb.cluster.controller.Member;
 import io.aplomb.storage.gluster.Gluster;
 import io.aplomb.storage.volume.Definition;
 import io.aplomb.storage.volume.Safety;
+import io.aplomb.storage.volume.ServerChange;
 import io.aplomb.storage.volume.Volume;
 import io.aplomb.storage.volume.VolumeEngine;
 import io.aplomb.storage.volume.VolumeSpec;
@@ -76,6 +77,18 @@ record LocalVolumeAdmin(VolumeCall call) implements VolumeAdmin {
             RemoveCommand.unmount(call, name, false);
             call.store().remove(name);
         }
+    }
+
+    @Override
+    public void requireCompleteWithout(String name, String node)
+            throws CommandFailure, IOException, InterruptedException {
+        ServerReplacement.requireCompleteWithout(call, name, node);
+    }
+
+    @Override
+    public void changeServer(String name, ServerChange change)
+            throws CommandFailure, IOException, InterruptedException {
+        new ServerReplacement(call, name, change).run();
     }
 
     private Optional<ClientResources.Mount> mount(VolumeSpec spec) throws CommandFailure {

@@ -63,6 +63,16 @@ final class NewBricks {
         add(parts[0], directory + '/' + volume + (set > 1 ? "." + set : ""), false);
     }
 
+    /** Adds a brick that has the path of one that it replaces. */
+    void addInPlaceOf(Brick former, String node, boolean rootDisk) throws CommandFailure {
+        planned.add(
+                new Planned(
+                        node,
+                        call.member(node).addresses().getFirst(),
+                        former.path(),
+                        !former.arbiter() && !rootDisk));
+    }
+
     /** Adds a brick in a directory of its own, which only root will be able to enter. */
     private void add(String node, String parent, boolean ownDisk) throws CommandFailure {
         planned.add(

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
@@ -63,6 +64,18 @@ public record ServerClient(Transport transport) {
     static final Operation<Path, Empty> RELEASE_MOUNT_POINT =
             Operation.of("volumes.release-mount-point", Path.class);
     static final Operation<BrickName, Empty> ERASE = Operation.of("volumes.erase", BrickName.class);
+
+    static final Operation<NewBrick, Empty> CREATE_EMPTY =
+            Operation.of("volumes.create-empty", NewBrick.class);
+    static final Operation<Empty, Empty> RESTART = Operation.of("volumes.restart", Empty.class);
+    static final Operation<Identity, Empty> ASSUME_IDENTITY =
+            Operation.of("volumes.assume-identity", Identity.class);
+    static final Operation<BrickPair, Boolean> HAS_CHANGES =
+            new Operation<>("volumes.has-changes", BrickPair.class, Boolean.class);
+
+    record Identity(String id, Map<String, String> peers) {}
+
+    record BrickPair(BrickName source, Brick other) {}
 
     record NewBrick(Path path, boolean ownDisk) {}
 
@@ -137,6 +150,30 @@ public record ServerClient(Transport transport) {
     /** Starts a node's glusterd unless it is running, and returns its UUID. */
     public String start(String node) throws IOException {
         return named().call(node, START, EMPTY);
+    }
+
+    /** Restarts a node's glusterd. Under systemd, that can also end its bricks. */
+    public void restart(String node) throws IOException {
+        named().run(node, RESTART, EMPTY);
+    }
+
+    /** Creates the directory of a lost brick, unless it exists. */
+    public void createEmptyBrick(String node, String path, boolean ownDisk) throws IOException {
+        named().run(node, CREATE_EMPTY, new NewBrick(Path.of(path), ownDisk));
+    }
+
+    /** Implements {@link Glusterd#assumeIdentity} on a node. */
+    public void assumeIdentity(String node, String id, Map<String, String> peers)
+            throws IOException {
+        named().run(node, ASSUME_IDENTITY, new Identity(id, peers));
+    }
+
+    /** Returns whether a brick has recorded changes that another has missed. */
+    public boolean hasChangesFor(Volume volume, Brick source, Brick other) throws IOException {
+        return named().call(
+                        volume.node(source),
+                        HAS_CHANGES,
+                        new BrickPair(new BrickName(volume, source), other));
     }
 
     /** Returns the UUID of a node's glusterd if it knows a volume, after starting it. */

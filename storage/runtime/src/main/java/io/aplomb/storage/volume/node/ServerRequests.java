@@ -54,6 +54,16 @@ record ServerRequests(
                 .on(ServerClient.TLS_STATUS, _ -> GlusterTls.status())
                 .onVoid(ServerClient.ENABLE_TLS, _ -> tls.enable())
                 .on(ServerClient.START, _ -> start())
+                .onVoid(
+                        ServerClient.ASSUME_IDENTITY,
+                        identity -> Glusterd.assumeIdentity(identity.id(), identity.peers()))
+                .on(
+                        ServerClient.HAS_CHANGES,
+                        pair ->
+                                new LocalBrick(pair.source().volume(), brick(pair.source()))
+                                        .hasChangesFor(pair.other()))
+                .onVoid(ServerClient.CREATE_EMPTY, ServerRequests::createEmpty)
+                .onVoid(ServerClient.RESTART, _ -> Glusterd.restart())
                 .on(ServerClient.FIND, ServerRequests::find)
                 .on(
                         ServerClient.GLUSTER,
@@ -127,6 +137,12 @@ record ServerRequests(
         refuse(diskObstacle(exists ? path : FixedPath.existingAncestor(path), ownDisk));
         LocalBrick.prepareParent(path);
         new LocalBrick(name, brick).kill();
+    }
+
+    private static void createEmpty(ServerClient.NewBrick brick) throws IOException {
+        refuse(diskObstacle(FixedPath.existingAncestor(brick.path()), brick.ownDisk()));
+        LocalBrick.prepareParent(brick.path());
+        Files.createDirectories(brick.path());
     }
 
     private static Optional<String> diskObstacle(Path disk, boolean ownDisk) throws IOException {
