@@ -71,6 +71,13 @@ public record Definition(String id, List<Element> elements) {
                                         || "true".equals(meta.get("maintenance")));
     }
 
+    /** Returns whether a CIB has a node in standby. */
+    public static boolean isStandby(Element cib, String node) {
+        return cib.childOrEmpty(CONFIGURATION).childOrEmpty("nodes").children().stream()
+                .filter(each -> node.equals(each.attribute("uname")))
+                .anyMatch(each -> "on".equals(pairs(each, "instance_attributes").get("standby")));
+    }
+
     static Stream<Element> members(Element cib) {
         return SECTIONS.stream()
                 .flatMap(

@@ -48,6 +48,9 @@ public record Desired(
     public static final String MARKER =
             "# Written by aplomb apply. Change the platform file, not this one.\n";
 
+    /** The id of the resource of the entry address. */
+    public static final String ADDRESS = Resources.ADDRESS;
+
     /** The id of the constraint that says where the volume is mounted. */
     public static final String MOUNTS = Resources.MOUNTS;
 

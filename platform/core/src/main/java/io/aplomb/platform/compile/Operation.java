@@ -7,6 +7,7 @@ import io.aplomb.sites.model.ItemSpec;
 import io.aplomb.storage.backup.DestinationSpec;
 import io.aplomb.storage.backup.JobOption;
 import io.aplomb.storage.backup.JobSpec;
+import io.aplomb.storage.volume.ServerChange;
 import io.aplomb.storage.volume.VolumeSpec;
 import java.util.HashMap;
 import java.util.List;
@@ -86,6 +87,79 @@ public sealed interface Operation {
         }
     }
 
+    /** Removes a server from the set, dead or alive. */
+    record RemoveReplica(String node) implements Operation {
+        @Override
+        public String key() {
+            return new AddReplica(node).key();
+        }
+
+        @Override
+        public String description() {
+            return "remove the database server on " + node;
+        }
+    }
+
+    /** Sets the parameters of the set's servers, and resets the former ones. */
+    record SetParameters(Map<String, String> parameters) implements Operation {
+        /** The key of this operation. */
+        public static final String KEY = "database-settings";
+
+        @Override
+        public String key() {
+            return KEY;
+        }
+
+        @Override
+        public String description() {
+            return "change the settings of the database, and restart its servers in turn if they need that";
+        }
+    }
+
+    /**
+     * Gives the bricks of the volume to another machine, or fills those that a machine has lost.
+     */
+    record ChangeFileServer(ServerChange change) implements Operation {
+        @Override
+        public String key() {
+            return "file-server:" + change.node();
+        }
+
+        @Override
+        public String description() {
+            return change.former().equals(change.node())
+                    ? "restore the shared files on " + change.node()
+                    : "move the shared files from %s to %s"
+                            .formatted(change.former(), change.node());
+        }
+    }
+
+    /** Removes machines from the cluster, and leaves a {@link RotateKeys} to be done. */
+    record RemoveMachines(List<String> names) implements Operation {
+        @Override
+        public String key() {
+            return "machine-removal";
+        }
+
+        @Override
+        public String description() {
+            return "remove %s from the cluster".formatted(String.join(", ", names));
+        }
+    }
+
+    /** Replaces the cluster's keys, with which a former machine could still reach the bricks. */
+    record RotateKeys() implements Operation {
+        @Override
+        public String key() {
+            return "key-rotation";
+        }
+
+        @Override
+        public String description() {
+            return "replace the cluster's keys";
+        }
+    }
+
     /** Creates an application's own database in the set. */
     record CreateDatabase(String name, String secret, List<String> extensions)
             implements Operation {
@@ -137,7 +211,6 @@ public sealed interface Operation {
         @Override
         public boolean repeats(Operation earlier) {
             return earlier instanceof CreateVolume it
-                    && it.spec.nodes().equals(spec.nodes())
                     && it.spec.disk().equals(spec.disk())
                     && it.mount().directory().equals(mount().directory());
         }

@@ -3,6 +3,7 @@ package io.aplomb.platform.file;
 import io.aplomb.base.yaml.YamlReader;
 import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Option;
+import io.aplomb.databases.model.ServerParameters;
 import io.aplomb.platform.model.Backups;
 import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.SharedFiles;
@@ -12,7 +13,7 @@ import java.util.Optional;
 /** The reader of a site's database, shared files and backups. Not thread-safe. */
 record DataReader(YamlReader yaml, SiteMachines machines) {
     /** Reads the main site's database, whose default name derives from the platform's. */
-    Database database(Value value, String platform) {
+    Database database(Value value, String platform, boolean linked) {
         Engine engine = value.text("engine").flatMap(Engine::of).orElse(Engine.POSTGRESQL);
         List<String> on = machines.nodes(value, "on");
         if (on.size() == 1) {
@@ -22,6 +23,11 @@ record DataReader(YamlReader yaml, SiteMachines machines) {
             Optional.ofNullable(value.children("options").get(option.label()))
                     .ifPresent(given -> check(option, given, engine));
         }
+        value.children("settings")
+                .forEach(
+                        (name, given) ->
+                                ServerParameters.problem(engine, name, given.text(), linked)
+                                        .ifPresent(problem -> yaml.error(given.at(), problem)));
         boolean moveSessions = value.flag("move-sessions", false);
         if (moveSessions && engine != Engine.POSTGRESQL) {
             yaml.error(
@@ -37,6 +43,7 @@ record DataReader(YamlReader yaml, SiteMachines machines) {
                 value.text("data-directory"),
                 value.text("password-secret"),
                 value.pairs("options"),
+                value.pairs("settings"),
                 moveSessions);
     }
 

@@ -261,6 +261,12 @@ final class Grammar {
                             "password-secret",
                             WORD,
                             "Your secret with the owner's password. Default: a generated one."),
+                    optional(
+                            "settings",
+                            new Named(
+                                    new Text("[a-z][a-z0-9_.]*", "a name in lower case"),
+                                    new Scalar()),
+                            "Parameters of PostgreSQL, such as max_connections."),
                     optional("options", databaseOptions(), "Options of aplomb db set."));
 
     private static final Section FILES =

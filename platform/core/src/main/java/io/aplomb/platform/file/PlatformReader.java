@@ -82,7 +82,9 @@ public final class PlatformReader {
         String name = root.text("name").orElse("");
 
         DataReader data = new DataReader(yaml, machines);
-        Optional<Database> database = root.get("database").map(value -> data.database(value, name));
+        Optional<Database> database =
+                root.get("database")
+                        .map(value -> data.database(value, name, root.has("recovery-site")));
         List<Application> applications = applications(machines, database);
         Platform platform =
                 new Platform(

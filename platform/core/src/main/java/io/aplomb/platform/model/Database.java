@@ -15,6 +15,7 @@ import java.util.TreeMap;
  * @param passwordSecret the administrator's secret with that owner's password; by default one is
  *     generated
  * @param options the options of {@code aplomb db set}
+ * @param settings the servers' own parameters
  * @param moveSessions whether the local port moves sessions to a new primary
  */
 public record Database(
@@ -25,6 +26,7 @@ public record Database(
         Optional<String> dataDirectory,
         Optional<String> passwordSecret,
         Map<String, String> options,
+        Map<String, String> settings,
         boolean moveSessions) {
     /** The name of the replica set. */
     public static final String SET = "database";
@@ -36,6 +38,7 @@ public record Database(
     public Database {
         on = List.copyOf(on);
         options = Collections.unmodifiableMap(new TreeMap<>(options));
+        settings = Collections.unmodifiableMap(new TreeMap<>(settings));
     }
 
     /** Returns the name of the secret with the password. */
@@ -57,11 +60,27 @@ public record Database(
     public Database movedTo(List<String> machines) {
         Engine copy = engine == Engine.GALERA ? Engine.MARIADB : engine;
         return new Database(
-                copy, machines, name, port, dataDirectory, passwordSecret, options, moveSessions);
+                copy,
+                machines,
+                name,
+                port,
+                dataDirectory,
+                passwordSecret,
+                options,
+                settings,
+                moveSessions);
     }
 
     Database withDataDirectory(String path) {
         return new Database(
-                engine, on, name, port, Optional.of(path), passwordSecret, options, moveSessions);
+                engine,
+                on,
+                name,
+                port,
+                Optional.of(path),
+                passwordSecret,
+                options,
+                settings,
+                moveSessions);
     }
 }

@@ -94,6 +94,36 @@ public sealed interface ClusterChange {
         }
     }
 
+    /** Removes a node or a witness, also one that cannot be reached. */
+    record RemoveNode(String name) implements ClusterChange {
+        @Override
+        public List<List<String>> commands() {
+            return command("cluster", "node", "remove", name, "--skip-offline");
+        }
+
+        /** Its advice is to do by hand what follows anyway. */
+        @Override
+        public boolean isQuiet() {
+            return true;
+        }
+    }
+
+    /** Replaces the cluster's CA, the nodes' keys and the key of the secrets. */
+    record RotateKeys() implements ClusterChange {
+        @Override
+        public List<List<String>> commands() {
+            return command("cluster", "rotate");
+        }
+    }
+
+    /** Moves all resources off a node, or allows them there again. */
+    record Standby(String name, boolean on) implements ClusterChange {
+        @Override
+        public List<List<String>> commands() {
+            return command("node", on ? "standby" : "unstandby", name, "--wait=300");
+        }
+    }
+
     /** Replaces the timing profile. */
     record SetTiming(String previous, String profile) implements ClusterChange {
         @Override

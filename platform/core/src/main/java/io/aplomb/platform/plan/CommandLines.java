@@ -48,6 +48,15 @@ public final class CommandLines {
                                                     String.join(",", it.spec().nodes()),
                                                     settings(it)));
             case Operation.AddReplica it -> line("db add %s %s".formatted(set, it.node()));
+            case Operation.RemoveReplica _,
+                    Operation.SetParameters _,
+                    Operation.ChangeFileServer _ ->
+                    List.of();
+            case Operation.RemoveMachines it ->
+                    it.names().stream()
+                            .flatMap(each -> new ClusterChange.RemoveNode(each).commands().stream())
+                            .toList();
+            case Operation.RotateKeys _ -> new ClusterChange.RotateKeys().commands();
             case Operation.CreateDatabase it ->
                     line(
                             "db create %s %s --password-secret %s"

@@ -1,7 +1,6 @@
 package io.aplomb.platform.plan;
 
 import io.aplomb.api.platform.DatabaseStatus;
-import io.aplomb.databases.model.Engine;
 import io.aplomb.platform.compile.DataOperations;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
@@ -152,25 +151,25 @@ record DataSteps(Draft draft) {
         List<String> nodes = known.map(DataSteps::nodes).orElse(database.on());
         boolean changed = create(new DataOperations(platform()).database(nodes), known.isPresent());
         if (known.isPresent()) {
-            changed |= members(database, nodes);
+            changed |=
+                    members(
+                            database,
+                            nodes.stream().filter(each -> !draft.lost.contains(each)).toList());
         }
         if (changed) {
             draft.changes.add(new Step.AwaitDatabase());
         }
+        if (!database.settings().isEmpty()
+                || draft.observed.entry(Operation.SetParameters.KEY).isPresent()) {
+            performInSet(new Operation.SetParameters(database.settings()));
+        }
     }
 
-    private static List<String> nodes(DatabaseStatus set) {
+    static List<String> nodes(DatabaseStatus set) {
         return set.members().stream().map(DatabaseStatus.DatabaseMember::node).toList();
     }
 
     private boolean members(Database database, List<String> members) {
-        members.stream()
-                .filter(node -> !database.on().contains(node))
-                .forEach(
-                        node ->
-                                draft.obstacles.add(
-                                        "the database has a server on %s, and a replica set cannot lose a member"
-                                                .formatted(node)));
         List<Operation.AddReplica> added =
                 database.on().stream()
                         .map(Operation.AddReplica::new)
@@ -182,11 +181,28 @@ record DataSteps(Draft draft) {
                                                         .filter(entry -> !entry.done())
                                                         .isPresent())
                         .toList();
-        if (!added.isEmpty() && database.engine() == Engine.GALERA) {
-            draft.obstacles.add("a server cannot be added to a Galera cluster");
-        }
         added.forEach(each -> draft.changes.add(new Step.Perform(each)));
-        return !added.isEmpty();
+        List<String> removed =
+                Stream.concat(members.stream(), interruptedRemovals())
+                        .distinct()
+                        .filter(each -> !database.on().contains(each) && !draft.lost.contains(each))
+                        .toList();
+        removed.forEach(
+                each -> draft.changes.add(new Step.Perform(new Operation.RemoveReplica(each))));
+        return !added.isEmpty()
+                || !removed.isEmpty()
+                || members.stream().anyMatch(draft.replaced::contains);
+    }
+
+    private Stream<String> interruptedRemovals() {
+        return draft.observed.journal().entries().values().stream()
+                .filter(each -> !each.done())
+                .map(Journal.Entry::operation)
+                .flatMap(
+                        each ->
+                                each instanceof Operation.RemoveReplica(String node)
+                                        ? Stream.of(node)
+                                        : Stream.empty());
     }
 
     /** Mounts that an interrupted run has created are awaited where they are, and then changed. */
@@ -194,6 +210,9 @@ record DataSteps(Draft draft) {
         List<String> machines =
                 mounts().isPresent() ? mountedOn() : platform().applicationMachines();
         create(new DataOperations(platform()).volume(machines), draft.observed.hasVolume());
+        if (draft.observed.hasVolume()) {
+            new FileServerSteps(draft, platform().files().orElseThrow()).plan();
+        }
         Optional<Definition> known = mounts();
         if (known.isPresent() && !mountedOn().containsAll(platform().applicationMachines())) {
             draft.changes.add(

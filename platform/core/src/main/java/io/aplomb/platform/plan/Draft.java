@@ -1,5 +1,7 @@
 package io.aplomb.platform.plan;
 
+import io.aplomb.api.platform.ClusterOverview.NodeState;
+import io.aplomb.api.platform.ClusterOverview.NodeStatus;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Operation;
@@ -17,16 +19,39 @@ final class Draft {
                     "backup jobs are removed, and this cluster can no longer restore their backups; they stay in the repository");
 
     final Desired desired;
+
+    /** The cluster as it is once the lost machines have been removed. */
     final Observed observed;
+
     final List<Step> changes = new ArrayList<>();
     final List<Plan.Confirmation> confirmations = new ArrayList<>();
     final List<String> obstacles = new ArrayList<>();
     final List<String> notes = new ArrayList<>();
     private final Set<String> wantedKeys = new HashSet<>();
 
-    Draft(Desired desired, Observed observed) {
+    /** The machines of the file that the administrator has asked to replace. */
+    final Set<String> replaced;
+
+    /** The members that are offline, and are removed before anything else changes. */
+    final List<String> lost;
+
+    /** The cluster with the lost machines. */
+    final Observed initial;
+
+    Draft(Desired desired, Observed initial, Set<String> replaced) {
         this.desired = desired;
-        this.observed = observed;
+        this.initial = initial;
+        this.replaced = replaced;
+        this.lost =
+                initial.nodes().stream()
+                        .filter(each -> each.state() == NodeState.OFFLINE)
+                        .map(NodeStatus::name)
+                        .filter(
+                                each ->
+                                        replaced.contains(each)
+                                                || !desired.platform().machines().containsKey(each))
+                        .toList();
+        this.observed = initial.without(lost);
     }
 
     /** Adds the steps of an operation unless it is done, and returns whether it has added any. */

@@ -156,7 +156,8 @@ public final class Health {
                 .findFirst();
     }
 
-    static Optional<VolumeStatus> volume(PlatformSnapshot snapshot) {
+    /** Returns the status of the platform's volume. */
+    public static Optional<VolumeStatus> volume(PlatformSnapshot snapshot) {
         return cluster(snapshot).stream()
                 .flatMap(each -> each.volumes().stream())
                 .filter(each -> each.name().equals(SharedFiles.VOLUME))
@@ -245,7 +246,7 @@ public final class Health {
                 .anyMatch(each -> each.name().equals(name) && each.state() == NodeState.ONLINE);
     }
 
-    private static Optional<String> problem(PlatformSnapshot snapshot, Instance instance) {
+    static Optional<String> problem(PlatformSnapshot snapshot, Instance instance) {
         if (location(snapshot, instance.id()).isEmpty()) {
             return Optional.of(instance.id() + " is not running");
         }

@@ -4,6 +4,7 @@ import io.aplomb.databases.model.Option;
 import io.aplomb.platform.compile.Operation;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -50,6 +51,18 @@ public record Journal(Map<String, Entry> entries, Set<String> pendingInstances) 
     public Journal without(String key) {
         Map<String, Entry> all = new HashMap<>(entries);
         all.remove(key);
+        return new Journal(all, pendingInstances);
+    }
+
+    /** Returns a copy without the entries for the own directories of some machines. */
+    public Journal withoutMachines(List<String> names) {
+        Map<String, Entry> all = new HashMap<>(entries);
+        all.values()
+                .removeIf(
+                        each ->
+                                each.operation() instanceof Operation.OwnDirectory it
+                                        && names.contains(it.machine())
+                                        && it.key().endsWith(":" + it.machine()));
         return new Journal(all, pendingInstances);
     }
 

@@ -9,6 +9,7 @@ import io.aplomb.platform.plan.proto.JournalProto;
 import io.aplomb.sites.model.Item;
 import io.aplomb.storage.backup.DestinationSpec;
 import io.aplomb.storage.backup.JobSpec;
+import io.aplomb.storage.volume.ServerChange;
 import io.aplomb.storage.volume.VolumeSpec;
 import java.util.Map;
 import java.util.Set;
@@ -55,6 +56,13 @@ public final class JournalCodec {
         return switch (operation) {
             case Operation.CreateSet it -> out.setCreateSet(write(it.spec()).setCopy(it.copy()));
             case Operation.AddReplica it -> out.setAddReplica(it.node());
+            case Operation.RemoveReplica it -> out.setRemoveReplica(it.node());
+            case Operation.SetParameters it -> out.setSetParameters(write(it.parameters()));
+            case Operation.ChangeFileServer it -> out.setChangeFileServer(write(it.change()));
+            case Operation.RotateKeys _ -> out.setRotateKeys(true);
+            case Operation.RemoveMachines it ->
+                    out.setRemoveMachines(
+                            JournalProto.Machines.newBuilder().addAllNames(it.names()));
             case Operation.CreateDatabase it ->
                     out.setCreateDatabase(
                             JournalProto.CreateDatabase.newBuilder()
@@ -103,6 +111,14 @@ public final class JournalCodec {
                 .addAllNodes(it.nodes())
                 .setPrimary(it.primary())
                 .putAllOptions(it.options());
+    }
+
+    private static JournalProto.ServerChange.Builder write(ServerChange it) {
+        return JournalProto.ServerChange.newBuilder()
+                .setFormer(it.former())
+                .setNode(it.node())
+                .setDisk(it.disk())
+                .setRootDisk(it.rootDisk());
     }
 
     private static JournalProto.Options.Builder write(Map<String, String> options) {
@@ -155,6 +171,13 @@ public final class JournalCodec {
         return switch (it.getOperationCase()) {
             case CREATE_SET -> read(it.getCreateSet());
             case ADD_REPLICA -> new Operation.AddReplica(it.getAddReplica());
+            case REMOVE_REPLICA -> new Operation.RemoveReplica(it.getRemoveReplica());
+            case SET_PARAMETERS ->
+                    new Operation.SetParameters(it.getSetParameters().getOptionsMap());
+            case CHANGE_FILE_SERVER -> read(it.getChangeFileServer());
+            case ROTATE_KEYS -> new Operation.RotateKeys();
+            case REMOVE_MACHINES ->
+                    new Operation.RemoveMachines(it.getRemoveMachines().getNamesList());
             case CREATE_DATABASE ->
                     new Operation.CreateDatabase(
                             it.getCreateDatabase().getName(),
@@ -200,6 +223,11 @@ public final class JournalCodec {
         return new Operation.CreateVolume(
                 new VolumeSpec(
                         it.getName(), it.getNodesList(), it.getDisk(), it.getRootDisk(), mount));
+    }
+
+    private static Operation read(JournalProto.ServerChange it) {
+        return new Operation.ChangeFileServer(
+                new ServerChange(it.getFormer(), it.getNode(), it.getDisk(), it.getRootDisk()));
     }
 
     private static Operation read(JournalProto.OwnDirectory it) {

@@ -34,6 +34,7 @@ record MachineSteps(Draft draft) {
                 draft.observed.nodes().stream()
                         .map(NodeStatus::name)
                         .collect(Collectors.toCollection(HashSet::new));
+        members.removeAll(draft.lost);
         if (members.isEmpty()) {
             List<String> founders = founders();
             steps.add(setup(founders));
@@ -118,13 +119,16 @@ record MachineSteps(Draft draft) {
 
     private void check(NodeStatus node, boolean changing) {
         String name = node.name();
+        if (draft.lost.contains(name)) {
+            return;
+        }
+        if (node.state() == NodeState.UNCLEAN && changing) {
+            draft.obstacles.add(
+                    "%1$s may still be running; switch it off, and then run: aplomb stonith confirm %1$s"
+                            .formatted(name));
+            return;
+        }
         if (!platform().machines().containsKey(name)) {
-            draft.notes.add(
-                    "%s is not in the file; to remove it from the cluster: aplomb %s remove %s"
-                            .formatted(
-                                    name,
-                                    node.witness() ? "quorum witness" : "cluster node",
-                                    name));
             return;
         }
         Observed.Machine machine = draft.observed.machines().get(name);
@@ -139,7 +143,7 @@ record MachineSteps(Draft draft) {
                             .formatted(name, machine.address(), platform().address(name)));
         } else if (changing && (machine == null || node.state() != NodeState.ONLINE)) {
             draft.obstacles.add(
-                    "%s is %s; bring it back, or remove it from the file"
+                    "%1$s is %2$s; bring it back, remove it from the file, or run: aplomb machine replace %1$s"
                             .formatted(
                                     name,
                                     machine == null

@@ -4,7 +4,10 @@ import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.cluster.model.Element;
+import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.compile.Instance;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +44,19 @@ public record Observed(
                 Set.of(),
                 Journal.EMPTY,
                 Map.of());
+    }
+
+    /** Returns the state without the instances, files and journal entries of some machines. */
+    Observed without(List<String> lost) {
+        Element others = cib;
+        for (Instance each : Instance.all(cib)) {
+            if (lost.contains(each.machine())) {
+                others = new Definition(each.id(), List.of()).installedIn(others);
+            }
+        }
+        Map<String, Machine> left = new HashMap<>(machines);
+        left.keySet().removeAll(lost);
+        return new Observed(snapshot, others, secrets, journal.withoutMachines(lost), left);
     }
 
     Optional<ClusterOverview> cluster() {

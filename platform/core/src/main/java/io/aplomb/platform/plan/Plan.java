@@ -2,13 +2,15 @@ package io.aplomb.platform.plan;
 
 import io.aplomb.platform.compile.Desired;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
  * The way from an observed cluster to a platform. Immutable.
  *
- * @param membership the steps that form the cluster. Its new machines can be examined only
- *     afterwards, so the other steps assume that they are empty, and must then be planned again
+ * @param membership the steps that form the cluster, and remove its lost machines. New machines can
+ *     be examined only afterwards, so the other steps assume that they are empty, and must then be
+ *     planned again
  * @param changes the other steps, in order
  * @param confirmations what the administrator must name before any change
  * @param obstacles the reasons for which nothing may be changed
@@ -44,7 +46,15 @@ public record Plan(
      * @param inLab whether the secrets that the administrator should set are generated
      */
     public static Plan of(Desired desired, Observed observed, boolean inLab) {
-        return new Planner(desired, observed, inLab).plan();
+        return of(desired, observed, inLab, Set.of());
+    }
+
+    /**
+     * Plans the changes, and the replacement of some machines of the file. One that is offline is
+     * replaced by a clean machine. One that is online gets back what it has lost with a disk.
+     */
+    public static Plan of(Desired desired, Observed observed, boolean inLab, Set<String> replaced) {
+        return new Planner(new Draft(desired, observed, replaced), inLab).plan();
     }
 
     /** Returns all steps, in order. */

@@ -7,6 +7,7 @@ import io.aplomb.platform.compile.Operation;
 import io.aplomb.platform.compile.Requirement;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.SiteLink;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -18,12 +19,12 @@ import java.util.TreeSet;
  * <p>Everything is added before it is used, and removed after its last use:
  *
  * <pre>
- *  machines, secrets, accounts, copies of files
+ *  lost machines -> new machines, secrets, accounts, copies of files
  *    -> database, volume -> routes to the database -> builds, release commands
  *    -> new instances -> changed instances
  *    -> balancers -> address -> former balancers -> workers, jobs
  *    -> former instances and their routes
- *    -> former data services
+ *    -> former data services -> former machines
  * </pre>
  *
  * The plan depends only on the observed state, so a new plan continues an interrupted one.
@@ -36,18 +37,21 @@ final class Planner {
     private final Draft draft;
     private final DataOperations operations;
 
-    Planner(Desired desired, Observed observed, boolean inLab) {
-        this.desired = desired;
-        this.observed = observed;
+    Planner(Draft draft, boolean inLab) {
+        this.draft = draft;
+        this.desired = draft.desired;
+        this.observed = draft.observed;
         this.platform = desired.platform();
         this.inLab = inLab;
-        this.draft = new Draft(desired, observed);
         this.operations = new DataOperations(platform);
     }
 
     Plan plan() {
         MachineSteps machines = new MachineSteps(draft);
-        List<Step> membership = machines.membership();
+        RemovalSteps removals = new RemovalSteps(draft);
+        List<Step> membership = new ArrayList<>(removals.ofLostMachines());
+        membership.addAll(machines.membership());
+        removals.rotation().ifPresent(membership::add);
         timing();
         boolean partial = platform.isRecoverySite() && !observed.isLinked();
         if (partial) {
@@ -55,6 +59,7 @@ final class Planner {
         } else {
             changes();
         }
+        removals.ofLiveMachines();
         machines.check(!membership.isEmpty() || !draft.changes.isEmpty());
         return new Plan(
                 membership,

@@ -24,6 +24,11 @@ public sealed interface Step {
         return Optional.empty();
     }
 
+    /** Returns whether it removes a machine, after which the earlier steps cannot be undone. */
+    default boolean isFinal() {
+        return this instanceof Perform(Operation.RemoveMachines _);
+    }
+
     /**
      * Returns whether this step may begin while an earlier one is in progress. Neither may need the
      * other, and none of them takes anything out of service.
@@ -106,6 +111,14 @@ public sealed interface Step {
         @Override
         public String description() {
             return "wait for the database's replicas";
+        }
+    }
+
+    /** Checks that the other file servers have every change that a machine has. */
+    record CheckFiles(String machine) implements Step {
+        @Override
+        public String description() {
+            return "check that the shared files are complete without " + machine;
         }
     }
 

@@ -9,11 +9,13 @@ import io.aplomb.platform.compile.Task;
 import io.aplomb.sites.model.Item;
 import io.aplomb.storage.backup.DestinationSpec;
 import io.aplomb.storage.backup.JobSpec;
+import io.aplomb.storage.volume.ServerChange;
 import io.aplomb.storage.volume.VolumeSpec;
 import io.aplomb.testkit.RecordedBytes;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the stored form of the journal. */
@@ -55,6 +57,14 @@ class JournalCodecTest {
                     new Operation.RunRelease(
                             "a", new Task("web", "release", Map.of("command", "./migrate"))));
 
+    private static final List<Operation> LATER =
+            List.of(
+                    new Operation.RemoveReplica("b"),
+                    new Operation.SetParameters(Map.of("work_mem", "8MB")),
+                    new Operation.ChangeFileServer(new ServerChange("b", "c", "/disk", true)),
+                    new Operation.RemoveMachines(List.of("b")),
+                    new Operation.RotateKeys());
+
     private static Journal journal() {
         Journal journal = Journal.EMPTY.withPending("web-a-8080");
         for (int i = 0; i < ALL.size(); i++) {
@@ -65,13 +75,18 @@ class JournalCodecTest {
 
     @Test
     void everyOperation_keepsItsRecordedBytes() throws IOException {
-        assertThat(ALL)
+        assertThat(Stream.concat(ALL.stream(), LATER.stream()))
                 .<Class<?>>map(Operation::getClass)
                 .containsExactlyInAnyOrder(Operation.class.getPermittedSubclasses());
         assertThat(JournalCodec.decode(JournalCodec.encode(journal()))).isEqualTo(journal());
         RecordedBytes.assertMessagesPinned(
                 "platform/core/src/test/resources/io/aplomb/platform/plan/journal.hex",
                 List.of(journal()),
+                each -> JournalCodec.encode(each).toByteArray(),
+                bytes -> JournalCodec.decode(ByteString.copyFrom(bytes)));
+        RecordedBytes.assertMessagesPinned(
+                "platform/core/src/test/resources/io/aplomb/platform/plan/journal-operations.hex",
+                LATER.stream().map(each -> Journal.EMPTY.with(each, true)).toList(),
                 each -> JournalCodec.encode(each).toByteArray(),
                 bytes -> JournalCodec.decode(ByteString.copyFrom(bytes)));
         assertThat(journal().databaseSecret()).contains("secret");

@@ -1,10 +1,12 @@
 package io.aplomb.platform.apply;
 
 import io.aplomb.api.platform.ClusterOverview;
+import io.aplomb.base.Suggestions;
 import io.aplomb.cluster.cib.CibWriter;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.maintenance.Maintenance;
 import io.aplomb.platform.plan.ClusterChange;
 import io.aplomb.platform.plan.Health;
 import io.aplomb.platform.plan.Observed;
@@ -12,6 +14,7 @@ import io.aplomb.platform.plan.Plan;
 import io.aplomb.platform.plan.Step;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -36,6 +39,8 @@ public final class Applier {
     private final Options options;
     private final Consumer<String> out;
     private final StepRunner runner;
+    private final Set<Plan.Confirmation> confirmed = new HashSet<>();
+    private Set<String> replaced = Set.of();
 
     /**
      * The choices of the administrator.
@@ -80,17 +85,16 @@ public final class Applier {
         cluster.poll(START_LIMIT, this::newClusterProblem);
         Observed observed = observe();
         Plan plan = plan(observed);
+        confirm(plan);
+        if (!replaced.isEmpty()) {
+            out.accept("Plan:");
+            plan.steps().forEach(each -> out.accept(INDENT + each.description()));
+        }
         if (!plan.membership().isEmpty()) {
             formCluster(plan.membership());
             observed = observe();
             plan = plan(observed);
-        }
-        for (Plan.Confirmation each : plan.confirmations()) {
-            if (!options.consent().test(each)) {
-                throw new IOException(
-                        "nothing was changed, because %s\n  to accept that, add: --confirm %s"
-                                .formatted(each.consequence(), each.name()));
-            }
+            confirm(plan);
         }
         change(plan.changes());
         Element cib = new Observer(cluster).cib();
@@ -101,6 +105,33 @@ public final class Applier {
             prune(observed);
         }
         report(plan);
+    }
+
+    /**
+     * Like {@link #apply}, but puts clean machines in the place of lost ones. A machine that is
+     * online, such as the successor after an interruption, only gets what it lacks.
+     */
+    public void replace(Set<String> machines) throws IOException, InterruptedException {
+        Set<String> known = desired.platform().machines().keySet();
+        for (String each : machines) {
+            if (!known.contains(each)) {
+                throw new IOException(
+                        "the file has no machine '%s'; %s"
+                                .formatted(each, Suggestions.advice(each, known)));
+            }
+        }
+        replaced = machines;
+        apply();
+    }
+
+    private void confirm(Plan plan) throws IOException {
+        for (Plan.Confirmation each : plan.confirmations()) {
+            if (confirmed.add(each) && !options.consent().test(each)) {
+                throw new IOException(
+                        "nothing was changed, because %s\n  to accept that, add: --confirm %s"
+                                .formatted(each.consequence(), each.name()));
+            }
+        }
     }
 
     /**
@@ -136,11 +167,20 @@ public final class Applier {
                 throw new IOException("aplomb apply is running on " + machine);
             }
         }
+        if (observed.snapshot().cluster() != null
+                && cluster.local()
+                        .maintenance()
+                        .state()
+                        .filter(Maintenance::isActive)
+                        .isPresent()) {
+            throw new IOException(
+                    "a maintenance is in progress; to follow it: aplomb maintain; to end it: aplomb maintain --cancel");
+        }
         return observed;
     }
 
     private Plan plan(Observed observed) throws IOException {
-        Plan plan = Plan.of(desired, observed, options.inLab());
+        Plan plan = Plan.of(desired, observed, options.inLab(), replaced);
         if (!plan.obstacles().isEmpty()) {
             throw new IOException(
                     "the platform cannot be applied:\n  " + String.join("\n  ", plan.obstacles()));
@@ -156,7 +196,8 @@ public final class Applier {
                 runner.run(step);
             } catch (IOException failed) {
                 // The daemon may just have finished this step for an interrupted run.
-                if (cluster.poll(REFRESH_LIMIT, () -> missingMember(step)).isPresent()) {
+                if (!(step instanceof Step.Change it)
+                        || cluster.poll(REFRESH_LIMIT, () -> missingMember(it)).isPresent()) {
                     throw failed;
                 }
             }
@@ -165,17 +206,16 @@ public final class Applier {
                 JOIN_LIMIT, () -> Health.clusterProblem(desired.platform(), cluster.snapshot()));
     }
 
-    private Optional<String> missingMember(Step step) throws IOException {
+    private Optional<String> missingMember(Step.Change step) throws IOException {
         List<String> members =
                 Optional.ofNullable(cluster.snapshot().cluster()).stream()
                         .flatMap(each -> each.nodes().stream())
                         .map(ClusterOverview.NodeStatus::name)
                         .toList();
-        return ((Step.Change) step)
-                .change().newMembers().stream()
-                        .map(ClusterChange.Machine::name)
-                        .filter(each -> !members.contains(each))
-                        .findFirst();
+        return step.change().newMembers().stream()
+                .map(ClusterChange.Machine::name)
+                .filter(each -> !members.contains(each))
+                .findFirst();
     }
 
     private void change(List<Step> steps) throws IOException, InterruptedException {
@@ -195,7 +235,7 @@ public final class Applier {
 
     /** Undoes the steps, one of which has failed, and describes the outcome. */
     private String rollBack(List<Step> begun) throws InterruptedException {
-        if (!options.rollBack()) {
+        if (!options.rollBack() || begun.stream().anyMatch(Step::isFinal)) {
             return "The earlier steps stay in place. Apply the file again to continue.";
         }
         for (Step step :
@@ -219,6 +259,9 @@ public final class Applier {
         Set<String> kept = Artifact.digestsIn(text);
         desired.artifacts().values().forEach(all -> all.forEach(each -> kept.add(each.digest())));
         for (String machine : before.machines().keySet()) {
+            if (!desired.platform().machines().containsKey(machine)) {
+                continue;
+            }
             try {
                 cluster.machine(machine).prune(kept);
             } catch (IOException failed) {

@@ -59,7 +59,7 @@ record Instances(Cluster cluster, Consumer<String> progress) {
         resume(instance);
     }
 
-    private void drain(Instance instance) throws IOException, InterruptedException {
+    void drain(Instance instance) throws IOException, InterruptedException {
         cluster.await(PEER_LIMIT, () -> lackOfPeer(instance));
         cluster.local().record(journal -> journal.withPending(instance.id()));
         set(instance, ServerVerb.MAINTENANCE);
@@ -69,7 +69,7 @@ record Instances(Cluster cluster, Consumer<String> progress) {
                 .ifPresent(problem -> progress.accept(problem + "; they are cut off"));
     }
 
-    private void resume(Instance instance) throws IOException, InterruptedException {
+    void resume(Instance instance) throws IOException, InterruptedException {
         run(instance);
         set(instance, ServerVerb.READY);
         cluster.await(RETURN_LIMIT, () -> unless(instance, Health.Server::isUp, "is not up"));

@@ -1,17 +1,23 @@
 package io.aplomb.platform.apply;
 
 import io.aplomb.api.admin.Outcome;
+import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.cluster.cli.AdminCalls;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.databases.model.OwnedDatabase;
+import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Operation;
 import io.aplomb.platform.model.Database;
+import io.aplomb.platform.model.SharedFiles;
 import io.aplomb.platform.plan.ClusterChange;
+import io.aplomb.platform.plan.Health;
 import io.aplomb.platform.plan.Journal;
 import io.aplomb.sites.model.Item;
 import io.aplomb.sites.model.ItemSpec;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -21,6 +27,8 @@ import java.util.function.Consumer;
  * @param overwrite the data directories, as {@code NODE:DIRECTORY}, that a replica may replace
  */
 record OperationRunner(Cluster cluster, List<String> overwrite, Consumer<String> progress) {
+    private static final Duration RESTART_LIMIT = Duration.ofMinutes(1);
+
     /**
      * Carries out an operation. After a conflict the journal is as before, so that a rollback
      * leaves the other object alone.
@@ -56,6 +64,14 @@ record OperationRunner(Cluster cluster, List<String> overwrite, Consumer<String>
             }
             case Operation.AddReplica it ->
                     cluster.databases().addReplica(Database.SET, it.node(), overwrite);
+            case Operation.RemoveReplica it ->
+                    cluster.databases().removeReplica(Database.SET, it.node());
+            case Operation.SetParameters it ->
+                    cluster.databases().setParameters(Database.SET, it.parameters());
+            case Operation.ChangeFileServer it ->
+                    cluster.volumes().changeServer(SharedFiles.VOLUME, it.change());
+            case Operation.RotateKeys _ -> rotateKeys();
+            case Operation.RemoveMachines it -> removeMachines(it.names());
             case Operation.CreateDatabase it ->
                     cluster.databases()
                             .createDatabase(
@@ -80,6 +96,40 @@ record OperationRunner(Cluster cluster, List<String> overwrite, Consumer<String>
             case Operation.ConfigureSite it -> cluster.sites().configure(it.options());
         }
         return Outcome.of(true);
+    }
+
+    private void removeMachines(List<String> names) throws IOException, InterruptedException {
+        cluster.local()
+                .record(
+                        journal ->
+                                journal.withoutMachines(names)
+                                        .with(new Operation.RotateKeys(), false));
+        for (String name : names) {
+            if (Definition.isStandby(new Observer(cluster).cib(), name)) {
+                // A successor of the same name would inherit it.
+                cluster.change(new ClusterChange.Standby(name, false));
+            }
+            cluster.change(new ClusterChange.RemoveNode(name));
+        }
+    }
+
+    /** A node may still be joining before a rotation, and restarting after it. */
+    private void rotateKeys() throws IOException, InterruptedException {
+        cluster.await(RESTART_LIMIT, this::absentMember);
+        cluster.change(new ClusterChange.RotateKeys());
+        cluster.await(RESTART_LIMIT, this::absentMember);
+    }
+
+    private Optional<String> absentMember() {
+        try {
+            PlatformSnapshot snapshot = cluster.snapshot();
+            return cluster.local().state().addresses().keySet().stream()
+                    .filter(each -> !Health.isOnline(snapshot, each))
+                    .map(each -> each + " is not online")
+                    .findFirst();
+        } catch (IOException unavailable) {
+            return Optional.of(String.valueOf(unavailable.getMessage()));
+        }
     }
 
     private Outcome share(Operation.Share share)

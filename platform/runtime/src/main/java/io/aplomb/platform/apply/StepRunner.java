@@ -2,6 +2,7 @@ package io.aplomb.platform.apply;
 
 import io.aplomb.cluster.cli.AdminCalls;
 import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.platform.model.SharedFiles;
 import io.aplomb.platform.plan.ClusterChange;
 import io.aplomb.platform.plan.Health;
 import io.aplomb.platform.plan.Step;
@@ -52,6 +53,8 @@ record StepRunner(
                             new ClusterChange.SetSecret(it.name(), Optional.of(randomText())));
             case Step.AwaitDatabase _ ->
                     cluster.await(DATABASE_LIMIT, () -> Health.databaseProblem(cluster.snapshot()));
+            case Step.CheckFiles it ->
+                    cluster.volumes().requireCompleteWithout(SharedFiles.VOLUME, it.machine());
             case Step.CreateAccount it -> cluster.machine(it.machine()).createAccount(it.account());
             case Step.Upload it ->
                     cluster.machine(it.machine())

@@ -55,7 +55,9 @@ public record PlatformCommands(
                 case "init" ->
                         new InitCommand(EventJournal.nodeName(environment), in, out).run(command);
                 case "plan" -> plan(command);
-                case "apply" -> apply(command);
+                case "apply" -> apply(command, PlatformSpec.file(command), Set.of());
+                case "machine" -> replace(command);
+                case "maintain" -> maintain(command);
                 case "app" -> new AppCommands(cluster(), environment, out, err).run(command);
                 default -> drill(command);
             };
@@ -133,8 +135,42 @@ public record PlatformCommands(
         return site.get();
     }
 
-    private int apply(ParseResult command) throws IOException, InterruptedException {
-        Source source = Source.read(PlatformSpec.file(command));
+    private int replace(ParseResult machine) throws IOException, InterruptedException {
+        ParseResult command = machine.subcommand();
+        if (command == null) {
+            throw new IOException("specify what to do: aplomb machine replace NAME");
+        }
+        List<String> names = command.matchedPositionalValue(0, List.of());
+        return apply(command, PlatformSpec.fileOption(command), Set.copyOf(names));
+    }
+
+    private int maintain(ParseResult command) throws IOException, InterruptedException {
+        DaemonCluster cluster = cluster();
+        MaintainCommand maintain = new MaintainCommand(cluster, out);
+        List<String> program = command.matchedPositionalValue(0, List.of());
+        boolean reboot = command.hasMatchedOption(PlatformSpec.REBOOT);
+        if (command.hasMatchedOption(PlatformSpec.CANCEL)) {
+            maintain.cancel();
+            return OK;
+        }
+        if (!program.isEmpty() || reboot) {
+            Source source = Source.read(PlatformSpec.fileOption(command));
+            Desired desired = compile(source, ownSite(source, cluster.self()));
+            try (ApplyLock _ = lock(environment)) {
+                maintain.begin(
+                        desired,
+                        program.isEmpty() ? List.of("true") : program,
+                        reboot,
+                        PlatformSpec.values(command, PlatformSpec.PAGE));
+            }
+        }
+        maintain.follow();
+        return OK;
+    }
+
+    private int apply(ParseResult command, String file, Set<String> replaced)
+            throws IOException, InterruptedException {
+        Source source = Source.read(file);
         DaemonCluster cluster = cluster();
         Desired desired = compile(source, ownSite(source, cluster.self()));
         Applier.Options options =
@@ -148,7 +184,7 @@ public record PlatformCommands(
                         !command.hasMatchedOption(PlatformSpec.NO_ROLLBACK),
                         isInLab());
         try (ApplyLock _ = lock(environment)) {
-            new Applier(cluster, source, desired, options, out::println).apply();
+            new Applier(cluster, source, desired, options, out::println).replace(replaced);
         }
         return OK;
     }

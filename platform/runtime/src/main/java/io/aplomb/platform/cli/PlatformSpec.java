@@ -15,7 +15,8 @@ import picocli.CommandLine.ParseResult;
 /** The command-line syntax of the platform commands. */
 public final class PlatformSpec {
     /** The names of the commands. */
-    public static final List<String> NAMES = List.of("init", "plan", "apply", "drill", "app");
+    public static final List<String> NAMES =
+            List.of("init", "plan", "apply", "drill", "app", "machine", "maintain");
 
     /** The option that directs a command to a lab. */
     public static final String LAB = "--lab";
@@ -34,6 +35,9 @@ public final class PlatformSpec {
     static final String PAGE = "--page";
     static final String JSON = "--json";
     static final String HTML = "--html";
+    static final String REBOOT = "--reboot";
+    static final String CANCEL = "--cancel";
+    private static final String FILE = "--file";
 
     private PlatformSpec() {}
 
@@ -78,8 +82,58 @@ public final class PlatformSpec {
                                             "If a step fails, leave everything as it is."))
                             .addOption(lab());
             case "app" -> AppSpec.of();
+            case "machine" -> machine();
+            case "maintain" -> maintain();
             default -> drill();
         };
+    }
+
+    private static CommandSpec machine() {
+        CommandSpec replace =
+                CliOptions.subcommand(
+                                "replace",
+                                "Puts a clean machine in the place of a lost one, or fills its new disk.",
+                                "1..*",
+                                "NAME")
+                        .addOption(fileOption())
+                        .addOption(list(CONFIRM, "NAME", "As for apply."))
+                        .addOption(list(OVERWRITE, "NODE:DIRECTORY", "As for apply."));
+        CommandSpec machine = CommandSpec.create().name("machine");
+        machine.usageMessage().description("Replaces the machines of a platform.");
+        return machine.addSubcommand(replace.name(), replace);
+    }
+
+    private static CommandSpec maintain() {
+        CommandSpec maintain = CommandSpec.create().name("maintain");
+        maintain.usageMessage()
+                .description(
+                        "Runs a command on one machine after the other, each taken out of service.");
+        return maintain.addPositional(
+                        PositionalParamSpec.builder()
+                                .arity("0..*")
+                                .type(List.class)
+                                .auxiliaryTypes(String.class)
+                                .paramLabel("COMMAND")
+                                .description(
+                                        "The program and its arguments, after --. Without it, follow the last maintenance.")
+                                .build())
+                .addOption(CliOptions.flag(REBOOT, "Reboot each machine after the command."))
+                .addOption(CliOptions.flag(CANCEL, "End the maintenance that is in progress."))
+                .addOption(
+                        list(
+                                PAGE,
+                                "PATH",
+                                "Request this page (default: the first page of each application)."))
+                .addOption(fileOption());
+    }
+
+    private static OptionSpec fileOption() {
+        return CliOptions.text(FILE, "FILE", "The platform file (default: platform.yaml).");
+    }
+
+    /** Returns the file of a command whose operands are something else. */
+    static String fileOption(ParseResult command) {
+        return command.matchedOptionValue(FILE, "platform.yaml");
     }
 
     private static CommandSpec drill() {

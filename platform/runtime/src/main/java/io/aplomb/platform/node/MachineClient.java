@@ -111,6 +111,11 @@ public record MachineClient(Transport transport, String machine) {
         return new ApplicationClient(transport, machine);
     }
 
+    /** Returns the client for {@code aplomb maintain}. */
+    public MaintenanceClient maintenance() {
+        return new MaintenanceClient(transport, machine);
+    }
+
     /** Returns the state, with every change that was accepted before the call. */
     public State state() throws IOException {
         return transport.call(machine, STATE, EMPTY);

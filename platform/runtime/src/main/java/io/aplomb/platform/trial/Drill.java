@@ -4,6 +4,7 @@ import io.aplomb.platform.apply.Applier;
 import io.aplomb.platform.apply.Cluster;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.drill.Fault;
+import io.aplomb.platform.drill.Page;
 import io.aplomb.platform.drill.Report;
 import io.aplomb.platform.drill.ReportText;
 import io.aplomb.platform.drill.WriteLedger;
@@ -90,8 +91,7 @@ public record Drill(
                                                 power)));
     }
 
-    private void requireReady(List<RequestLoad.Page> pages)
-            throws IOException, InterruptedException {
+    private void requireReady(List<Page> pages) throws IOException, InterruptedException {
         if (pages.isEmpty()) {
             throw new IOException("no application has that page");
         }
@@ -105,7 +105,7 @@ public record Drill(
         }
     }
 
-    private Optional<String> readinessProblem(List<RequestLoad.Page> pages) throws IOException {
+    private Optional<String> readinessProblem(List<Page> pages) throws IOException {
         Stream<String> failures =
                 pages.stream()
                         .flatMap(

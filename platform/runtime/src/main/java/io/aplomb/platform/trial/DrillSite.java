@@ -4,13 +4,11 @@ import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.DatabaseStatus.MemberState;
 import io.aplomb.platform.apply.Cluster;
 import io.aplomb.platform.compile.Desired;
-import io.aplomb.platform.model.Application;
+import io.aplomb.platform.drill.Page;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.node.MachineClient;
 import io.aplomb.platform.plan.Health;
 import java.io.IOException;
-import java.net.URI;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -69,18 +67,7 @@ record DrillSite(Desired desired, Cluster cluster, Optional<Power> power) {
     }
 
     /** Returns some pages at this site's address; by default the first page of each application. */
-    List<RequestLoad.Page> pages(List<String> paths) {
-        List<RequestLoad.Page> pages = new ArrayList<>();
-        for (Application each : platform().applications()) {
-            URI first = desired.url(each.routing().path() + "/");
-            String host = each.routing().host().orElse(first.getAuthority());
-            if (paths.isEmpty()) {
-                pages.add(new RequestLoad.Page(first, host));
-            }
-            paths.stream()
-                    .filter(path -> path.startsWith(each.routing().path() + "/"))
-                    .forEach(path -> pages.add(new RequestLoad.Page(desired.url(path), host)));
-        }
-        return pages;
+    List<Page> pages(List<String> paths) {
+        return Page.of(desired, paths);
     }
 }

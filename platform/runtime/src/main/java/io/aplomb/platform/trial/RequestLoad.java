@@ -4,11 +4,11 @@ import io.aplomb.host.probe.Endpoint;
 import io.aplomb.host.probe.HttpProbe;
 import io.aplomb.host.security.InsecureTrustManager;
 import io.aplomb.monitoring.timeline.ProbeSeries;
+import io.aplomb.platform.drill.Page;
 import io.aplomb.platform.drill.Report;
 import io.aplomb.platform.model.Entry;
 import java.io.IOException;
 import java.net.Socket;
-import java.net.URI;
 import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Optional;
@@ -18,13 +18,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 
 /**
  * The HTTP clients of one trial. They send requests at a fixed rate, whatever becomes of earlier
  * ones, each on a new connection, and never retry. Thread-safe.
  */
-final class RequestLoad implements AutoCloseable {
+public final class RequestLoad implements AutoCloseable {
     /** As in {@code aplomb probe}: a request that has lost a packet takes longer than this. */
     static final long SLOW_MS = 900;
 
@@ -34,9 +35,6 @@ final class RequestLoad implements AutoCloseable {
     private static final int TIMEOUT_MS = 15_000;
 
     private static final int SERVER_ERROR = 500;
-
-    /** A URL, and the name by which clients know its host. */
-    record Page(URI url, String host) {}
 
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor();
@@ -53,7 +51,7 @@ final class RequestLoad implements AutoCloseable {
     private String firstFailure = "";
 
     /** Starts the clients, which request the pages in turn. */
-    RequestLoad(List<Page> pages) {
+    public RequestLoad(List<Page> pages) {
         this.pages = List.copyOf(pages);
         var _ = timer.scheduleWithFixedDelay(this::send, 0, INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
@@ -93,11 +91,12 @@ final class RequestLoad implements AutoCloseable {
      * Returns a TLS socket that accepts any certificate. The drill measures availability, and sends
      * nothing confidential.
      */
-    private static Socket encrypted(Socket plain, String host)
+    public static SSLSocket encrypted(Socket plain, String host)
             throws IOException, GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(null, new TrustManager[] {new InsecureTrustManager()}, null);
-        return context.getSocketFactory().createSocket(plain, host, plain.getPort(), true);
+        return (SSLSocket)
+                context.getSocketFactory().createSocket(plain, host, plain.getPort(), true);
     }
 
     private synchronized void ended(
@@ -129,7 +128,7 @@ final class RequestLoad implements AutoCloseable {
     }
 
     /** Ends the clients, and returns their measurements. */
-    Report.Requests finish() {
+    public Report.Requests finish() {
         long endNs = System.nanoTime();
         close();
         synchronized (this) {

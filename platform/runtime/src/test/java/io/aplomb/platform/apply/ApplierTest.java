@@ -571,7 +571,6 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
                                                 .replace(".13", ".33")))
                 .hasMessageContainingAll(
                         "cannot be changed to '--engine mariadb",
-                        "the database has a server on n2",
                         "shop-n1-8080 needs port 8080, which web-n1-8080 uses",
                         "n3 has the address 192.0.2.13 in the cluster",
                         "w is unreachable",

@@ -2,15 +2,11 @@ package io.aplomb.platform.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.api.admin.ReplicaSetSpec;
 import io.aplomb.api.platform.Action;
 import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.ClusterOverview.NodeState;
 import io.aplomb.api.platform.ClusterOverview.NodeStatus;
 import io.aplomb.api.platform.ClusterOverview.ResourceStatus;
-import io.aplomb.api.platform.DatabaseStatus;
-import io.aplomb.api.platform.DatabaseStatus.DatabasePhase;
-import io.aplomb.api.platform.DatabaseStatus.MemberState;
 import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.api.platform.ProxyStatus;
@@ -18,8 +14,6 @@ import io.aplomb.api.platform.ProxyStatus.BackendStatus;
 import io.aplomb.api.platform.ProxyStatus.ServerStatus;
 import io.aplomb.api.platform.ProxyStatus.Traffic;
 import io.aplomb.api.platform.SiteStatus;
-import io.aplomb.api.platform.VolumeStatus;
-import io.aplomb.api.platform.VolumeStatus.VolumeState;
 import io.aplomb.base.Diagnostics;
 import io.aplomb.cluster.cib.CibReader;
 import io.aplomb.cluster.cib.CibWriter;
@@ -34,6 +28,7 @@ import io.aplomb.platform.compile.Background;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Instance;
+import io.aplomb.platform.maintenance.Maintenance;
 import io.aplomb.platform.node.FakeApplications;
 import io.aplomb.platform.node.FakeMachine;
 import io.aplomb.platform.node.MachineClient;
@@ -100,7 +95,15 @@ final class FakeCluster implements Cluster {
 
     boolean active = true;
 
-    private final String self;
+    /** The machine on which the command runs. */
+    String self;
+
+    final Set<String> standby = new HashSet<>();
+
+    /** The former members whose keys are still accepted. */
+    final Set<String> keyHolders = new HashSet<>();
+
+    Optional<Maintenance> maintenance = Optional.empty();
     private String name = "";
     private final Map<String, String> addresses = new LinkedHashMap<>();
     private final Set<String> witnesses = new HashSet<>();
@@ -170,7 +173,17 @@ final class FakeCluster implements Cluster {
                                 Definition.find(cib, "entry-address")
                                         .map(FakeCluster::xml)
                                         .orElse(""));
-        return first.find() ? first.group(1) : "";
+        return first.results()
+                .map(each -> each.group(1))
+                .filter(this::runsResources)
+                .findFirst()
+                .orElse("");
+    }
+
+    private boolean runsResources(String machine) {
+        return addresses.containsKey(machine)
+                && !offline.contains(machine)
+                && !standby.contains(machine);
     }
 
     private static String xml(Definition definition) {
@@ -187,6 +200,7 @@ final class FakeCluster implements Cluster {
                 && !xml.contains("broken")
                 && !xml.contains("absent")
                 && !sick.contains(instance.id())
+                && (instance.machine().isEmpty() || runsResources(instance.machine()))
                 && RELEASE.matcher(xml)
                         .results()
                         .allMatch(
@@ -256,27 +270,16 @@ final class FakeCluster implements Cluster {
                                                 each,
                                                 offline.contains(each)
                                                         ? NodeState.OFFLINE
-                                                        : NodeState.ONLINE,
+                                                        : standby.contains(each)
+                                                                ? NodeState.STANDBY
+                                                                : NodeState.ONLINE,
                                                 witnesses.contains(each),
                                                 List.of()))
                         .toList();
         ClusterOverview cluster =
                 new ClusterOverview(true, "", self, false, nodes, resources)
-                        .withDatabases(
-                                data.sets.values().stream().map(FakeCluster::database).toList())
-                        .withVolumes(
-                                !data.volumes.isEmpty()
-                                        ? List.of(
-                                                new VolumeStatus(
-                                                        "files",
-                                                        "gluster",
-                                                        VolumeState.HEALTHY,
-                                                        "",
-                                                        "",
-                                                        List.of(),
-                                                        List.of(),
-                                                        List.of()))
-                                        : List.of())
+                        .withDatabases(data.databases())
+                        .withVolumes(data.volumes())
                         .withSite(
                                 !data.peer.isEmpty()
                                         ? new SiteStatus(
@@ -301,33 +304,13 @@ final class FakeCluster implements Cluster {
             String trouble = id + " start on n1 returned 'not installed' (no such program)";
             return new ResourceStatus(id, "", "", "Stopped", List.of(), true, trouble);
         }
-        return started(id, instance.machine().isEmpty() ? holder() : instance.machine());
+        String machine = instance.machine().isEmpty() ? holder() : instance.machine();
+        return started(id, runsResources(machine) ? machine : "");
     }
 
     private static ResourceStatus started(String id, String machine) {
         return new ResourceStatus(
                 id, "", "", machine.isEmpty() ? "Stopped" : "Started", List.of(machine), true, "");
-    }
-
-    private static DatabaseStatus database(ReplicaSetSpec set) {
-        List<DatabaseStatus.DatabaseMember> members =
-                set.nodes().stream()
-                        .map(
-                                each ->
-                                        new DatabaseStatus.DatabaseMember(
-                                                each, MemberState.STREAMING, true, "", 0, "", ""))
-                        .toList();
-        return new DatabaseStatus(
-                "database",
-                "postgresql",
-                1,
-                DatabasePhase.SERVING,
-                set.nodes().getFirst(),
-                false,
-                true,
-                List.of(),
-                Optional.empty(),
-                members);
     }
 
     private MachineStatus status(String machine) {
@@ -384,6 +367,18 @@ final class FakeCluster implements Cluster {
         @Override
         public FakeApplications applications() {
             return applications;
+        }
+
+        @Override
+        public Optional<Maintenance> maintenance() {
+            return maintenance;
+        }
+
+        @Override
+        public void record(Maintenance next) throws IOException {
+            FakeCluster.this.change(
+                    "%s %s".formatted(next.machine(), next.stage()),
+                    () -> maintenance = Optional.of(next));
         }
 
         @Override
@@ -474,6 +469,12 @@ final class FakeCluster implements Cluster {
                 join(it.machine());
                 witnesses.add(it.machine().name());
             }
+            case ClusterChange.RemoveNode it -> remove(it.name());
+            case ClusterChange.RotateKeys _ -> {
+                assertThat(offline).as("the members that would be locked out").isEmpty();
+                keyHolders.clear();
+            }
+            case ClusterChange.Standby it -> standby(it);
             case ClusterChange.SetSecret it -> secrets.add(it.name());
             case ClusterChange.Push it ->
                     push(parse(CibWriter.write(it.before())), parse(CibWriter.write(it.after())));
@@ -484,6 +485,40 @@ final class FakeCluster implements Cluster {
                     change.commands().forEach(this::pcs);
             case ClusterChange.CleanUp _, ClusterChange.Restart _, ClusterChange.Move _ -> {}
         }
+    }
+
+    /** Removes a member. A machine that joins under its name is a clean one. */
+    private void remove(String machine) {
+        assertThat(addresses.remove(machine)).as("the member %s", machine).isNotNull();
+        assertThat(data.sets.values()).noneMatch(each -> each.nodes().contains(machine));
+        assertThat(instances).noneMatch(each -> each.machine().equals(machine));
+        keyHolders.add(machine);
+        offline.remove(machine);
+        witnesses.remove(machine);
+        files.remove(machine);
+        accounts.removeIf(each -> each.startsWith(machine + " "));
+        releases.removeIf(each -> each.startsWith(machine + " "));
+        data.emptyBricks.add(machine);
+    }
+
+    private void standby(ClusterChange.Standby change) {
+        if (!change.on()) {
+            standby.remove(change.name());
+            return;
+        }
+        assertThat(data.sets.values()).noneMatch(each -> each.primary().equals(change.name()));
+        instances.stream()
+                .filter(each -> each.machine().equals(change.name()))
+                .forEach(
+                        each ->
+                                assertThat(Health.servers(snapshot(), each))
+                                        .allMatch(Health.Server::isDrained));
+        standby.add(change.name());
+        assertThat(standby).hasSize(1);
+    }
+
+    Set<String> members() {
+        return addresses.keySet();
     }
 
     private void join(ClusterChange.Machine machine) {
@@ -531,7 +566,7 @@ final class FakeCluster implements Cluster {
 
     private void delete(ClusterChange.Delete change) {
         instances.stream()
-                .filter(each -> each.id().equals(change.id()))
+                .filter(each -> each.id().equals(change.id()) && !offline.contains(each.machine()))
                 .forEach(each -> assertThat(Health.servers(snapshot(), each)).isEmpty());
         change.commands().forEach(this::pcs);
     }

@@ -4,6 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.api.admin.Outcome;
 import io.aplomb.api.admin.ReplicaSetSpec;
+import io.aplomb.api.platform.DatabaseStatus;
+import io.aplomb.api.platform.DatabaseStatus.DatabaseMember;
+import io.aplomb.api.platform.DatabaseStatus.DatabasePhase;
+import io.aplomb.api.platform.DatabaseStatus.MemberState;
+import io.aplomb.api.platform.VolumeStatus;
+import io.aplomb.api.platform.VolumeStatus.BrickStatus;
+import io.aplomb.api.platform.VolumeStatus.CopyState;
+import io.aplomb.api.platform.VolumeStatus.VolumeState;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.databases.admin.DatabaseAdmin;
 import io.aplomb.databases.failover.Change;
@@ -16,9 +24,11 @@ import io.aplomb.storage.backup.Destination;
 import io.aplomb.storage.backup.DestinationSpec;
 import io.aplomb.storage.backup.JobSpec;
 import io.aplomb.storage.backup.node.BackupAdmin;
+import io.aplomb.storage.volume.ServerChange;
 import io.aplomb.storage.volume.VolumeSpec;
 import io.aplomb.storage.volume.node.VolumeAdmin;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -34,6 +44,17 @@ import java.util.stream.Stream;
 final class FakeData {
     final Map<String, ReplicaSetSpec> sets = new HashMap<>();
     final Map<String, VolumeSpec> volumes = new HashMap<>();
+
+    /** The machines with a brick of the volume "files". */
+    final List<String> fileServers = new ArrayList<>();
+
+    /** The machines whose disk has none of the volume's files. */
+    final Set<String> emptyBricks = new HashSet<>();
+
+    /** The machines with the only good copy of a shared file. */
+    final Set<String> onlyCopies = new HashSet<>();
+
+    Map<String, String> parameters = Map.of();
     final Map<String, JobSpec> jobs = new HashMap<>();
 
     /** The jobs that have a backup. */
@@ -58,6 +79,75 @@ final class FakeData {
 
     FakeData(FakeCluster cluster) {
         this.cluster = cluster;
+    }
+
+    List<DatabaseStatus> databases() {
+        return sets.values().stream().map(this::status).toList();
+    }
+
+    private DatabaseStatus status(ReplicaSetSpec set) {
+        List<DatabaseMember> members = new ArrayList<>();
+        for (String node : set.nodes()) {
+            boolean up = isUp(node);
+            members.add(
+                    new DatabaseMember(
+                            node,
+                            up ? MemberState.STREAMING : MemberState.OFFLINE,
+                            up,
+                            "",
+                            0,
+                            "",
+                            ""));
+        }
+        String primary = set.primary().isEmpty() ? set.nodes().getFirst() : set.primary();
+        return new DatabaseStatus(
+                "database",
+                "postgresql",
+                1,
+                isUp(primary) ? DatabasePhase.SERVING : DatabasePhase.ELECTING,
+                primary,
+                false,
+                true,
+                List.of(),
+                Optional.empty(),
+                members);
+    }
+
+    private boolean isUp(String node) {
+        return !cluster.offline.contains(node) && !cluster.standby.contains(node);
+    }
+
+    List<VolumeStatus> volumes() {
+        List<BrickStatus> bricks =
+                fileServers.stream()
+                        .map(
+                                each ->
+                                        new BrickStatus(
+                                                1,
+                                                each,
+                                                "",
+                                                each.equals("w"),
+                                                state(each),
+                                                0,
+                                                0,
+                                                0))
+                        .toList();
+        VolumeState state =
+                bricks.stream().allMatch(each -> each.state() == CopyState.ONLINE)
+                        ? VolumeState.HEALTHY
+                        : VolumeState.DEGRADED;
+        return volumes.isEmpty()
+                ? List.of()
+                : List.of(
+                        new VolumeStatus(
+                                "files", "gluster", state, "", "", List.of(), bricks, List.of()));
+    }
+
+    private CopyState state(String node) {
+        if (cluster.offline.contains(node) || !cluster.members().contains(node)) {
+            return CopyState.UNKNOWN;
+        }
+        return emptyBricks.contains(node) ? CopyState.NO_DISK : CopyState.ONLINE;
     }
 
     private static void require(boolean condition, String refusal) throws CommandFailure {
@@ -110,8 +200,33 @@ final class FakeData {
         }
 
         @Override
-        public void switchOver(String name, Change.Switchover request) throws CommandFailure {
-            require(set(name).nodes().contains(request.target()), "it is not a member");
+        public void removeReplica(String name, String node) throws CommandFailure, IOException {
+            ReplicaSetSpec set = set(name);
+            List<String> others = set.nodes().stream().filter(each -> !each.equals(node)).toList();
+            if (others.size() < set.nodes().size()) {
+                require(isUp(set.primary()), "no primary serves");
+                require(!isUp(node) || others.size() > 1, "no second copy");
+                String primary = set.primary().equals(node) ? others.getFirst() : set.primary();
+                cluster.change(
+                        "db remove replica " + node, () -> sets.put(name, set.on(others, primary)));
+            }
+        }
+
+        @Override
+        public void setParameters(String name, Map<String, String> wanted)
+                throws CommandFailure, IOException {
+            set(name);
+            cluster.change("db parameters " + wanted, () -> parameters = wanted);
+        }
+
+        @Override
+        public void switchOver(String name, Change.Switchover request)
+                throws CommandFailure, IOException {
+            ReplicaSetSpec set = set(name);
+            require(set.nodes().contains(request.target()), "it is not a member");
+            cluster.change(
+                    "db switchover " + request.target(),
+                    () -> sets.put(name, set.on(set.nodes(), request.target())));
         }
 
         @Override
@@ -135,7 +250,15 @@ final class FakeData {
                 return Outcome.conflict("the volume exists");
             }
             if (known == null) {
-                cluster.change("volume create " + name, () -> volumes.put(name, spec));
+                cluster.change(
+                        "volume create " + name,
+                        () -> {
+                            volumes.put(name, spec);
+                            fileServers.clear();
+                            Stream.concat(spec.nodes().stream(), Stream.of("w"))
+                                    .limit(3)
+                                    .forEach(fileServers::add);
+                        });
             }
             Optional<VolumeSpec.Mount> missing = spec.mount().filter(_ -> mounted.isEmpty());
             if (missing.isPresent()) {
@@ -147,6 +270,40 @@ final class FakeData {
                         });
             }
             return Outcome.of(known == null || missing.isPresent());
+        }
+
+        @Override
+        public void requireCompleteWithout(String name, String node) throws CommandFailure {
+            require(
+                    !onlyCopies.contains(node)
+                            && fileServers.stream()
+                                    .allMatch(
+                                            each ->
+                                                    each.equals(node)
+                                                            || state(each) == CopyState.ONLINE),
+                    node + " may have the only good copy");
+        }
+
+        @Override
+        public void changeServer(String name, ServerChange change)
+                throws CommandFailure, IOException {
+            String node = change.node();
+            require(cluster.members().contains(node), "there is no such node");
+            assertThat(cluster.keyHolders)
+                    .as("the machines that could write to the bricks")
+                    .isEmpty();
+            if (!fileServers.contains(node)) {
+                requireCompleteWithout(name, change.former());
+                cluster.change(
+                        "volume replace " + change.former(),
+                        () -> {
+                            fileServers.set(fileServers.indexOf(change.former()), node);
+                            emptyBricks.add(node);
+                        });
+            }
+            if (emptyBricks.contains(node)) {
+                cluster.change("volume heal " + node, () -> emptyBricks.remove(node));
+            }
         }
 
         @Override

@@ -1,6 +1,7 @@
 package io.aplomb.platform.node;
 
 import io.aplomb.host.rpc.Operations;
+import io.aplomb.platform.maintenance.Maintenance;
 import io.aplomb.platform.plan.Journal;
 import java.io.IOException;
 import java.net.URI;
@@ -20,6 +21,10 @@ public interface FakeMachine {
     boolean isHealthy(URI page);
 
     void record(Journal journal) throws IOException;
+
+    Optional<Maintenance> maintenance();
+
+    void record(Maintenance next) throws IOException;
 
     void unpack(String digest) throws IOException;
 
@@ -52,6 +57,18 @@ public interface FakeMachine {
                                                 Optional.of(page.address() + " is refused")
                                                         .filter(_ -> !isHealthy(page.address()))))
                         .onVoid(MachineClient.RECORD, bytes -> record(MachineClient.decode(bytes)))
+                        .on(
+                                MaintenanceClient.STATE,
+                                _ -> new MaintenanceClient.Known(maintenance()))
+                        .on(
+                                MaintenanceClient.REPLACE,
+                                update -> {
+                                    boolean expected = update.expected().equals(maintenance());
+                                    if (expected) {
+                                        record(update.next());
+                                    }
+                                    return expected;
+                                })
                         .onVoid(MachineClient.APPEND, _ -> {})
                         .onVoid(MachineClient.UNPACK, this::unpack)
                         .onVoid(MachineClient.PRUNE, kept -> prune(List.of(kept)))

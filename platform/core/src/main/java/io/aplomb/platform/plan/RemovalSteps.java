@@ -1,0 +1,102 @@
+package io.aplomb.platform.plan;
+
+import io.aplomb.api.platform.ClusterOverview;
+import io.aplomb.api.platform.DatabaseStatus;
+import io.aplomb.platform.compile.Instance;
+import io.aplomb.platform.compile.Operation;
+import io.aplomb.platform.model.Database;
+import io.aplomb.sites.model.Item;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The part of a plan that removes machines. A lost machine goes first, because no other step can
+ * use it, and its name may be needed. A machine that works goes last, when its successors serve.
+ * Not thread-safe.
+ */
+record RemovalSteps(Draft draft) {
+    /** Returns the steps that precede the admission of new machines. */
+    List<Step> ofLostMachines() {
+        List<Step> steps = new ArrayList<>();
+        for (String name : draft.lost) {
+            if (FileServerSteps.bricks(draft.initial).stream()
+                    .anyMatch(each -> each.node().equals(name))) {
+                steps.add(new Step.CheckFiles(name));
+            }
+        }
+        draft.initial.database().ifPresent(set -> steps.addAll(replicas(set)));
+        for (Instance each : Instance.all(draft.initial.cib())) {
+            if (draft.lost.contains(each.machine())) {
+                draft.initial
+                        .entry(
+                                new Operation.Share(new Item(Item.Kind.RESOURCE, each.id()), "")
+                                        .key())
+                        .map(Journal.Entry::operation)
+                        .ifPresent(
+                                share ->
+                                        steps.add(
+                                                new Step.Forget(
+                                                        "stop sharing " + each.id(),
+                                                        share,
+                                                        Optional.empty())));
+                steps.add(new Step.Retire(each));
+            }
+        }
+        if (!draft.lost.isEmpty()) {
+            steps.add(new Step.Perform(new Operation.RemoveMachines(draft.lost)));
+        }
+        return steps;
+    }
+
+    /**
+     * Returns the step that follows the admission. A rotation restarts each voter, which two voters
+     * could not do without a loss of the quorum.
+     */
+    Optional<Step> rotation() {
+        Operation rotation = new Operation.RotateKeys();
+        boolean due =
+                !draft.lost.isEmpty()
+                        || draft.initial
+                                .entry(rotation.key())
+                                .filter(each -> !each.done())
+                                .isPresent();
+        return due ? Optional.of(new Step.Perform(rotation)) : Optional.empty();
+    }
+
+    private List<Step> replicas(DatabaseStatus set) {
+        List<String> lost = DataSteps.nodes(set).stream().filter(draft.lost::contains).toList();
+        if (!lost.isEmpty() && set.isPassive()) {
+            draft.obstacles.add(
+                    "a database server cannot be removed while its site is the standby");
+        } else if (!lost.isEmpty() && (!set.hasPrimary() || lost.contains(set.primary()))) {
+            draft.obstacles.add(
+                    "the database has no primary, so %s may have the only good copy; see: aplomb db explain %s"
+                            .formatted(String.join(" or ", lost), Database.SET));
+        }
+        return lost.stream()
+                .<Step>map(each -> new Step.Perform(new Operation.RemoveReplica(each)))
+                .toList();
+    }
+
+    /** Adds the step for the other machines that the file no longer has, and asks about all. */
+    void ofLiveMachines() {
+        List<String> former =
+                draft.initial.nodes().stream()
+                        .map(ClusterOverview.NodeStatus::name)
+                        .filter(each -> !draft.desired.platform().machines().containsKey(each))
+                        .toList();
+        for (String name : former) {
+            draft.confirmations.add(
+                    new Plan.Confirmation(
+                            "machine:" + name,
+                            "%s leaves the cluster for good; its data stays on its disks"
+                                    .formatted(name)));
+        }
+        List<String> live = former.stream().filter(each -> !draft.lost.contains(each)).toList();
+        if (!live.isEmpty()) {
+            draft.changes.add(new Step.Perform(new Operation.RemoveMachines(live)));
+            draft.changes.add(new Step.Perform(new Operation.RotateKeys()));
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package io.aplomb.platform.warning;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.aplomb.platform.plan.Redundancy;
+import io.aplomb.testkit.RecordedBytes;
+import java.io.IOException;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongUnaryOperator;
+import org.junit.jupiter.api.Test;
+
+class WarningsTest {
+    private static final long HOUR_MS = 3_600_000;
+    private static final long DAY_MS = 24 * HOUR_MS;
+    private static final long GIB = 1L << 30;
+    private static final Optional<Redundancy.Shortfall> LOST =
+            Optional.of(
+                    new Redundancy.Shortfall("n2", "n2 is offline", "aplomb machine replace n2"));
+
+    /** Returns the distinct warnings of ten days, given the free space at each time. */
+    private static Set<Warnings.Warning> watchDisk(LongUnaryOperator freeBytes) {
+        Set<Warnings.Warning> all = new LinkedHashSet<>();
+        DiskForecast forecast = new DiskForecast();
+        Warnings warnings = Warnings.NONE;
+        for (long nowMs = 0; nowMs < 10 * DAY_MS; nowMs += 120_000) {
+            forecast.add(nowMs, Math.max(0, freeBytes.applyAsLong(nowMs)));
+            warnings = warnings.withDisk("/srv", forecast);
+            all.addAll(warnings.raised());
+        }
+        return all;
+    }
+
+    @Test
+    void disk_thatFillsSteadily_isAnnouncedOnce_threeDaysAhead() {
+        assertThat(watchDisk(nowMs -> 80 * GIB - nowMs * 10 * GIB / DAY_MS))
+                .singleElement()
+                .extracting(Warnings.Warning::text)
+                .asString()
+                .contains("/srv will be full in about 72 hours", "du -xh");
+    }
+
+    @Test
+    void disk_withOneLargeFile_aNightlyDump_orSlowGrowth_isNotAnnounced() {
+        assertThat(watchDisk(nowMs -> nowMs < 2 * DAY_MS ? 80 * GIB : 10 * GIB)).isEmpty();
+        assertThat(watchDisk(nowMs -> nowMs % DAY_MS > 22 * HOUR_MS ? 5 * GIB : 50 * GIB))
+                .isEmpty();
+        assertThat(watchDisk(nowMs -> 80 * GIB - nowMs * GIB / DAY_MS)).isEmpty();
+    }
+
+    @Test
+    void redundancy_isAnnouncedAfterAnUnbrokenHour_andOnlyOnce() {
+        Warnings early =
+                Warnings.NONE
+                        .withRedundancy(LOST, DAY_MS)
+                        .withRedundancy(LOST, DAY_MS + HOUR_MS - 1);
+        Warnings raised = Warnings.decode(early.encode()).withRedundancy(LOST, DAY_MS + HOUR_MS);
+
+        assertThat(early.raised()).isEmpty();
+        assertThat(raised.raised())
+                .map(Warnings.Warning::text)
+                .containsExactly("n2 is offline; run: aplomb machine replace n2");
+        assertThat(
+                        raised.withRedundancy(
+                                Optional.of(new Redundancy.Shortfall("", "other", "")), 2 * DAY_MS))
+                .isEqualTo(Warnings.decode(raised.encode()));
+        assertThat(raised.withRedundancy(Optional.empty(), 2 * DAY_MS)).isEqualTo(Warnings.NONE);
+    }
+
+    @Test
+    void certificate_isAnnouncedOnlyAfterItsRenewalWasDue() {
+        assertThat(Warnings.NONE.withCertificate(0, 90 * DAY_MS, 61 * DAY_MS).raised()).isEmpty();
+        assertThat(Warnings.NONE.withCertificate(0, 6 * DAY_MS, 4 * DAY_MS).raised()).isEmpty();
+        Warnings raised = Warnings.NONE.withCertificate(0, 90 * DAY_MS, 70 * DAY_MS);
+
+        assertThat(raised.raised()).hasSize(1);
+        assertThat(raised.withCertificate(70 * DAY_MS, 160 * DAY_MS, 71 * DAY_MS).raised())
+                .isEmpty();
+    }
+
+    @Test
+    void storedForm_keepsItsRecordedBytes() throws IOException {
+        RecordedBytes.assertMessagesPinned(
+                "platform/core/src/test/resources/io/aplomb/platform/warning/warnings.hex",
+                List.of(
+                        new Warnings(
+                                List.of(new Warnings.Warning("disk-filling", "/srv", "soon")), 7)),
+                each -> each.encode().toByteArray(),
+                bytes -> Warnings.decode(ByteString.copyFrom(bytes)));
+    }
+}

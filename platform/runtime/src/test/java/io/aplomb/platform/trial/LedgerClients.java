@@ -1,0 +1,88 @@
+package io.aplomb.platform.trial;
+
+import io.aplomb.host.events.EventJournal;
+import io.aplomb.host.process.StateDirectory;
+import io.aplomb.host.rpc.Json;
+import io.aplomb.platform.apply.Cluster;
+import io.aplomb.platform.apply.DaemonCluster;
+import io.aplomb.platform.apply.Source;
+import io.aplomb.platform.drill.WriteLedger;
+import io.aplomb.platform.model.Platform;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The drill's clients as a program for a lab's client machine, with one ledger for its whole life.
+ * Each pair of input lines begins and ends a trial, whose result it prints as JSON. The first names
+ * a machine that stays up.
+ *
+ * @param directory has the platform file, and for each machine a link {@code NAME.disk} to its disk
+ */
+record LedgerClients(Path directory) implements Power {
+    private static final Duration LIMIT = Duration.ofMinutes(2);
+
+    public static void main(String[] arguments) throws Exception {
+        LedgerClients lab = new LedgerClients(Path.of(arguments[0]));
+        BufferedReader in =
+                new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        DrillSite first = lab.site("node1");
+        Platform platform = first.platform();
+        Clients.Work work =
+                new Clients.Work(
+                        List.of(),
+                        Optional.of(
+                                new DrillTable(
+                                        platform.database().orElseThrow(),
+                                        first.cluster().local().databasePassword())),
+                        Optional.of(
+                                new DrillFiles(platform.applicationMachines(), new WriteLedger())));
+        for (DrillData each : work.data()) {
+            each.create(first);
+        }
+        for (String machine = in.readLine(); machine != null; machine = in.readLine()) {
+            DrillSite site = lab.site(machine);
+            try (Clients clients = new Clients(work, List.of(site))) {
+                System.out.println(
+                        "begun " + site.cluster().poll(LIMIT, clients::problem).orElse(""));
+                String event = String.valueOf(in.readLine());
+                Optional<String> problem = site.cluster().poll(LIMIT, clients::problem);
+                System.out.println(
+                        Json.write(clients.finish("", event, 0, problem)).replace('\n', ' '));
+            }
+        }
+    }
+
+    private DrillSite site(String machine) throws IOException {
+        Source source = Source.read(directory.resolve("platform.yaml").toString());
+        return new DrillSite(
+                source.compile(source.contents().main()), cluster(machine), Optional.of(this));
+    }
+
+    @Override
+    public Cluster cluster(String machine) {
+        return new DaemonCluster(
+                Map.of(
+                        StateDirectory.VARIABLE,
+                        directory.resolve(machine + ".disk") + StateDirectory.DEFAULT.toString(),
+                        EventJournal.NODE,
+                        machine),
+                _ -> {});
+    }
+
+    @Override
+    public void off(String machine) {
+        throw new AssertionError("the test controls the power");
+    }
+
+    @Override
+    public void on(String machine) {
+        throw new AssertionError("the test controls the power");
+    }
+}
