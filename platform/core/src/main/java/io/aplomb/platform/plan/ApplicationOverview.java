@@ -7,7 +7,7 @@ import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.platform.compile.Background;
 import io.aplomb.platform.compile.Instance;
-import io.aplomb.platform.compile.Maintenance;
+import io.aplomb.platform.compile.MaintenancePages;
 import io.aplomb.platform.job.JobState;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +19,7 @@ public record ApplicationOverview(
         Element cib,
         History history,
         List<JobState> jobs,
-        Maintenance maintenance) {
+        MaintenancePages maintenance) {
     /** Returns the status of each application, by name. */
     public List<ApplicationStatus> all() {
         return Instance.all(cib).stream()

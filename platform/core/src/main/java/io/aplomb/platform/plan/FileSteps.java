@@ -2,7 +2,7 @@ package io.aplomb.platform.plan;
 
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.LogFiles;
-import io.aplomb.platform.compile.Maintenance;
+import io.aplomb.platform.compile.MaintenancePages;
 import io.aplomb.platform.compile.Operation;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,7 +19,7 @@ final class FileSteps {
 
     private final Draft draft;
     private final Desired desired;
-    private final Maintenance maintenance;
+    private final MaintenancePages maintenance;
 
     /** The texts after the steps so far, where they differ from the observed ones. */
     private final Map<Place, String> written = new HashMap<>();
@@ -35,7 +35,7 @@ final class FileSteps {
         this.draft = draft;
         this.desired = draft.desired;
         this.maintenance =
-                Maintenance.in(
+                MaintenancePages.in(
                         draft.observed.machines().keySet().stream()
                                 .map(machine -> draft.observed.file(machine, Desired.HAPROXY))
                                 .toList());
@@ -95,7 +95,7 @@ final class FileSteps {
         configure(Desired.HAPROXY, machines, each -> wanted(each, Desired.HAPROXY), watched);
         configure(Desired.VCL, machines, each -> wanted(each, Desired.VCL), watched);
         List<String> texts = machines.stream().map(each -> wanted(each, Desired.HAPROXY)).toList();
-        for (String name : new TreeSet<>(Maintenance.in(texts).applications())) {
+        for (String name : new TreeSet<>(MaintenancePages.in(texts).applications())) {
             draft.notes.add(
                     "%s shows its maintenance page; to end that: aplomb app maintenance %1$s off"
                             .formatted(name));

@@ -1,7 +1,7 @@
 package io.aplomb.platform.apply;
 
 import io.aplomb.platform.compile.Desired;
-import io.aplomb.platform.compile.Maintenance;
+import io.aplomb.platform.compile.MaintenancePages;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,10 +17,10 @@ import java.util.function.UnaryOperator;
 public record MaintenanceSwitch(Cluster cluster, String application) {
     /** Makes the balancers answer the application's requests with a page of HTML in UTF-8. */
     public void on(byte[] page) throws IOException {
-        if (page.length == 0 || page.length > Maintenance.MAX_PAGE_BYTES) {
+        if (page.length == 0 || page.length > MaintenancePages.MAX_PAGE_BYTES) {
             throw new IOException(
                     "the page must have from 1 to %d bytes; serve its images as static files"
-                            .formatted(Maintenance.MAX_PAGE_BYTES));
+                            .formatted(MaintenancePages.MAX_PAGE_BYTES));
         }
         change(pages -> pages.with(application, page));
     }
@@ -30,16 +30,16 @@ public record MaintenanceSwitch(Cluster cluster, String application) {
         change(pages -> pages.without(application));
     }
 
-    private void change(UnaryOperator<Maintenance> change) throws IOException {
+    private void change(UnaryOperator<MaintenancePages> change) throws IOException {
         Rollout.requireNoApply(cluster);
         Map<String, String> texts = new TreeMap<>(cluster.local().applications().balancerFiles());
-        texts.values().removeIf(text -> !Maintenance.fits(text, application));
+        texts.values().removeIf(text -> !MaintenancePages.fits(text, application));
         if (texts.isEmpty()) {
             throw new IOException(
                     "no balancer has a backend named '%s', which the page needs"
                             .formatted(application));
         }
-        Maintenance pages = change.apply(Maintenance.in(texts.values()));
+        MaintenancePages pages = change.apply(MaintenancePages.in(texts.values()));
         Map<String, List<String>> machinesByText = new LinkedHashMap<>();
         texts.forEach(
                 (machine, text) -> {

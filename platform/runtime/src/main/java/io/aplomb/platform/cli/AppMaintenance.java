@@ -2,7 +2,7 @@ package io.aplomb.platform.cli;
 
 import io.aplomb.platform.apply.Cluster;
 import io.aplomb.platform.apply.MaintenanceSwitch;
-import io.aplomb.platform.compile.Maintenance;
+import io.aplomb.platform.compile.MaintenancePages;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -34,7 +34,7 @@ record AppMaintenance(Cluster cluster, PrintStream out) {
     /** Returns the page that a command line names, cut one byte after the greatest size. */
     static byte[] page(ParseResult command) throws IOException {
         try (InputStream page = open(command.matchedOptionValue(AppSpec.PAGE, ""))) {
-            return page.readNBytes(Maintenance.MAX_PAGE_BYTES + 1);
+            return page.readNBytes(MaintenancePages.MAX_PAGE_BYTES + 1);
         }
     }
 

@@ -59,6 +59,8 @@ public record PlatformCommands(
                 case "plan" -> plan(command);
                 case "apply" -> apply(command);
                 case "app" -> app(command);
+                case "machine" -> replace(command);
+                case "maintain" -> maintain(command);
                 default -> drill(command);
             };
         } catch (IOException failed) {
@@ -94,11 +96,7 @@ public record PlatformCommands(
         }
         Source source =
                 Source.readBundle(Path.of(command.matchedOptionValue(PlatformSpec.BUNDLE, "")));
-        if (ownSite(source.contents()).isEmpty()) {
-            throw new IOException(
-                    "the file has no node named '%s'"
-                            .formatted(EventJournal.nodeName(environment)));
-        }
+        requireOwnSite(source);
         return source;
     }
 
@@ -153,15 +151,62 @@ public record PlatformCommands(
         }
     }
 
+    private Platform requireOwnSite(Source source) throws IOException {
+        String self = EventJournal.nodeName(environment);
+        return ownSite(source.contents())
+                .orElseThrow(
+                        () ->
+                                new IOException(
+                                        "the file has no node named '%s'; run this on one of its nodes"
+                                                .formatted(self)));
+    }
+
+    private int replace(ParseResult machine) throws IOException, InterruptedException {
+        ParseResult command = machine.subcommand();
+        if (command == null) {
+            throw new IOException("specify what to do: aplomb machine replace NAME");
+        }
+        List<String> names = command.matchedPositionalValue(0, List.of());
+        return apply(command, Source.read(PlatformSpec.fileOption(command)), Set.copyOf(names));
+    }
+
+    private int maintain(ParseResult command) throws IOException, InterruptedException {
+        DaemonCluster cluster = cluster();
+        MaintainCommand maintain = new MaintainCommand(cluster, out);
+        List<String> program = command.matchedPositionalValue(0, List.of());
+        boolean reboot = command.hasMatchedOption(PlatformSpec.REBOOT);
+        if (command.hasMatchedOption(PlatformSpec.CANCEL)) {
+            maintain.cancel();
+            return OK;
+        }
+        if (!program.isEmpty() || reboot) {
+            Source source = Source.read(PlatformSpec.fileOption(command));
+            Desired desired = compile(source, requireOwnSite(source));
+            try (ApplyLock _ = lock(environment)) {
+                maintain.begin(
+                        desired,
+                        program.isEmpty() ? List.of("true") : program,
+                        reboot,
+                        PlatformSpec.values(command, PlatformSpec.PAGE));
+            }
+        }
+        maintain.follow();
+        return OK;
+    }
+
     private int apply(ParseResult command) throws IOException, InterruptedException {
         Source source = source(command);
-        Optional<Platform> site = ownSite(source.contents());
-        if (site.isEmpty()) {
-            return remote().apply(command, source);
-        }
+        return ownSite(source.contents()).isEmpty()
+                ? remote().apply(command, source)
+                : apply(command, source, Set.of());
+    }
+
+    private int apply(ParseResult command, Source source, Set<String> replaced)
+            throws IOException, InterruptedException {
+        Platform site = requireOwnSite(source);
         requireDaemon();
         DaemonCluster cluster = cluster();
-        Desired desired = compile(source, site.get());
+        Desired desired = compile(source, site);
         Applier.Options options =
                 new Applier.Options(
                         each ->
@@ -173,7 +218,7 @@ public record PlatformCommands(
                         !command.hasMatchedOption(PlatformSpec.NO_ROLLBACK),
                         isInLab());
         try (ApplyLock _ = lock(environment)) {
-            new Applier(cluster, source, desired, options, out::println).apply();
+            new Applier(cluster, source, desired, options, out::println).replace(replaced);
         }
         return OK;
     }

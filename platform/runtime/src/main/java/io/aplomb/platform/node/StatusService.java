@@ -11,7 +11,7 @@ import io.aplomb.daemon.capability.DaemonService;
 import io.aplomb.daemon.console.ApplicationQueries;
 import io.aplomb.host.metrics.StatusServer;
 import io.aplomb.host.rpc.Operations;
-import io.aplomb.platform.compile.Maintenance;
+import io.aplomb.platform.compile.MaintenancePages;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.plan.ApplicationOverview;
 import io.aplomb.platform.plan.History;
@@ -70,7 +70,7 @@ public final class StatusService implements DaemonService {
                                 .read(state, ApplicationService.HISTORY_NAME)
                                 .orElse(History.EMPTY),
                         JobRunner.TYPE.readAll(state),
-                        Maintenance.in(ApplicationService.balancerFiles(state).values()))
+                        MaintenancePages.in(ApplicationService.balancerFiles(state).values()))
                 .all();
     }
 

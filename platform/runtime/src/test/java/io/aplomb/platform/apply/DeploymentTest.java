@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.platform.compile.Desired;
-import io.aplomb.platform.compile.Maintenance;
+import io.aplomb.platform.compile.MaintenancePages;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -143,7 +143,7 @@ class DeploymentTest {
         Map<String, Map<String, String>> before = cluster.files();
         assertThatThrownBy(() -> new MaintenanceSwitch(cluster, "we").on(new byte[1]))
                 .hasMessageContaining("no balancer has a backend named 'we'");
-        byte[] large = new byte[Maintenance.MAX_PAGE_BYTES + 1];
+        byte[] large = new byte[MaintenancePages.MAX_PAGE_BYTES + 1];
         assertThatThrownBy(() -> new MaintenanceSwitch(cluster, "web").on(large))
                 .hasMessageContaining("12288 bytes");
         assertThat(cluster.files()).isEqualTo(before);

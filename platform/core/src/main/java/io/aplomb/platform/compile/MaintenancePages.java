@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  *
  * @param rules the lines of haproxy.cfg, by application
  */
-public record Maintenance(Map<String, String> rules) {
+public record MaintenancePages(Map<String, String> rules) {
     /** The size of a page. With its header, it must fit into a buffer of the balancer. */
     public static final int MAX_PAGE_BYTES = 12 << 10;
 
@@ -24,18 +24,18 @@ public record Maintenance(Map<String, String> rules) {
             Pattern.compile("(?m)^    http-request return .*" + COMMENT + "([a-z0-9-]+)\n");
 
     /** Copies the map. */
-    public Maintenance {
+    public MaintenancePages {
         rules = Map.copyOf(rules);
     }
 
     /** Returns the pages that any of some configurations has. */
-    public static Maintenance in(Collection<String> texts) {
+    public static MaintenancePages in(Collection<String> texts) {
         Map<String, String> rules = new TreeMap<>();
         texts.stream()
                 .sorted()
                 .flatMap(text -> RULE.matcher(text).results())
                 .forEach(found -> rules.put(found.group(1), found.group()));
-        return new Maintenance(rules);
+        return new MaintenancePages(rules);
     }
 
     /** Returns whether a configuration has the backend that an application's page needs. */
@@ -49,21 +49,21 @@ public record Maintenance(Map<String, String> rules) {
     }
 
     /** Returns a copy in which an application has a page of HTML in UTF-8. */
-    public Maintenance with(String application, byte[] page) {
+    public MaintenancePages with(String application, byte[] page) {
         Map<String, String> all = new TreeMap<>(rules);
         all.put(
                 application,
                 ("    http-request return status 503 hdr Retry-After %d hdr Cache-Control no-store"
                                 + " content-type \"text/html; charset=utf-8\" string \"%s\"%s%s\n")
                         .formatted(RETRY_AFTER_S, escaped(page), COMMENT, application));
-        return new Maintenance(all);
+        return new MaintenancePages(all);
     }
 
     /** Returns a copy in which an application has no page. */
-    public Maintenance without(String application) {
+    public MaintenancePages without(String application) {
         Map<String, String> all = new TreeMap<>(rules);
         all.remove(application);
-        return new Maintenance(all);
+        return new MaintenancePages(all);
     }
 
     /** Returns a configuration that has these pages, as far as they fit, and no others. */
