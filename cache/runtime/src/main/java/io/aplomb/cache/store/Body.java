@@ -311,6 +311,13 @@ final class Body {
         }
 
         @Override
+        public boolean isStored() {
+            synchronized (Body.this) {
+                return state == State.ENDED && !window;
+            }
+        }
+
+        @Override
         public @Nullable ByteBuf read(Runnable onReadable) {
             synchronized (Body.this) {
                 if (closed || dropped || positionBytes == lengthBytes) {

@@ -53,9 +53,11 @@ class CacheSectionTest {
         }
     }
 
-    @Test
-    void object_largerThanTheSocketsBuffers_isServedWhole_toPipelinedRequests() {
-        String body = "0123456".repeat(1_000_000);
+    /** The first object is queued at once, and the second is larger than the socket's buffer. */
+    @ParameterizedTest
+    @ValueSource(ints = {50_000, 1_000_000})
+    void largeObject_isServedWhole_toPipelinedRequests(int repetitions) {
+        String body = "0123456".repeat(repetitions);
         fetch(HEAD + "Content-Length: " + body.length() + "\r\n\r\n" + body);
         client.send(GET + GET + GET);
         for (int i = 0; i < 2; i++) {

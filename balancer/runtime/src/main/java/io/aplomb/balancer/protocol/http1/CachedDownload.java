@@ -28,6 +28,7 @@ import io.aplomb.http.Framing;
 import io.aplomb.http.HttpHead;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.FileRegion;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
@@ -44,6 +45,9 @@ final class CachedDownload implements CacheClient {
 
     /** The most that is sent before other connections get a turn; nginx's sendfile_max_chunk. */
     private static final int TURN_BYTES = 2 << 20;
+
+    /** A stored body up to this size is one piece. */
+    private static final int MIN_BATCH_BYTES = 128 << 10;
 
     private static final int NO_CONTENT = 204;
     private static final int NOT_MODIFIED = 304;
@@ -355,7 +359,8 @@ final class CachedDownload implements CacheClient {
 
     private BodySource.State sendAvailable(BodySource source, ClientConnection client) {
         long startBytes = remainingBytes;
-        while (body != null && remainingBytes != 0 && client.isWritable()) {
+        boolean atOnce = client.isWritable() && isSentAtOnce(source, client);
+        while (body != null && remainingBytes != 0 && (atOnce || client.isWritable())) {
             if (startBytes - remainingBytes >= TURN_BYTES) {
                 schedule(0, onReadable);
                 return BodySource.State.OPEN;
@@ -379,6 +384,19 @@ final class CachedDownload implements CacheClient {
         // The timeout of an idle connection does not detect the progress of sendfile.
         boolean sent = remainingBytes == 0 && (!corked || client.isWritable());
         return sent ? BodySource.State.ENDED : BodySource.State.OPEN;
+    }
+
+    /**
+     * Returns whether the rest of a stored body is queued as a whole, so that one system call sends
+     * it. It must fit the socket's buffer, which the kernel enlarges only for a fast client.
+     */
+    private boolean isSentAtOnce(BodySource source, ClientConnection client) {
+        return remainingBytes > MIN_BATCH_BYTES
+                && remainingBytes <= TURN_BYTES
+                && !compressing
+                && source.isStored()
+                && Splicer.isPlainTcp(client.channel())
+                && remainingBytes <= client.channel().config().getOption(ChannelOption.SO_SNDBUF);
     }
 
     /** Sends the next part of a file with sendfile. Returns false if that is not possible. */

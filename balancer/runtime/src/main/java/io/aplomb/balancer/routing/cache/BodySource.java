@@ -39,6 +39,11 @@ public interface BodySource extends AutoCloseable {
      */
     @Nullable ByteBuf read(Runnable onReadable);
 
+    /** Returns whether the whole body is in memory, which its pieces share rather than copy. */
+    default boolean isStored() {
+        return false;
+    }
+
     /** Returns the state after {@link #read} has returned null. */
     State state();
 
