@@ -51,15 +51,19 @@ final class Enrolment {
     /**
      * Distributes the fingerprints that this machine knows to all members, so that any of them can
      * manage the cluster if this one fails.
+     *
+     * @param replaced the machines that have just joined or left. One that has joined takes all
+     *     fingerprints, since it may have outdated ones from an earlier membership
      */
     void introduce(Membership membership, List<String> replaced) throws CommandFailure {
         Map<String, String> known = new HashMap<>(others.fingerprints());
         known.keySet().retainAll(membership.members().stream().map(Member::name).toList());
-        EnrolRequest introduction = new EnrolRequest.Introduce(known, replaced);
         for (Member member : membership.members()) {
             if (known.containsKey(member.name())) {
+                List<String> outdated =
+                        replaced.contains(member.name()) ? List.copyOf(known.keySet()) : replaced;
                 try {
-                    send(member, introduction);
+                    send(member, new EnrolRequest.Introduce(known, outdated));
                 } catch (CommandFailure failures) {
                     LOG.warn(
                             "cannot send the known hosts to {}: {}",

@@ -118,7 +118,10 @@ public final class LocalMachine implements EnrolHandler {
                     others.remove(name);
                     KnownHosts known = new KnownHosts(state.path());
                     for (String each : replaced) {
-                        known.remove(each);
+                        if (!known.fingerprint(each)
+                                .equals(Optional.ofNullable(others.get(each)))) {
+                            known.remove(each);
+                        }
                     }
                     known.addNew(others);
                     yield new EnrolReply.Done();

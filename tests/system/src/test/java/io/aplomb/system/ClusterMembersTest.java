@@ -68,6 +68,7 @@ class ClusterMembersTest {
             ProgramResult again = lab.run(n3, "cluster", "join", n1.address(), "-p", token);
             assertThat(again.output()).contains("already a member of the cluster 'members'");
 
+            formerMemberLearnsNewFingerprints(lab);
             watchdogsOfAllNodesAreReported(lab);
 
             lab.runOrFail(
@@ -88,6 +89,22 @@ class ClusterMembersTest {
             lab.await("the first one does not", () -> links(n3).contains("disconnected"));
             assertThat(lab.runOrFail(n1, "pcs", "status")).contains("Online: [ n1 n2 n3 ]");
         }
+    }
+
+    /** While n3 is not a member, n2 gets another certificate, as it does when it is replaced. */
+    private void formerMemberLearnsNewFingerprints(ClusterLab lab) throws Exception {
+        LabMachine n1 = lab.machine("n1");
+        lab.pcs(n1, "cluster node remove n3");
+        Path known = directory.resolve("n3/state/known-hosts");
+        String hosts = Files.readString(known);
+        assertThat(hosts).contains("n2 ");
+        Files.writeString(known, hosts.replace("n2 ", "n2 00"));
+
+        String token = lab.pcs(n1, "cluster token").lines().findFirst().orElseThrow();
+        lab.pcs(lab.machine("n3"), "cluster join %s -p %s".formatted(n1.address(), token));
+        lab.awaitStatus(n1, "Online: [ n1 n2 n3 ]");
+
+        lab.pcs(lab.machine("n2"), "cluster enable n3");
     }
 
     private static void watchdogsOfAllNodesAreReported(ClusterLab lab) throws Exception {
