@@ -31,7 +31,8 @@ public final class MaintenanceCodec {
                                 out.addPages(
                                         MaintenanceProto.Maintenance.Page.newBuilder()
                                                 .setUrl(each.url().toString())
-                                                .setHost(each.host()).addAllOthers(each.others())));
+                                                .setHost(each.host())
+                                                .addAllOthers(each.others())));
         for (Report.Requests each : it.requests()) {
             out.addRequests(
                     MaintenanceProto.Maintenance.Requests.newBuilder()
@@ -65,7 +66,8 @@ public final class MaintenanceCodec {
                                             each ->
                                                     new Page(
                                                             URI.create(each.getUrl()),
-                                                            each.getHost(), each.getOthersList()))
+                                                            each.getHost(),
+                                                            each.getOthersList()))
                                     .toList()),
                     it.getTurn(),
                     Stream.of(Maintenance.Stage.values())

@@ -19,7 +19,11 @@ class MaintenanceCodecTest {
                         true,
                         List.of("a", "b"),
                         List.of("a"),
-                        List.of(new Page(URI.create("http://192.0.2.1/"), "shop", List.of("192.0.2.2"))));
+                        List.of(
+                                new Page(
+                                        URI.create("http://192.0.2.1/"),
+                                        "shop",
+                                        List.of("192.0.2.2"))));
         List<Report.Requests> requests = List.of(new Report.Requests(6, 5, 4, 3, 2, "status 503"));
 
         RecordedBytes.assertMessagesPinned(

@@ -54,7 +54,8 @@ record LedgerClients(Path directory) implements Power {
                 String event = String.valueOf(in.readLine());
                 Optional<String> problem = site.cluster().poll(LIMIT, clients::problem);
                 System.out.println(
-                        Json.write(clients.finish("", event, Optional.empty(), 0, problem)).replace('\n', ' '));
+                        Json.write(clients.finish("", event, Optional.empty(), 0, problem))
+                                .replace('\n', ' '));
             }
         }
     }
