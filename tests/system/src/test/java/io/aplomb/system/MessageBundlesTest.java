@@ -25,7 +25,7 @@ class MessageBundlesTest {
     /** A French letter or quotation mark, or a common French word inside a string. */
     private static final Pattern FRENCH =
             Pattern.compile(
-                    "(?iu)[àâçéèêëîïôœùû«»]|\"[^\"]*(?<=[\" ])(le|la|les|une|des|du|est|pas|sur|avec|dans|pour|aucun) ");
+                    "(?iu)[àâçéèêëîïôœùû«»]|\"[^\"]*(?<=[\" ])(le|la|les|une|des|du(?! -)|est|pas|sur|avec|dans|pour|aucun) ");
 
     static List<Path> bundles() {
         return mainFiles(".properties").stream()
