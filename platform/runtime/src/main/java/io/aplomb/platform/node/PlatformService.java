@@ -1,6 +1,7 @@
 package io.aplomb.platform.node;
 
 import io.aplomb.api.event.EventKind;
+import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.daemon.capability.DaemonContext;
 import io.aplomb.daemon.capability.DaemonService;
 import io.aplomb.doctor.facts.FileCheck;
@@ -74,6 +75,11 @@ public final class PlatformService implements DaemonService {
     @Override
     public List<FileCheck> fileChecks() {
         return List.of(new PlatformFileCheck());
+    }
+
+    /** Returns whether a platform file has been applied to a cluster. */
+    public static boolean isApplied(ClusterState state) {
+        return JournalStore.exists(state);
     }
 
     private static Report.Sessions sessions(long periodMs) throws IOException {

@@ -1,6 +1,7 @@
 package io.aplomb.platform.operations;
 
 import io.aplomb.cluster.agent.Mounts;
+import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.ReplicatedValue;
@@ -16,6 +17,7 @@ import io.aplomb.platform.apply.DaemonCluster;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.model.Entry;
+import io.aplomb.platform.node.PlatformService;
 import io.aplomb.platform.plan.Redundancy;
 import io.aplomb.platform.trial.RequestLoad;
 import io.aplomb.platform.warning.DiskForecast;
@@ -27,6 +29,7 @@ import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -86,9 +89,8 @@ public final class WarningService implements DaemonService {
             return;
         }
         Element cib = node.state().cib();
-        Optional<Definition> address = Definition.find(cib, Desired.ADDRESS);
-        if (address.isEmpty()) {
-            return; // this cluster is no platform
+        if (!PlatformService.isApplied(node.state())) {
+            return;
         }
         for (String each : measureDisks()) {
             update(
@@ -106,8 +108,9 @@ public final class WarningService implements DaemonService {
                     new Redundancy(cluster.snapshot(), cib).shortfalls().stream().findFirst();
             update(node, PLATFORM, known -> known.withRedundancy(shortfall, nowMs));
             Optional<X509Certificate> served =
-                    certificate(
-                            address.get().parameters().getOrDefault("ip", ""), Entry.HTTPS_PORT);
+                    entryAddresses(node.state()).stream()
+                            .flatMap(each -> certificate(each, Entry.HTTPS_PORT).stream())
+                            .findFirst();
             update(
                     node,
                     PLATFORM,
@@ -124,6 +127,17 @@ public final class WarningService implements DaemonService {
                                                             nowMs))
                                     .orElse(known));
         }
+    }
+
+    /** Returns the entry address or, if the entry is external, the addresses of the members. */
+    private static List<String> entryAddresses(ClusterState state) {
+        return Definition.find(state.cib(), Desired.ADDRESS)
+                .map(address -> List.of(address.parameters().getOrDefault("ip", "")))
+                .orElseGet(
+                        () ->
+                                state.membership().members().stream()
+                                        .map(each -> each.addresses().getFirst())
+                                        .toList());
     }
 
     /** Measures each writable local file system, and returns their mount points. */
