@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.aplomb.linux.Landlock;
 import io.aplomb.linux.ProcessTable;
 import io.aplomb.linux.Processes;
+import io.aplomb.testkit.ChildJvm;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedClient;
@@ -381,11 +382,7 @@ class DataPlaneTest {
                                 .toURI());
         List<String> command =
                 new ArrayList<>(
-                        List.of(
-                                System.getProperty("java.home") + "/bin/java",
-                                "--enable-native-access=ALL-UNNAMED",
-                                "--sun-misc-unsafe-memory-access=allow",
-                                "-XX:TieredStopAtLevel=1",
+                        ChildJvm.command(
                                 "-cp",
                                 jar + ":" + tests,
                                 SupervisorMain.class.getName(),

@@ -3,6 +3,7 @@ package io.aplomb.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.system.KeepalivedFileTest.Program;
+import io.aplomb.testkit.ChildJvm;
 import io.aplomb.testkit.Guest;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
@@ -121,7 +122,7 @@ class IpvsKernelTest {
             guest.run(MACHINES);
             guest.run(
                     command(program)
-                            + " -n -l -f $PWD/keepalived.conf -p /run/main.pid >/run/log 2>&1 &");
+                            + " -n -l -f $PWD/keepalived.conf -p /run/main.pid >/dev/console 2>&1 &");
             await(
                     guest,
                     "[ $(grep -c -e %s -e %s -e %s /proc/net/ip_vs) = 3 ] && ip address | grep -q 10.0.0.100"
@@ -151,9 +152,9 @@ class IpvsKernelTest {
             return RequiredTool.path("keepalived").toString();
         }
         // The launcher prefers a cache of compiled classes, which is slow to read in the guest.
-        return "APLOMB_EVENTS=off APLOMB_RUN=off '%s/bin/java' -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Xmx64m --enable-native-access=ALL-UNNAMED -jar '%s' vrrp"
+        return "APLOMB_EVENTS=off APLOMB_RUN=off %s -jar '%s' vrrp"
                 .formatted(
-                        System.getProperty("java.home"),
+                        ChildJvm.inGuest(),
                         Launcher.built().resolveSibling("app/target/aplomb.jar"));
     }
 
@@ -172,7 +173,7 @@ class IpvsKernelTest {
     /** Waits up to two minutes of the guest's clock for a shell condition. */
     private static void await(Guest guest, String condition) throws Exception {
         guest.run(
-                "for i in $(seq 120); do %s && exit; sleep 1; done; cat /run/log /proc/net/ip_vs; exit 1"
+                "for i in $(seq 120); do %s && exit; sleep 1; done; cat /proc/net/ip_vs; exit 1"
                         .formatted(condition));
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.lab.machine.LabProcess;
 import io.aplomb.lab.machine.Signal;
+import io.aplomb.testkit.ChildJvm;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.ProjectDirectory;
 import io.aplomb.testkit.RequiredTool;
@@ -290,7 +291,6 @@ class ServiceTest {
         if (Files.notExists(jar)) {
             Files.copy(ProjectDirectory.root().resolve("app/target/aplomb.jar"), jar);
         }
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        return new String[] {java, "-XX:TieredStopAtLevel=1", "-jar", jar.toString(), "daemon"};
+        return ChildJvm.command("-jar", jar.toString(), "daemon").toArray(String[]::new);
     }
 }

@@ -119,7 +119,7 @@ public final class Guest implements AutoCloseable {
         return qemu.waitFor(timeout);
     }
 
-    /** Returns the kernel's messages so far. */
+    /** Returns the kernel's messages so far, and what was written to /dev/console. */
     public String kernelLog() {
         try {
             return Files.readString(directory.resolve("kernel.log"), StandardCharsets.ISO_8859_1);
@@ -224,20 +224,20 @@ public final class Guest implements AutoCloseable {
         StringBuilder output = new StringBuilder();
         while (true) {
             Optional<String> next = lines.poll(endNs - System.nanoTime(), TimeUnit.NANOSECONDS);
-            String line =
-                    Objects.requireNonNullElse(next, Optional.<String>empty())
-                            .orElseThrow(
-                                    () ->
-                                            new AssertionError(
-                                                    "the guest did not finish: %s%n%s%s"
-                                                            .formatted(what, output, kernelLog())));
+            if (next == null || next.isEmpty()) {
+                String cause = next == null ? "did not finish in time" : "has stopped";
+                throw new AssertionError(
+                        "the guest %s: %s%n%s%s".formatted(cause, what, output, kernelLog()));
+            }
+            String line = next.get();
             int status = line.lastIndexOf(STATUS);
             if (line.endsWith(STATUS + "0")) {
                 return output.append(line, 0, status).toString();
             }
             output.append(line).append('\n');
             if (status >= 0) {
-                throw new AssertionError("failed in the guest: %s%n%s".formatted(what, output));
+                throw new AssertionError(
+                        "failed in the guest: %s%n%s%s".formatted(what, output, kernelLog()));
             }
         }
     }

@@ -10,6 +10,7 @@ import io.aplomb.linux.Poller;
 import io.aplomb.linux.ProcessDescriptor;
 import io.aplomb.linux.Processes;
 import io.aplomb.linux.UnixSockets;
+import io.aplomb.testkit.ChildJvm;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,13 +44,8 @@ class WorkerTest {
     }
 
     private static int spawn(Path socket, long masterPid) throws IOException {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         List<String> command =
-                List.of(
-                        java,
-                        "--enable-native-access=ALL-UNNAMED",
-                        "--sun-misc-unsafe-memory-access=allow",
-                        "-XX:TieredStopAtLevel=1",
+                ChildJvm.command(
                         "-D" + Worker.MASTER_PROPERTY + "=" + masterPid,
                         "-cp",
                         System.getProperty("java.class.path"),
@@ -58,7 +54,7 @@ class WorkerTest {
         try {
             Descriptors.listen(listening, 1);
             // Standard output belongs to the test runner.
-            return Processes.spawnIsolated(java, command, List.of(), listening, 2);
+            return Processes.spawnIsolated(command.getFirst(), command, List.of(), listening, 2);
         } finally {
             Descriptors.close(listening);
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.cluster.pki.ClusterAuthority;
 import io.aplomb.cluster.pki.NodeSubject;
 import io.aplomb.lab.fixture.NetworkThread;
+import io.aplomb.testkit.ChildJvm;
 import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
@@ -148,22 +149,20 @@ class LinkNetworkTest {
 
     private ProcessBuilder process(String name) {
         return new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "--enable-native-access=ALL-UNNAMED",
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        LinkProcess.class.getName(),
-                        state.toString(),
-                        Integer.toString(PORT),
-                        Long.toString(SETTINGS.keepaliveInterval().toMillis()),
-                        Long.toString(SETTINGS.silenceTimeout().toMillis()),
-                        "a",
-                        hereId,
-                        HERE,
-                        name,
-                        thereId,
-                        THERE)
+                        ChildJvm.command(
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                LinkProcess.class.getName(),
+                                state.toString(),
+                                Integer.toString(PORT),
+                                Long.toString(SETTINGS.keepaliveInterval().toMillis()),
+                                Long.toString(SETTINGS.silenceTimeout().toMillis()),
+                                "a",
+                                hereId,
+                                HERE,
+                                name,
+                                thereId,
+                                THERE))
                 .redirectError(ProcessBuilder.Redirect.INHERIT);
     }
 

@@ -2,10 +2,10 @@ package io.aplomb.cluster.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.ChildJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -39,12 +39,8 @@ class StoreProcessTest {
 
     private static Process start(Path directory) throws IOException {
         return new ProcessBuilder(
-                        List.of(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "-XX:TieredStopAtLevel=1",
+                        ChildJvm.command(
                                 "-Xmx128m",
-                                "--sun-misc-unsafe-memory-access=allow",
-                                "--enable-native-access=ALL-UNNAMED",
                                 "-cp",
                                 System.getProperty("java.class.path"),
                                 StoreProcess.class.getName(),

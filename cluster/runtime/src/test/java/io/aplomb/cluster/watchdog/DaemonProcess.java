@@ -11,6 +11,7 @@ import io.aplomb.linux.Poller;
 import io.aplomb.linux.ProcessDescriptor;
 import io.aplomb.linux.Processes;
 import io.aplomb.linux.SystemCallException;
+import io.aplomb.testkit.ChildJvm;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -40,15 +41,12 @@ final class DaemonProcess implements AutoCloseable {
             throws Exception {
         ProcessBuilder builder =
                 new ProcessBuilder(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "--enable-native-access=ALL-UNNAMED",
-                                "--sun-misc-unsafe-memory-access=allow",
-                                "-XX:TieredStopAtLevel=1",
-                                "-XX:+UseSerialGC",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                WatchdogTestDaemon.class.getName(),
-                                state.toString())
+                                ChildJvm.command(
+                                        "-XX:+UseSerialGC",
+                                        "-cp",
+                                        System.getProperty("java.class.path"),
+                                        WatchdogTestDaemon.class.getName(),
+                                        state.toString()))
                         .redirectError(ProcessBuilder.Redirect.INHERIT);
         DaemonProcess daemon = new DaemonProcess(machine.run(builder::start));
         Thread.ofVirtual().start(daemon::read);

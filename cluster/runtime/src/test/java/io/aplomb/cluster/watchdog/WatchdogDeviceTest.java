@@ -3,6 +3,7 @@ package io.aplomb.cluster.watchdog;
 import static io.aplomb.cluster.watchdog.WatchdogDeviceDriver.TIMEOUT_S;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.ChildJvm;
 import io.aplomb.testkit.Guest;
 import io.aplomb.testkit.SystemTest;
 import java.nio.file.Path;
@@ -55,9 +56,7 @@ class WatchdogDeviceTest {
                 """
                 if [ ! -e /run/driver.pid ]; then
                   mkdir /run/state; mkfifo /run/requests /run/answers
-                  '%s/bin/java' -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Xmx64m \\
-                    --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \\
-                    -cp '%s' %s /run/state 0<>/run/requests 1<>/run/answers 2>/run/driver.log &
+                  %s -cp '%s' %s /run/state 0<>/run/requests 1<>/run/answers 2>/run/driver.log &
                   echo $! >/run/driver.pid
                 fi
                 echo %s >/run/requests
@@ -66,7 +65,7 @@ class WatchdogDeviceTest {
                 """;
         return guest.run(
                         script.formatted(
-                                System.getProperty("java.home"),
+                                ChildJvm.inGuest(),
                                 Guest.classPath(),
                                 WatchdogDeviceDriver.class.getName(),
                                 request))

@@ -6,6 +6,7 @@ import io.aplomb.cluster.pcs.ShellQuoting;
 import io.aplomb.host.rpc.Json;
 import io.aplomb.host.time.Poll;
 import io.aplomb.platform.drill.Report;
+import io.aplomb.testkit.ChildJvm;
 import io.aplomb.testkit.ProjectDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -180,11 +181,8 @@ final class OperatedLab {
      */
     Report.Trial underLoad(String event, String survivor, Work work) throws Exception {
         if (clients == null) {
-            String java = ProcessHandle.current().info().command().orElseThrow();
             List<String> command =
-                    List.of(
-                            java,
-                            "-XX:TieredStopAtLevel=1",
+                    ChildJvm.command(
                             "-Xmx128m",
                             "-cp",
                             System.getProperty("java.class.path"),
