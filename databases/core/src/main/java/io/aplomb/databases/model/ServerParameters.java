@@ -29,6 +29,19 @@ public final class ServerParameters {
                             + "|wal_(log_hints|keep_size|retrieve_retry_interval)"
                             + "|wal_(receiver|sender)_timeout");
 
+    /** The same for MariaDB and MySQL, and those that are fixed once there is data. */
+    private static final Pattern RESERVED_IN_MYSQL =
+            Pattern.compile(
+                    "(gtid|log_bin|relay_log|replicate|report|rpl_semi_sync|ssl|wsrep)(_.*)?"
+                            + "|binlog_(do_db|ignore_db|format)|sync_(binlog|relay_log)|max_binlog_size"
+                            + "|log_(replica|slave)_updates|skip_(replica|slave)_start|server_id"
+                            + "|(replica|slave)_(net_timeout|skip_errors)|enforce_gtid_consistency"
+                            + "|(super_)?read_only|event_scheduler|max_connect_errors"
+                            + "|datadir|socket|pid_file|port|bind_address|skip_(networking|grant_tables)"
+                            + "|persisted_globals_load|lower_case_table_names"
+                            + "|innodb_(flush_log_at_trx_commit|autoinc_lock_mode|page_size|read_only"
+                            + "|force_recovery|data_.*|log_group_home_dir|undo_directory)");
+
     private ServerParameters() {}
 
     /**
@@ -38,17 +51,13 @@ public final class ServerParameters {
      */
     public static Optional<String> problem(
             Engine engine, String name, String value, boolean linked) {
-        if (engine != Engine.POSTGRESQL) {
-            return Optional.of(
-                    "only PostgreSQL's settings can be given; use an option file of "
-                            + engine.label());
-        }
         if (!name.matches("[a-z][a-z0-9_.]*") || !value.matches("[^'\\\\\\p{Cntrl}]+")) {
             return Optional.of(
                     "'%s' needs a name in lower case, and a value without quotes or backslashes"
                             .formatted(name));
         }
-        if (RESERVED.matcher(name).matches()
+        boolean postgresql = engine == Engine.POSTGRESQL;
+        if ((postgresql ? RESERVED : RESERVED_IN_MYSQL).matcher(name).matches()
                 || (name.equals("wal_level") && value.equalsIgnoreCase("minimal"))) {
             return Optional.of(
                     "%s cannot be set, because replication or failover depends on it"
@@ -57,6 +66,6 @@ public final class ServerParameters {
         return Optional.of(
                         "%s must change at both sites in a certain order, which Aplomb does not arrange"
                                 .formatted(name))
-                .filter(_ -> linked && LIMITS.containsKey(name));
+                .filter(_ -> postgresql && linked && LIMITS.containsKey(name));
     }
 }

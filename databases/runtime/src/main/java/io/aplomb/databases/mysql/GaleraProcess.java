@@ -258,6 +258,7 @@ final class GaleraProcess {
         Path credentials = files.resolve("group.pem");
         account.write(credentials, group.credentials());
         List<String> command = installation.serverCommand(writeOptionFile(credentials));
+        command.addAll(new ParameterOptions(instance).options());
         command.addAll(instance.addressOptions());
         command.addAll(
                 List.of(

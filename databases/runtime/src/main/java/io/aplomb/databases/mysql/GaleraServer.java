@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -184,6 +185,16 @@ public final class GaleraServer implements DatabaseServer {
                         _ -> System.nanoTime() - arbitratorSeenNs > ARBITRATOR_LIMIT.toNanos())
                 .map(node -> "the arbitrator on %s is not connected".formatted(node))
                 .orElse("");
+    }
+
+    @Override
+    public void checkParameters(Map<String, String> values) throws IOException {
+        new ParameterOptions(instance).check(values);
+    }
+
+    @Override
+    public boolean needsRestart() throws IOException {
+        return new ParameterOptions(instance).needsRestart();
     }
 
     @Override

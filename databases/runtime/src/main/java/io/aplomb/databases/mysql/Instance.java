@@ -199,6 +199,7 @@ final class Instance {
     /** Starts the server read-only and detached, and waits until it accepts connections. */
     void start(List<String> additionalOptions) throws IOException, InterruptedException {
         List<String> command = installation.serverCommand();
+        command.addAll(new ParameterOptions(this).options());
         command.addAll(dialect.commonOptions());
         command.addAll(dialect.replicationOptions());
         command.addAll(addressOptions());

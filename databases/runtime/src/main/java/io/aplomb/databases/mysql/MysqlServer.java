@@ -16,6 +16,7 @@ import io.aplomb.databases.server.Inspection;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -152,6 +153,16 @@ public final class MysqlServer implements DatabaseServer {
                 Session.errorNumber(failed) > 0
                         ? "the server refuses the monitor: " + failed.getMessage()
                         : "the server does not answer");
+    }
+
+    @Override
+    public void checkParameters(Map<String, String> values) throws IOException {
+        new ParameterOptions(instance).check(values);
+    }
+
+    @Override
+    public boolean needsRestart() throws IOException {
+        return new ParameterOptions(instance).needsRestart();
     }
 
     @Override

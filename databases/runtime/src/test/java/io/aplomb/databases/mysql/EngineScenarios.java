@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -124,6 +125,30 @@ abstract class EngineScenarios {
                     "the rows on " + each.node(),
                     () -> rows(each).equals(expected),
                     () -> each.server().observe().toString());
+        }
+    }
+
+    @Test
+    void parametersApplyAfterARestartAndEndWhenTheyAreReset() throws Exception {
+        TestNode node = replicas().getLast();
+        assertThatThrownBy(() -> node.server().checkParameters(Map.of("max_conections", "40")))
+                .hasMessageContaining("max_conections");
+        node.server().checkParameters(Map.of("max_connections", "40"));
+        assertThat(node.server().needsRestart()).isFalse();
+
+        assertThat(restartWithMaxConnections(node, "40")).isEqualTo("40");
+        assertThat(restartWithMaxConnections(node, "")).isEqualTo("151");
+    }
+
+    private String restartWithMaxConnections(TestNode node, String value) throws Exception {
+        set.updateAndGet(
+                it -> it.with(it.settings().withParameters(Map.of("max_connections", value))));
+        assertThat(node.server().needsRestart()).isTrue();
+        node.server().stop();
+        follow(node, true);
+        assertThat(node.server().needsRestart()).isFalse();
+        try (Session session = node.administrator()) {
+            return session.text("@@max_connections");
         }
     }
 

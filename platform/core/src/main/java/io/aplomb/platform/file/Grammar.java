@@ -312,7 +312,7 @@ final class Grammar {
                             new Named(
                                     new Text("[a-z][a-z0-9_.]*", "a name in lower case"),
                                     new Scalar()),
-                            "Parameters of PostgreSQL, such as max_connections."),
+                            "Parameters of the servers, such as max_connections."),
                     optional("options", databaseOptions(), "Options of aplomb db set."));
 
     private static final Section FILES =

@@ -2,7 +2,6 @@ package io.aplomb.platform.trial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.platform.apply.Cluster;
@@ -241,22 +240,27 @@ class FirstYearSoak {
     @Test
     @Order(3)
     void settings_riseAndFall_andAMistakeChangesNothing() throws Exception {
-        assumeTrue(ENGINE.equals("postgresql"), "only PostgreSQL has settings");
+        boolean postgresql = ENGINE.equals("postgresql");
         String apply = guide("The database needs other settings", 0);
         planned(
                 "the settings",
                 "node1",
                 () -> {
-                    edit("postgresql,", "postgresql, settings: {max_conections: 150},");
+                    edit(ENGINE + ",", ENGINE + ", settings: {max_conections: 150},");
                     assertThat(lab.sh(lab.on("node1", apply)).output())
-                            .contains("unrecognized configuration parameter");
-                    edit("max_conections: 150", "max_connections: 150, work_mem: 8MB");
+                            .containsAnyOf(
+                                    "unrecognized configuration parameter",
+                                    "Unknown system variable");
+                    edit(
+                            "max_conections: 150",
+                            "max_connections: 150, "
+                                    + (postgresql ? "work_mem: 8MB" : "wait_timeout: 900"));
                     lab.killAt("node1", apply, "restarting");
                     lab.must(lab.on("node1", apply));
-                    assertSettings("150|8MB");
+                    assertSettings(postgresql ? "150|8MB" : "150|900");
                     edit(" settings: \\{.*?},", "");
                     lab.must(lab.on("node1", apply));
-                    assertSettings("100|4MB");
+                    assertSettings(postgresql ? "100|4MB" : "151|28800");
                 });
         assertComplete();
     }
@@ -264,7 +268,9 @@ class FirstYearSoak {
     private void assertSettings(String expected) throws Exception {
         for (String each : List.of("node1", "node2")) {
             String query =
-                    "cd /; runuser -u postgres -- psql -XAt -c \"SELECT current_setting('max_connections'), current_setting('work_mem')\"";
+                    ENGINE.equals("postgresql")
+                            ? "cd /; runuser -u postgres -- psql -XAt -c \"SELECT current_setting('max_connections'), current_setting('work_mem')\""
+                            : "mariadb -N -S /srv/database/data/mysqld.sock -e \"SELECT concat(@@max_connections, '|', @@global.wait_timeout)\"";
             assertThat(lab.must(lab.on(each, query))).isEqualToIgnoringNewLines(expected);
         }
     }
