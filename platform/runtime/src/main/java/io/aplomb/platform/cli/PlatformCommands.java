@@ -91,8 +91,12 @@ public record PlatformCommands(
     }
 
     private Source source(ParseResult command) throws IOException {
+        return source(command, PlatformSpec.file(command));
+    }
+
+    private Source source(ParseResult command, String file) throws IOException {
         if (!command.hasMatchedOption(PlatformSpec.BUNDLE)) {
-            return Source.read(PlatformSpec.file(command));
+            return Source.read(file);
         }
         Source source =
                 Source.readBundle(Path.of(command.matchedOptionValue(PlatformSpec.BUNDLE, "")));
@@ -111,16 +115,17 @@ public record PlatformCommands(
         boolean remote =
                 command.hasMatchedOption(AppSpec.FILE)
                         || command.hasMatchedOption(AppSpec.ON)
-                        || (app.hasSubcommand()
-                                && Files.exists(Path.of(PlatformSpec.DEFAULT_FILE))
-                                && new NodeFiles(StateDirectory.of(environment).path())
-                                        .membership()
-                                        .isEmpty());
+                        || (app.hasSubcommand() && hasFileButNoCluster(PlatformSpec.DEFAULT_FILE));
         if (!remote) {
             return new AppCommands(cluster(), environment, out, err).run(app);
         }
         String file = command.matchedOptionValue(AppSpec.FILE, PlatformSpec.DEFAULT_FILE);
         return remote().app(command, Source.describe(file));
+    }
+
+    private boolean hasFileButNoCluster(String file) throws IOException {
+        return Files.exists(Path.of(file))
+                && new NodeFiles(StateDirectory.of(environment).path()).membership().isEmpty();
     }
 
     private int plan(ParseResult command) throws IOException, InterruptedException {
@@ -167,10 +172,17 @@ public record PlatformCommands(
             throw new IOException("specify what to do: aplomb machine replace NAME");
         }
         List<String> names = command.matchedPositionalValue(0, List.of());
-        return apply(command, Source.read(PlatformSpec.fileOption(command)), Set.copyOf(names));
+        Source source = source(command, PlatformSpec.fileOption(command));
+        return ownSite(source.contents()).isEmpty()
+                ? remote().replace(command, source, names)
+                : apply(command, source, Set.copyOf(names));
     }
 
     private int maintain(ParseResult command) throws IOException, InterruptedException {
+        String file = PlatformSpec.fileOption(command);
+        if (!command.hasMatchedOption(PlatformSpec.BUNDLE) && hasFileButNoCluster(file)) {
+            return remote().maintain(command, Source.read(file));
+        }
         DaemonCluster cluster = cluster();
         MaintainCommand maintain = new MaintainCommand(cluster, out);
         List<String> program = command.matchedPositionalValue(0, List.of());
@@ -180,7 +192,7 @@ public record PlatformCommands(
             return OK;
         }
         if (!program.isEmpty() || reboot) {
-            Source source = Source.read(PlatformSpec.fileOption(command));
+            Source source = source(command, file);
             Desired desired = compile(source, requireOwnSite(source));
             try (ApplyLock _ = lock(environment)) {
                 maintain.begin(

@@ -109,7 +109,8 @@ public final class PlatformSpec {
                                 "NAME")
                         .addOption(fileOption())
                         .addOption(list(CONFIRM, "NAME", "As for apply."))
-                        .addOption(list(OVERWRITE, "NODE:DIRECTORY", "As for apply."));
+                        .addOption(list(OVERWRITE, "NODE:DIRECTORY", "As for apply."))
+                        .addOption(hidden(BUNDLE));
         CommandSpec machine = CommandSpec.create().name("machine");
         machine.usageMessage().description("Replaces the machines of a platform.");
         return machine.addSubcommand(replace.name(), replace);
@@ -136,6 +137,7 @@ public final class PlatformSpec {
                                 PAGE,
                                 "PATH",
                                 "Request this page (default: the first page of each application)."))
+                .addOption(hidden(BUNDLE))
                 .addOption(fileOption());
     }
 

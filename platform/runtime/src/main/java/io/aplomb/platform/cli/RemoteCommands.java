@@ -59,13 +59,38 @@ record RemoteCommands(Map<String, String> environment, PrintStream out, PrintStr
     }
 
     int apply(ParseResult command, Source source) throws IOException, InterruptedException {
-        for (Platform platform : source.contents().sites()) {
+        return apply(command, source, source.contents().sites(), List.of());
+    }
+
+    /** Replaces machines, at the site of the first. */
+    int replace(ParseResult command, Source source, List<String> machines)
+            throws IOException, InterruptedException {
+        PlatformFile file = source.contents();
+        Platform site = file.siteOf(machines.getFirst()).orElse(file.main());
+        return apply(command, source, List.of(site), machines);
+    }
+
+    /**
+     * Maintains the main site. The connection ends if its machine reboots, but the work goes on.
+     */
+    int maintain(ParseResult command, Source source) throws IOException, InterruptedException {
+        List<String> operands = new ArrayList<>(List.of("--"));
+        operands.addAll(command.matchedPositionalValue(0, List.<String>of()));
+        Map<String, Platform> nodes = nodes(List.of(source.contents().main()), "");
+        return run(RemoteSite.firstRunning(nodes, environment), command, source, operands);
+    }
+
+    private int apply(
+            ParseResult command, Source source, List<Platform> sites, List<String> operands)
+            throws IOException, InterruptedException {
+        for (Platform platform : sites) {
             RemoteSite site = examine(source.compile(platform));
             Ssh coordinator = site.coordinator().ssh();
             List<String> options = new ArrayList<>();
             for (String empty : install(command, site)) {
                 options.add(PlatformSpec.OVERWRITE + "=" + empty);
             }
+            options.addAll(operands);
             site.introduce(out::println);
             int code = run(coordinator, command, source, options);
             if (code != 0) {
@@ -159,7 +184,7 @@ record RemoteCommands(Map<String, String> environment, PrintStream out, PrintStr
     }
 
     /** Runs a command on a copy of the platform file and of its local files. */
-    private int run(Ssh ssh, ParseResult command, Source source, List<String> moreOptions)
+    private int run(Ssh ssh, ParseResult command, Source source, List<String> moreArguments)
             throws IOException, InterruptedException {
         out.printf("Sending the files to %s.%n", ssh.machine());
         String directory =
@@ -170,10 +195,14 @@ record RemoteCommands(Map<String, String> environment, PrintStream out, PrintStr
             throw new IOException(
                     "the shell of %s prints text after a command".formatted(ssh.machine()));
         }
-        List<String> line = new ArrayList<>(List.of("aplomb", command.commandSpec().name()));
+        List<String> line = new ArrayList<>(List.of("aplomb"));
+        if (command.commandSpec().name().equals("replace")) {
+            line.add("machine");
+        }
+        line.add(command.commandSpec().name());
         line.add(PlatformSpec.BUNDLE + "=" + directory + "/bundle");
         line.addAll(options(command));
-        line.addAll(moreOptions);
+        line.addAll(moreArguments);
         List<String> reports =
                 Stream.of(PlatformSpec.JSON, PlatformSpec.HTML)
                         .filter(command::hasMatchedOption)

@@ -46,11 +46,14 @@ class RemoteCommandsTest {
             if [ "$1" = -G ]; then [ "$2" = n1 ] && echo hostname n1.example || echo "hostname $2"; exit; fi
             while [ "$1" != -- ]; do shift; done
             [ -e "$2" ] || { echo "no route to $2" >&2; exit 255; }
-            case $3 in *'uname -n'*) cat "$2" ;; *) { echo "$2 $3"; cat; } >>calls ;; esac
+            case $3 in *'uname -n'*) cat "$2" ;; *mktemp*) cat >bundle; echo /var/tmp/aplomb-bundle.1 ;;
+              *--bundle*) echo "$2 $3" >>calls ;; *) { echo "$2 $3"; cat; } >>calls ;; esac
             """;
 
     private static final String RUNNING =
             "has aplomb\nhas /var/lib/aplomb/cluster/admin.sock\nhas apt-get\n";
+
+    private static final String MEMBER = "has /var/lib/aplomb/cluster/membership\n";
 
     @TempDir private Path directory;
     private Path file;
@@ -145,6 +148,25 @@ class RemoteCommandsTest {
         assertThat(run("apply", file.toString(), "--confirm", "install")).isOne();
         assertThat(printed()).contains("the machine at 192.0.2.12 is named 'mail'");
         assertThat(directory.resolve("calls")).doesNotExist();
+    }
+
+    @Test
+    void replaceAndMaintain_runOnAMember_withTheirOperands() throws IOException {
+        Files.writeString(
+                directory.resolve("192.0.2.12"), "name n2\nhas python3\n" + MEMBER + RUNNING);
+
+        assertThat(run("machine", "replace", "--file=" + file, "n1")).as(printed()).isZero();
+        assertThat(run("maintain", "--reboot", "--file=" + file, "--", "apt-get", "-y", "upgrade"))
+                .as(printed())
+                .isZero();
+
+        String bundle = "--bundle=/var/tmp/aplomb-bundle.1/bundle";
+        assertThat(directory.resolve("calls"))
+                .content()
+                .startsWith("192.0.2.12 ")
+                .contains(
+                        " aplomb machine replace %s n1\n".formatted(bundle),
+                        " aplomb maintain %s --reboot -- apt-get -y upgrade\n".formatted(bundle));
     }
 
     @Test
