@@ -66,6 +66,18 @@ public record Journal(Map<String, Entry> entries, Set<String> pendingInstances) 
         return new Journal(all, pendingInstances);
     }
 
+    /** Returns a copy without the entries that concern the other site. */
+    public Journal withoutSite() {
+        Map<String, Entry> all = new HashMap<>(entries);
+        all.values()
+                .removeIf(
+                        each ->
+                                each.operation() instanceof Operation.Share
+                                        || each.operation() instanceof Operation.OrderMirror
+                                        || each.operation() instanceof Operation.ConfigureSite);
+        return new Journal(all, pendingInstances);
+    }
+
     /** Returns a copy with one more pending instance. */
     public Journal withPending(String instance) {
         Set<String> all = new TreeSet<>(pendingInstances);

@@ -8,9 +8,9 @@ import java.util.stream.Stream;
 /**
  * The way from an observed cluster to a platform. Immutable.
  *
- * @param membership the steps that form the cluster, and remove its lost machines. New machines can
- *     be examined only afterwards, so the other steps assume that they are empty, and must then be
- *     planned again
+ * @param membership the steps that form the cluster, and remove its lost machines or its other
+ *     site. New machines can be examined only afterwards, so the other steps assume that they are
+ *     empty, and must then be planned again
  * @param changes the other steps, in order
  * @param confirmations what the administrator must name before any change
  * @param obstacles the reasons for which nothing may be changed

@@ -19,7 +19,7 @@ import java.util.TreeSet;
  * <p>Everything is added before it is used, and removed after its last use:
  *
  * <pre>
- *  lost machines -> new machines, secrets, accounts, copies of files
+ *  former site -> lost machines -> new machines, secrets, accounts, copies of files
  *    -> database, volume -> routes to the database -> builds, release commands
  *    -> new instances -> changed instances
  *    -> balancers -> address -> former balancers -> workers, jobs
@@ -49,6 +49,18 @@ final class Planner {
     Plan plan() {
         MachineSteps machines = new MachineSteps(draft);
         RemovalSteps removals = new RemovalSteps(draft);
+        Optional<Step> unlink = new UnlinkSteps(draft).plan();
+        if (unlink.isPresent()) {
+            machines.check(true);
+            draft.notes.add("the other changes are planned once the site is unlinked");
+            return new Plan(
+                    List.of(unlink.get()),
+                    List.of(),
+                    draft.confirmations,
+                    draft.obstacles,
+                    draft.notes,
+                    true);
+        }
         List<Step> membership = new ArrayList<>(removals.ofLostMachines());
         membership.addAll(machines.membership());
         removals.rotation().ifPresent(membership::add);

@@ -70,6 +70,9 @@ public sealed interface Step {
         }
     }
 
+    /** Ends the link to the other site, if there is one, and removes it from the journal. */
+    record Unlink(String description) implements Step {}
+
     /** Carries out an operation, and records that in the journal. */
     record Perform(Operation operation) implements Step {
         @Override

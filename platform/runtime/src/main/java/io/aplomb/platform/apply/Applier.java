@@ -90,6 +90,12 @@ public final class Applier {
             out.accept("Plan:");
             plan.steps().forEach(each -> out.accept(INDENT + each.description()));
         }
+        if (plan.membership().stream().anyMatch(Step.Unlink.class::isInstance)) {
+            unlink(plan.membership().getFirst());
+            observed = observe();
+            plan = plan(observed);
+            confirm(plan);
+        }
         if (!plan.membership().isEmpty()) {
             formCluster(plan.membership());
             observed = observe();
@@ -186,6 +192,17 @@ public final class Applier {
                     "the platform cannot be applied:\n  " + String.join("\n  ", plan.obstacles()));
         }
         return plan;
+    }
+
+    private void unlink(Step step) throws IOException, InterruptedException {
+        out.accept("[site] " + step.description());
+        runner.run(step);
+        cluster.await(
+                JOIN_LIMIT,
+                () ->
+                        Optional.ofNullable(cluster.snapshot().cluster())
+                                .map(ClusterOverview::site)
+                                .map(site -> "the site is still linked to " + site.peer()));
     }
 
     /** Machines stay in the cluster if a later step fails, so the next run asks for no token. */

@@ -5,6 +5,7 @@ import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.platform.model.SharedFiles;
 import io.aplomb.platform.plan.ClusterChange;
 import io.aplomb.platform.plan.Health;
+import io.aplomb.platform.plan.Journal;
 import io.aplomb.platform.plan.Step;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -46,6 +47,10 @@ record StepRunner(
             case Step.Change it -> cluster.change(it.change());
             case Step.Link it ->
                     AdminCalls.withoutConflict(cluster.sites().ensureLink(it.address().toString()));
+            case Step.Unlink _ -> {
+                cluster.sites().unlink();
+                cluster.local().record(Journal::withoutSite);
+            }
             case Step.Perform it -> operations.perform(it.operation());
             case Step.Forget it -> operations.forget(it.operation());
             case Step.GenerateSecret it ->

@@ -427,6 +427,24 @@ final class FakeData {
         }
 
         @Override
+        public void unlink() throws IOException {
+            if (peer.isEmpty()) {
+                return;
+            }
+            cluster.change(
+                    "site unlink",
+                    () -> {
+                        for (Item each : items.keySet()) {
+                            if (each.kind() == Item.Kind.DIRECTORY) {
+                                cluster.pcs(List.of("resource", "delete", each.name() + "-clone"));
+                            }
+                        }
+                        items.clear();
+                        peer = "";
+                    });
+        }
+
+        @Override
         public void configure(Map<String, String> options) throws IOException {
             cluster.change("site set " + options, () -> {});
         }

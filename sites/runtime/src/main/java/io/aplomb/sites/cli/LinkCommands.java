@@ -4,7 +4,6 @@ import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.join.EnrolChannel;
 import io.aplomb.cluster.model.SafetySettings;
 import io.aplomb.sites.model.Arbitration;
-import io.aplomb.sites.model.Item;
 import io.aplomb.sites.model.Lease;
 import io.aplomb.sites.model.Machine;
 import io.aplomb.sites.model.Pairing;
@@ -104,26 +103,9 @@ final class LinkCommands {
         return 0;
     }
 
-    /**
-     * Runs the subcommand {@code unlink}, which refuses while the ticket is a lease. With a lease,
-     * the other site would take the silence for a loss, or lose its renewals.
-     */
     static int unlink(SiteCall call) throws CommandFailure, IOException, InterruptedException {
-        Pairing site = call.pairing();
-        if (site.ticket().lease().isPresent()) {
-            throw CommandFailure.because(
-                    "the ticket is a lease",
-                    "  at the active site, first run: aplomb site arbitrator none");
-        }
-        SiteItems items = new SiteItems(call);
-        for (Item each : site.configuration().items().reversed()) {
-            items.remove(each);
-        }
-        items.removeCheck();
-        call.store().delete();
-        call.progress(
-                "No data was deleted. Run this at %s too, if it still exists."
-                        .formatted(site.peerName()));
+        call.pairing(); // fails without a link
+        call.admin().unlink();
         return 0;
     }
 }

@@ -82,6 +82,29 @@ record LocalSiteAdmin(SiteCall call) implements SiteAdmin {
     }
 
     @Override
+    public void unlink() throws CommandFailure, IOException, InterruptedException {
+        call.tool().cluster().committedState(); // lets this node catch up
+        if (call.store().find().isEmpty()) {
+            return;
+        }
+        Pairing site = call.pairing();
+        if (site.ticket().lease().isPresent()) {
+            throw CommandFailure.because(
+                    "the ticket is a lease",
+                    "  at the active site, first run: aplomb site arbitrator none");
+        }
+        SiteItems items = new SiteItems(call);
+        for (Item each : site.configuration().items().reversed()) {
+            items.remove(each);
+        }
+        items.removeCheck();
+        call.store().delete();
+        call.progress(
+                "No data was deleted. If %s still exists, run there: aplomb site unlink"
+                        .formatted(site.peerName()));
+    }
+
+    @Override
     public void configure(Map<String, String> values)
             throws CommandFailure, IOException, InterruptedException {
         Pairing site = call.pairing();

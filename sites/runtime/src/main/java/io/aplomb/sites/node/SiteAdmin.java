@@ -36,6 +36,12 @@ public interface SiteAdmin {
     /** Removes an item from this site, if it has been added. No data is deleted. */
     void remove(Item item) throws CommandFailure, IOException, InterruptedException;
 
+    /**
+     * Removes all items, and forgets the other site, if there is one. No data is deleted. It fails
+     * while the ticket is a lease, because the other site would take the silence for a loss.
+     */
+    void unlink() throws CommandFailure, IOException, InterruptedException;
+
     /** Sets options, by label. */
     void configure(Map<String, String> options)
             throws CommandFailure, IOException, InterruptedException;
