@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /**
@@ -343,7 +344,10 @@ public final class Processes {
      */
     public static int awaitStatus(int pid) throws SystemCallException {
         Children.awaitExit(pid);
-        int status = Children.reap(pid).orElseThrow();
+        return shellStatus(Children.reap(pid).orElseThrow());
+    }
+
+    private static int shellStatus(int status) {
         int signal = status & 0x7f;
         return signal == 0 ? status >> 8 & 0xff : SIGNALLED + signal;
     }
@@ -367,11 +371,16 @@ public final class Processes {
      * @return false if it is still running or is not a child of this process
      */
     public static boolean reap(int pid) throws SystemCallException {
+        return reapStatus(pid).isPresent();
+    }
+
+    /** Like {@link #reap}, and returns the status as {@link #awaitStatus} does. */
+    public static OptionalInt reapStatus(int pid) throws SystemCallException {
         try {
-            return Children.reap(pid).isPresent();
+            return Children.reap(pid).stream().map(Processes::shellStatus).findFirst();
         } catch (SystemCallException e) {
             if (e.errno() == ECHILD) {
-                return false;
+                return OptionalInt.empty();
             }
             throw e;
         }

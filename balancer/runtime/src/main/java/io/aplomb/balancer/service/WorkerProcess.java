@@ -132,7 +132,7 @@ final class WorkerProcess implements RpcClient {
                         () -> {
                             try (process) {
                                 if (awaitExit(routes)) {
-                                    Processes.reap(identity.pid());
+                                    reap();
                                     Files.deleteIfExists(identity.socket());
                                 }
                             } catch (IOException failure) {
@@ -142,6 +142,14 @@ final class WorkerProcess implements RpcClient {
                                 onExit.accept(this);
                             }
                         });
+    }
+
+    /** A process that a signal has ended has written nothing to the log itself. */
+    private void reap() throws SystemCallException {
+        int status = Processes.reapStatus(identity.pid()).orElse(0);
+        if (status != 0) {
+            LOG.warn("data plane {} has exited with status {}", identity.pid(), status);
+        }
     }
 
     private boolean awaitExit(Supplier<RouteTable> routes) throws IOException {
