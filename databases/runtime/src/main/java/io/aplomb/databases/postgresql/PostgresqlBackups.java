@@ -215,8 +215,31 @@ public final class PostgresqlBackups implements BackupEngine {
                     "--mode=fast",
                     "--pgdata=" + data);
             server.awaitShutdown();
+            provideConfiguration(data);
             return recovered;
         }
+    }
+
+    /**
+     * Gives a copy the default configuration if the set expects one in its data directory. The
+     * original may have had Debian's, which is outside that directory and so not in the backup.
+     */
+    private void provideConfiguration(Path data) throws IOException, InterruptedException {
+        String name = "postgresql.conf";
+        if (installation.configuration().equals(installation.data().resolve(name))
+                && account.read(data.resolve(name)).isEmpty()) {
+            account.write(data.resolve(name), "# The backup had no such file.\n");
+            provideAccessRules(data);
+        }
+    }
+
+    private void provideAccessRules(Path data) throws IOException, InterruptedException {
+        Path rules = data.resolve("pg_hba.conf");
+        if (account.read(rules).isEmpty()) {
+            account.write(rules, "local all all peer\nhost all all samehost scram-sha-256\n");
+        }
+        Path names = data.resolve("pg_ident.conf");
+        account.write(names, account.read(names));
     }
 
     /**
@@ -295,12 +318,7 @@ public final class PostgresqlBackups implements BackupEngine {
             Path file = data.resolve(name);
             account.write(file, LOCATIONS.matcher(account.read(file)).replaceAll("#$0"));
         }
-        Path rules = data.resolve("pg_hba.conf");
-        if (account.read(rules).isEmpty()) {
-            account.write(rules, "local all all peer\nhost all all samehost scram-sha-256\n");
-        }
-        Path names = data.resolve("pg_ident.conf");
-        account.write(names, account.read(names));
+        provideAccessRules(data);
         int port = environment.settings().port() % MAX_PORT + 1;
         List<String> parameters = new ArrayList<>(STANDALONE);
         parameters.add("port = " + port);
