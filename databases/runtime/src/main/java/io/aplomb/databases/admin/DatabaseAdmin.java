@@ -34,6 +34,14 @@ public interface DatabaseAdmin {
     Outcome ensure(ReplicaSetSpec spec, List<String> overwrite)
             throws CommandFailure, IOException, InterruptedException;
 
+    /**
+     * Returns the data directories, as {@code NODE:DIRECTORY}, in which the nodes of a planned set
+     * have more than a new server creates. It leaves out the nodes that cannot be examined, such as
+     * those without the engine.
+     */
+    List<String> findData(ReplicaSetSpec spec)
+            throws CommandFailure, IOException, InterruptedException;
+
     /** Adds a replica unless the set has it, and waits until it is up to date. */
     void addReplica(String set, String node, List<String> overwrite)
             throws CommandFailure, IOException, InterruptedException;

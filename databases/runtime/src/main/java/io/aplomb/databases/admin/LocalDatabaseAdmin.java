@@ -11,13 +11,16 @@ import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.SecretStore;
 import io.aplomb.databases.failover.Change;
+import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Option;
 import io.aplomb.databases.model.OwnedDatabase;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.model.Settings;
 import io.aplomb.databases.node.MemberClient;
 import io.aplomb.databases.node.SetStore;
+import io.aplomb.databases.server.Inspection;
 import io.aplomb.host.time.Poll;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,6 +31,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The {@link DatabaseAdmin} inside the daemon, which reports to the caller of one command. Not
@@ -40,6 +45,7 @@ public record LocalDatabaseAdmin(ResourceSetup resources, MemberClient peers, Pa
     /** The longest wait for a new primary. */
     public static final Duration PROMOTION_LIMIT = Duration.ofMinutes(5);
 
+    private static final Logger LOG = LoggerFactory.getLogger(LocalDatabaseAdmin.class);
     private static final Duration SETTLE_LIMIT = Duration.ofMinutes(10);
     private static final long PAUSE_MS = 20;
 
@@ -47,6 +53,35 @@ public record LocalDatabaseAdmin(ResourceSetup resources, MemberClient peers, Pa
     public Outcome ensure(ReplicaSetSpec spec, List<String> overwrite)
             throws CommandFailure, IOException, InterruptedException {
         return new SetCreation(this, spec, false).setUp(overwrite);
+    }
+
+    @Override
+    public List<String> findData(ReplicaSetSpec spec) {
+        List<Member> members =
+                spec.nodes().stream()
+                        .map(
+                                node ->
+                                        new Member(
+                                                node,
+                                                Member.Tags.DEFAULT,
+                                                Member.Status.UNKNOWN,
+                                                Member.Request.NONE))
+                        .toList();
+        Settings settings =
+                new Settings(spec.name(), Engine.of(spec.engine()).orElseThrow(), spec.options());
+        List<String> found = new ArrayList<>();
+        for (String node : spec.nodes()) {
+            try {
+                Inspection inspection =
+                        peers.inspect(node, ReplicaSet.create(settings, spec.primary(), members));
+                if (inspection.userData()) {
+                    found.add(node + ":" + inspection.dataDirectory());
+                }
+            } catch (IOException unavailable) {
+                LOG.debug("cannot examine {}: {}", node, unavailable.getMessage());
+            }
+        }
+        return found;
     }
 
     /**

@@ -38,6 +38,9 @@ public record LabPlatforms(Map<String, String> environment, PrintStream out, Pri
                     .run(command);
         }
         try {
+            if (command.commandSpec().name().equals("rebuild")) {
+                return new RebuildRehearsal(this, LabDirectories.of(environment)).run(command);
+            }
             PlatformFile file = Source.read(PlatformSpec.file(command)).contents();
             LabDirectories labs = LabDirectories.of(environment);
             String name = file.main().name();
@@ -55,6 +58,9 @@ public record LabPlatforms(Map<String, String> environment, PrintStream out, Pri
             return runOnSites(lab, file.sites(), arguments);
         } catch (IOException failed) {
             err.println("Error: " + failed.getMessage());
+            return FAILED;
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
             return FAILED;
         }
     }
@@ -86,7 +92,7 @@ public record LabPlatforms(Map<String, String> environment, PrintStream out, Pri
     }
 
     /** Runs Aplomb on a machine, in this directory and at this terminal. */
-    private int runOn(Path lab, String machine, List<String> arguments) throws IOException {
+    int runOn(Path lab, String machine, List<String> arguments) throws IOException {
         List<String> request =
                 new ArrayList<>(
                         List.of(

@@ -4,6 +4,7 @@ import io.aplomb.host.events.EventDirectory;
 import io.aplomb.host.process.SelfCommand;
 import io.aplomb.lab.IsolationMode;
 import io.aplomb.lab.topology.Topology;
+import io.aplomb.platform.apply.Source;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -11,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -48,9 +50,26 @@ final class LabStart {
                 DemoFiles.NAMED_PLATFORMS.contains(argument)
                         ? DemoFiles.platform(argument).toString()
                         : argument;
-        Topology topology = PlatformTopology.load(topologyName);
         boolean platform = PlatformTopology.isPlatformFile(topologyName);
-        if (platform && mode == IsolationMode.LOOPBACK) {
+        if (platform) {
+            // A missing local file is reported before any machine boots.
+            Source _ = Source.read(topologyName);
+        }
+        Optional<Path> directory = boot(topologyName, name, mode);
+        if (directory.isEmpty()) {
+            return 1;
+        }
+        return platform ? platforms.build(directory.get(), topologyName) : 0;
+    }
+
+    /**
+     * Starts the machines of a lab, without building a platform on them.
+     *
+     * @return its directory, or empty if it has failed and been removed
+     */
+    Optional<Path> boot(String topologyName, String name, IsolationMode mode) throws IOException {
+        Topology topology = PlatformTopology.load(topologyName);
+        if (PlatformTopology.isPlatformFile(topologyName) && mode == IsolationMode.LOOPBACK) {
             throw new IOException(
                     "the lab of a platform file needs networks"
                             + IsolationMode.whyNoNetworks()
@@ -73,7 +92,7 @@ final class LabStart {
         try (BufferedReader lines = supervisor.inputReader()) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (line.equals(LabSupervisor.READY)) {
-                    return platform ? platforms.build(directory, topologyName) : 0;
+                    return Optional.of(directory);
                 }
                 if (line.startsWith(LabSupervisor.ERROR_PREFIX)) {
                     err.println(line.substring(LabSupervisor.ERROR_PREFIX.length()));
@@ -82,7 +101,7 @@ final class LabStart {
                 }
             }
             awaitEnd(directory);
-            return 1;
+            return Optional.empty();
         }
     }
 

@@ -52,9 +52,7 @@ public final class PlatformTopology {
     static Topology load(String name) throws IOException {
         List<String> known = new ArrayList<>(Topologies.SHIPPED);
         known.addAll(DemoFiles.NAMED_PLATFORMS);
-        return isPlatformFile(name)
-                ? of(Source.read(name).contents())
-                : Topologies.load(name, known);
+        return isPlatformFile(name) ? of(Source.describe(name)) : Topologies.load(name, known);
     }
 
     /** Returns the lab for a platform file. */

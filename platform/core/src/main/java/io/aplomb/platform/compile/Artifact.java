@@ -19,6 +19,9 @@ public record Artifact(
     /** The directory in which each machine keeps one subdirectory per digest. */
     public static final String RELEASES = "/srv/aplomb/releases";
 
+    /** The {@link #source} of the copy that has the platform file and all its local files. */
+    public static final String PLATFORM_FILE = "the platform file";
+
     private static final Pattern PATH = Pattern.compile(Pattern.quote(RELEASES) + "/([0-9a-f]+)");
 
     /** Returns the digests of the copies whose paths a text contains, as a new set. */

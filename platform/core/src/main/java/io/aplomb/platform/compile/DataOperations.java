@@ -24,13 +24,22 @@ import java.util.Optional;
 
 /** The operations for a platform's database, shared files, backups and second site. */
 public record DataOperations(Platform platform) {
+    /** The name of the job that backs up the database. */
+    public static final String DATABASE_JOB = "database";
+
+    /** The name of the job that backs up the shared files. */
+    public static final String FILES_JOB = "files";
+
+    /** The name of the job that backs up the secrets, the platform file and its local files. */
+    public static final String STATE_JOB = "state";
+
     private static final String MIRROR = "documents";
 
     /**
      * Returns the operation that creates the replica set on some nodes, or at the recovery site its
      * copy.
      */
-    public Operation database(List<String> nodes) {
+    public Operation.CreateSet database(List<String> nodes) {
         Database database = platform.database().orElseThrow();
         Map<String, String> options = new LinkedHashMap<>();
         options.put(Option.PORT.label(), Integer.toString(database.port()));
@@ -73,6 +82,11 @@ public record DataOperations(Platform platform) {
                 name, platform.database().orElseThrow().secret(name), extensions(name));
     }
 
+    /** Returns the operation that creates the platform's own database in a set that may lack it. */
+    public Operation ownDatabase() {
+        return otherDatabase(platform.database().orElseThrow().name());
+    }
+
     /** Returns the operation that sets the database's options, and the defaults of the others. */
     public Optional<Operation> databaseOptions(boolean everSet) {
         return platform.database()
@@ -104,21 +118,30 @@ public record DataOperations(Platform platform) {
                         new VolumeSpec.Mount(files.mount(), machines)));
     }
 
-    /** Returns the operations that create the destination of the backups, and the jobs. */
-    public List<Operation> backups() {
+    /** Returns a name for a destination. It cannot be changed, so each location has its own. */
+    public static String destination(String location) {
+        return "platform-" + HexFormat.of().toHexDigits(location.hashCode());
+    }
+
+    /**
+     * Returns the operations that create the destination of the backups, and the jobs. The last one
+     * backs up the platform file.
+     *
+     * @param source the {@link Desired#sourceDirectory}
+     */
+    public List<Operation> backups(String source) {
         if (platform.backups().isEmpty()) {
             return List.of();
         }
         Backups backups = platform.backups().get();
-        // A destination cannot be changed, so each location has a name of its own.
-        String name = "platform-" + HexFormat.of().toHexDigits(backups.location().hashCode());
+        String name = destination(backups.location());
         List<JobSpec> jobs = new ArrayList<>();
         platform.database()
                 .ifPresent(
                         database ->
                                 jobs.add(
                                         new JobSpec(
-                                                "database",
+                                                DATABASE_JOB,
                                                 new Source.Database(Database.SET).label(),
                                                 name,
                                                 archive(database))));
@@ -127,19 +150,25 @@ public record DataOperations(Platform platform) {
                         _ ->
                                 jobs.add(
                                         new JobSpec(
-                                                "files",
+                                                FILES_JOB,
                                                 new Source.SharedVolume(SharedFiles.VOLUME).label(),
                                                 name,
                                                 Map.of())));
-        jobs.add(new JobSpec("state", new Source.Cluster().label(), name, Map.of()));
+        jobs.add(new JobSpec(STATE_JOB, new Source.Cluster().label(), name, Map.of()));
         List<Operation> operations = new ArrayList<>();
         operations.add(
                 new Operation.CreateDestination(
                         new DestinationSpec(
                                 name, backups.location(), backups.credentials().orElse(""))));
         for (JobSpec job : jobs) {
+            boolean isState = job.name().equals(STATE_JOB);
             Operation.ScheduleJob schedule =
-                    new Operation.ScheduleJob(job.name(), backups.every(), backups.keep());
+                    new Operation.ScheduleJob(
+                            job.name(),
+                            backups.every(),
+                            backups.keep(),
+                            isState ? source : "",
+                            isState ? platform.entry().certificate().orElse("") : "");
             operations.addAll(List.of(new Operation.CreateJob(job, schedule), schedule));
         }
         return operations;

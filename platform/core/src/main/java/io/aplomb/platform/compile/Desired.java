@@ -142,6 +142,13 @@ public record Desired(
         for (String machine : script.isPresent() ? platform.entry().on() : List.<String>of()) {
             artifacts.computeIfAbsent(machine, _ -> new LinkedHashSet<>()).add(script.get());
         }
+        // Any node may have to back it up.
+        for (String machine :
+                platform.backups().isPresent() ? platform.nodes() : List.<String>of()) {
+            artifacts
+                    .computeIfAbsent(machine, _ -> new LinkedHashSet<>())
+                    .add(local.artifact(Account.ROOT, Artifact.PLATFORM_FILE));
+        }
         return artifacts;
     }
 
@@ -188,6 +195,19 @@ public record Desired(
         return file(machine, HAPROXY).contains(BalancerText.ACCESS_RING)
                 ? BalancerText.ACCESS_RING
                 : "";
+    }
+
+    /**
+     * Returns the directory in which each node keeps the platform file and its local files, or an
+     * empty text if there are no backups.
+     */
+    public String sourceDirectory() {
+        return artifacts.values().stream()
+                .flatMap(Set::stream)
+                .filter(each -> each.source().equals(Artifact.PLATFORM_FILE))
+                .map(Artifact::directory)
+                .findFirst()
+                .orElse("");
     }
 
     /** Returns the ids of the applications' resources. */

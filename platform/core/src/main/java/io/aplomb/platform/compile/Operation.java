@@ -6,7 +6,9 @@ import io.aplomb.sites.model.Item;
 import io.aplomb.sites.model.ItemSpec;
 import io.aplomb.storage.backup.DestinationSpec;
 import io.aplomb.storage.backup.JobOption;
+import io.aplomb.storage.backup.JobReport;
 import io.aplomb.storage.backup.JobSpec;
+import io.aplomb.storage.backup.RestoreSpec;
 import io.aplomb.storage.volume.ServerChange;
 import io.aplomb.storage.volume.VolumeSpec;
 import java.util.HashMap;
@@ -310,8 +312,15 @@ public sealed interface Operation {
         }
     }
 
-    /** Sets the interval of a job, and the number of backups that it keeps. */
-    record ScheduleJob(String job, String every, int keep) implements Operation {
+    /**
+     * Sets the interval of a job, and the number of backups that it keeps.
+     *
+     * @param source the directory with the platform file and its local files, of which a backup is
+     *     made at once; empty for the jobs of the data
+     * @param certificate the administrator's own certificate file, to back up with it; or empty
+     */
+    record ScheduleJob(String job, String every, int keep, String source, String certificate)
+            implements Operation {
         @Override
         public String key() {
             return "backup-schedule:" + job;
@@ -319,17 +328,85 @@ public sealed interface Operation {
 
         @Override
         public String description() {
-            return "back up the %s every %s".formatted(job, every);
+            return source.isEmpty()
+                    ? "back up the %s every %s".formatted(job, every)
+                    : "back up the %s with the platform file, now and every %s"
+                            .formatted(job, every);
         }
 
         /** Returns these settings as options of the job. */
         public Map<String, String> options() {
-            return new TreeMap<>(
-                    Map.of(
-                            JobOption.EVERY.label(),
-                            every,
-                            JobOption.KEEP.label(),
-                            Integer.toString(keep)));
+            Map<String, String> options = new TreeMap<>();
+            options.put(JobOption.EVERY.label(), every);
+            options.put(JobOption.KEEP.label(), Integer.toString(keep));
+            options.put(JobOption.INCLUDE.label(), source);
+            options.put(JobOption.INCLUDE_FILE.label(), certificate);
+            options.values().removeIf(String::isEmpty);
+            return options;
+        }
+    }
+
+    /**
+     * Restores the secrets, the database or the shared files in a rebuild.
+     *
+     * @param targetMs the time that the administrator has asked for, or 0 for the latest state
+     * @param untilMs a time such that every earlier write is restored
+     */
+    record Restore(RestoreSpec spec, long targetMs, long untilMs) implements Operation {
+        /** Returns the key of the restore from a job. */
+        public static String key(String job) {
+            return "restore:" + job;
+        }
+
+        @Override
+        public String key() {
+            return key(spec.job());
+        }
+
+        @Override
+        public String description() {
+            return "restore the %s as of %s".formatted(subject(), JobReport.time(untilMs));
+        }
+
+        /** Returns the name of what is restored, as users read it. */
+        public String subject() {
+            return switch (spec.job()) {
+                case DataOperations.STATE_JOB -> "secrets";
+                case DataOperations.FILES_JOB -> "shared files";
+                default -> spec.job();
+            };
+        }
+
+        @Override
+        public boolean repeats(Operation earlier) {
+            return earlier instanceof Restore it && it.targetMs == targetMs;
+        }
+    }
+
+    /**
+     * Ends the use of the repository from which a platform has been rebuilt.
+     *
+     * @param jobs those that continue in it
+     */
+    record EndRebuild(String destination, List<JobSpec> jobs) implements Operation {
+        /** The key of this operation. */
+        public static final String KEY = "rebuild";
+
+        @Override
+        public String key() {
+            return KEY;
+        }
+
+        @Override
+        public String description() {
+            return jobs.isEmpty()
+                    ? "stop using the repository"
+                    : "continue the backups, and make a new one of each part";
+        }
+
+        @Override
+        public boolean repeats(Operation earlier) {
+            return earlier instanceof EndRebuild;
         }
     }
 

@@ -191,6 +191,8 @@ public record Requirement(
 
         void backups(Platform platform, Backups backups) {
             install(platform.nodes(), "restic", "restic");
+            platform.files()
+                    .ifPresent(_ -> install(platform.applicationMachines(), "rsync", "rsync"));
             if (backups.location().startsWith("sftp:")) {
                 install(platform.nodes(), "openssh-client", "ssh");
             }

@@ -75,6 +75,13 @@ public record Entry(
         return SCRIPT.matcher(command).results().findFirst().map(MatchResult::group);
     }
 
+    /** Returns the path of the {@link Certificate} on the balancers, if that is the source. */
+    public Optional<String> certificate() {
+        return tls.orElse(null) instanceof Certificate(String path)
+                ? Optional.of(path)
+                : Optional.empty();
+    }
+
     /** Returns the local file that {@link #move} runs, if it has one. */
     public Optional<String> moveScript() {
         return move.flatMap(Entry::script);

@@ -71,7 +71,11 @@ public final class CommandLines {
                                             settings(it),
                                             String.join(",", it.mount().nodes()),
                                             it.spec().rootDisk() ? " --allow-root-disk" : ""));
-            case Operation.OwnDirectory _, Operation.CreateFile _, Operation.RunRelease _ ->
+            case Operation.OwnDirectory _,
+                    Operation.CreateFile _,
+                    Operation.RunRelease _,
+                    Operation.Restore _,
+                    Operation.EndRebuild _ ->
                     List.of();
             case Operation.CreateDestination it -> line(settings(it));
             case Operation.CreateJob it ->

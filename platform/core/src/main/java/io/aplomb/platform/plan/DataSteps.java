@@ -1,6 +1,7 @@
 package io.aplomb.platform.plan;
 
 import io.aplomb.api.platform.DatabaseStatus;
+import io.aplomb.api.platform.VolumeStatus;
 import io.aplomb.platform.compile.DataOperations;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
@@ -130,16 +131,7 @@ record DataSteps(Draft draft) {
 
     /** Returns whether it has added the step. What has been deleted by hand is created again. */
     private boolean create(Operation operation, boolean exists) {
-        if (!exists) {
-            return draft.changes.add(new Step.Perform(operation));
-        }
-        if (draft.observed.entry(operation.key()).isEmpty()) {
-            draft.obstacles.add(
-                    "the cluster has a %s with the platform's name for it, which apply did not create"
-                            .formatted(operation.key()));
-            return false;
-        }
-        return draft.perform(operation);
+        return exists ? draft.perform(operation) : draft.changes.add(new Step.Perform(operation));
     }
 
     /**
@@ -149,7 +141,15 @@ record DataSteps(Draft draft) {
     private void database(Database database) {
         Optional<DatabaseStatus> known = draft.observed.database();
         List<String> nodes = known.map(DataSteps::nodes).orElse(database.on());
-        boolean changed = create(new DataOperations(platform()).database(nodes), known.isPresent());
+        Operation.CreateSet set = new DataOperations(platform()).database(nodes);
+        new RebuildSteps(draft).database(set.spec());
+        boolean changed = false;
+        if (known.isPresent() && new AdoptionSteps(draft).findsDatabase()) {
+            new AdoptionSteps(draft).set(set, known.get());
+        } else {
+            new AdoptionSteps(draft).server();
+            changed = create(set, known.isPresent());
+        }
         if (known.isPresent()) {
             changed |=
                     members(
@@ -209,7 +209,14 @@ record DataSteps(Draft draft) {
     private void volume() {
         List<String> machines =
                 mounts().isPresent() ? mountedOn() : platform().applicationMachines();
-        create(new DataOperations(platform()).volume(machines), draft.observed.hasVolume());
+        Operation volume = new DataOperations(platform()).volume(machines);
+        Optional<VolumeStatus> existing = Health.volume(draft.observed.snapshot());
+        if (existing.isPresent() && draft.observed.entry(volume.key()).isEmpty()) {
+            new AdoptionSteps(draft).volume(volume, existing.get());
+        } else {
+            create(volume, existing.isPresent());
+        }
+        new RebuildSteps(draft).files();
         if (draft.observed.hasVolume()) {
             new FileServerSteps(draft, platform().files().orElseThrow()).plan();
         }

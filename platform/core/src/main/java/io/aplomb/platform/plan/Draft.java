@@ -38,7 +38,11 @@ final class Draft {
     /** The cluster with the lost machines. */
     final Observed initial;
 
-    Draft(Desired desired, Observed initial, Set<String> replaced) {
+    /** The backups from which the platform gets its data, if it is being rebuilt. */
+    final Optional<Rebuild> rebuild;
+
+    Draft(Desired desired, Observed initial, Set<String> replaced, Optional<Rebuild> rebuild) {
+        this.rebuild = rebuild;
         this.desired = desired;
         this.initial = initial;
         this.replaced = replaced;

@@ -4,7 +4,6 @@ import io.aplomb.api.platform.VolumeStatus;
 import io.aplomb.api.platform.VolumeStatus.BrickStatus;
 import io.aplomb.api.platform.VolumeStatus.CopyState;
 import io.aplomb.platform.compile.Operation;
-import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.SharedFiles;
 import io.aplomb.storage.volume.ServerChange;
 import java.util.ArrayList;
@@ -22,10 +21,19 @@ record FileServerSteps(Draft draft, SharedFiles files) {
         return Health.volume(observed.snapshot()).map(VolumeStatus::bricks).orElse(List.of());
     }
 
+    /** Returns the machines that the file gives a brick, with the arbiter last. */
+    List<String> servers() {
+        List<String> servers = new ArrayList<>(files.on());
+        draft.desired
+                .platform()
+                .witness()
+                .filter(_ -> files.on().size() == 2)
+                .ifPresent(servers::add);
+        return servers;
+    }
+
     void plan() {
-        Platform platform = draft.desired.platform();
-        List<String> wanted = new ArrayList<>(files.on());
-        platform.witness().filter(_ -> files.on().size() == 2).ifPresent(wanted::add);
+        List<String> wanted = servers();
         List<BrickStatus> bricks =
                 bricks(draft.observed).stream().filter(each -> each.set() == 1).toList();
         List<String> known = bricks.stream().map(BrickStatus::node).toList();

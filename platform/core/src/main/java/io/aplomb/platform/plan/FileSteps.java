@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
 /** The part of a plan for the configuration files of the balancers and caches. Not thread-safe. */
 final class FileSteps {
     /** The accounts that a data plane runs as, in the order of its preference. */
-    private static final List<String> DATA_PLANE = List.of("aplomb", "nobody");
+    static final List<String> DATA_PLANE = List.of("aplomb", "nobody");
 
     private final Draft draft;
     private final Desired desired;

@@ -9,6 +9,7 @@ import io.aplomb.platform.plan.proto.JournalProto;
 import io.aplomb.sites.model.Item;
 import io.aplomb.storage.backup.DestinationSpec;
 import io.aplomb.storage.backup.JobSpec;
+import io.aplomb.storage.backup.RestoreSpec;
 import io.aplomb.storage.volume.ServerChange;
 import io.aplomb.storage.volume.VolumeSpec;
 import java.util.Map;
@@ -87,6 +88,8 @@ public final class JournalCodec {
             case Operation.CreateJob it ->
                     out.setCreateJob(write(it.spec()).setSchedule(write(it.schedule())));
             case Operation.ScheduleJob it -> out.setScheduleJob(write(it));
+            case Operation.Restore it -> out.setRestore(write(it));
+            case Operation.EndRebuild it -> out.setEndRebuild(write(it));
             case Operation.Share it ->
                     out.setShare(
                             JournalProto.Share.newBuilder()
@@ -154,7 +157,25 @@ public final class JournalCodec {
         return JournalProto.ScheduleJob.newBuilder()
                 .setJob(it.job())
                 .setEvery(it.every())
-                .setKeep(it.keep());
+                .setKeep(it.keep())
+                .setSource(it.source())
+                .setCertificate(it.certificate());
+    }
+
+    private static JournalProto.Restore.Builder write(Operation.Restore it) {
+        return JournalProto.Restore.newBuilder()
+                .setJob(it.spec().job())
+                .setBackup(it.spec().backup())
+                .setTimeMs(it.spec().timeMs())
+                .addAllDefinition(it.spec().definition())
+                .setTargetMs(it.targetMs())
+                .setUntilMs(it.untilMs());
+    }
+
+    private static JournalProto.EndRebuild.Builder write(Operation.EndRebuild it) {
+        return JournalProto.EndRebuild.newBuilder()
+                .setDestination(it.destination())
+                .addAllJobs(it.jobs().stream().map(each -> write(each).build()).toList());
     }
 
     private static JournalProto.Share.Kind write(Item.Kind kind) {
@@ -192,6 +213,8 @@ public final class JournalCodec {
             case CREATE_DESTINATION -> read(it.getCreateDestination());
             case CREATE_JOB -> read(it.getCreateJob());
             case SCHEDULE_JOB -> read(it.getScheduleJob());
+            case RESTORE -> read(it.getRestore());
+            case END_REBUILD -> read(it.getEndRebuild());
             case SHARE -> read(it.getShare());
             case ORDER_MIRROR -> new Operation.OrderMirror(it.getOrderMirror());
             case CONFIGURE_SITE ->
@@ -241,13 +264,29 @@ public final class JournalCodec {
     }
 
     private static Operation read(JournalProto.CreateJob it) {
-        return new Operation.CreateJob(
-                new JobSpec(it.getName(), it.getSource(), it.getDestination(), it.getOptionsMap()),
-                read(it.getSchedule()));
+        return new Operation.CreateJob(spec(it), read(it.getSchedule()));
+    }
+
+    private static JobSpec spec(JournalProto.CreateJob it) {
+        return new JobSpec(it.getName(), it.getSource(), it.getDestination(), it.getOptionsMap());
+    }
+
+    private static Operation read(JournalProto.Restore it) {
+        return new Operation.Restore(
+                new RestoreSpec(
+                        it.getJob(), it.getBackup(), it.getTimeMs(), it.getDefinitionList()),
+                it.getTargetMs(),
+                it.getUntilMs());
+    }
+
+    private static Operation read(JournalProto.EndRebuild it) {
+        return new Operation.EndRebuild(
+                it.getDestination(), it.getJobsList().stream().map(JournalCodec::spec).toList());
     }
 
     private static Operation.ScheduleJob read(JournalProto.ScheduleJob it) {
-        return new Operation.ScheduleJob(it.getJob(), it.getEvery(), it.getKeep());
+        return new Operation.ScheduleJob(
+                it.getJob(), it.getEvery(), it.getKeep(), it.getSource(), it.getCertificate());
     }
 
     private static @Nullable Operation read(JournalProto.Share it) {

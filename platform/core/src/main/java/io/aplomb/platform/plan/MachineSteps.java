@@ -156,9 +156,14 @@ record MachineSteps(Draft draft) {
     }
 
     private void checkRequirements() {
+        Optional<String> restored = new RebuildSteps(draft).certificatePath();
         Map<String, Set<String>> lacking = new LinkedHashMap<>();
         for (Requirement each : draft.desired.requirements()) {
-            if (each.anyOf().stream().noneMatch(sign -> draft.observed.has(each.machine(), sign))) {
+            if (each.anyOf().stream()
+                    .noneMatch(
+                            sign ->
+                                    draft.observed.has(each.machine(), sign)
+                                            || restored.equals(Optional.of(sign)))) {
                 lacking.computeIfAbsent(each.machine(), _ -> new LinkedHashSet<>())
                         .add(each.what());
             }

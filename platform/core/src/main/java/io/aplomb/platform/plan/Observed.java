@@ -19,13 +19,16 @@ import java.util.Set;
  * @param snapshot without a cluster if the machine belongs to none
  * @param secrets the names of the cluster's secrets
  * @param machines the members that have answered
+ * @param databaseData the directories, as {@code NODE:DIRECTORY}, in which the machines of a
+ *     database that is yet to be set up have data
  */
 public record Observed(
         PlatformSnapshot snapshot,
         Element cib,
         Set<String> secrets,
         Journal journal,
-        Map<String, Machine> machines) {
+        Map<String, Machine> machines,
+        List<String> databaseData) {
 
     /**
      * The state of one machine.
@@ -43,7 +46,8 @@ public record Observed(
                 Element.of("cib", Map.of()),
                 Set.of(),
                 Journal.EMPTY,
-                Map.of());
+                Map.of(),
+                List.of());
     }
 
     /** Returns the state without the instances, files and journal entries of some machines. */
@@ -56,7 +60,8 @@ public record Observed(
         }
         Map<String, Machine> left = new HashMap<>(machines);
         left.keySet().removeAll(lost);
-        return new Observed(snapshot, others, secrets, journal.withoutMachines(lost), left);
+        return new Observed(
+                snapshot, others, secrets, journal.withoutMachines(lost), left, databaseData);
     }
 
     Optional<ClusterOverview> cluster() {

@@ -2,6 +2,7 @@ package io.aplomb.platform.plan;
 
 import io.aplomb.platform.compile.Desired;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -54,7 +55,13 @@ public record Plan(
      * replaced by a clean machine. One that is online gets back what it has lost with a disk.
      */
     public static Plan of(Desired desired, Observed observed, boolean inLab, Set<String> replaced) {
-        return new Planner(new Draft(desired, observed, replaced), inLab).plan();
+        return new Planner(new Draft(desired, observed, replaced, Optional.empty()), inLab).plan();
+    }
+
+    /** Plans the creation of a platform on clean machines, with the data of its backups. */
+    public static Plan of(Desired desired, Observed observed, boolean inLab, Rebuild rebuild) {
+        return new Planner(new Draft(desired, observed, Set.of(), Optional.of(rebuild)), inLab)
+                .plan();
     }
 
     /** Returns all steps, in order. */

@@ -24,7 +24,7 @@ import java.util.TreeSet;
  *    -> new instances -> changed instances
  *    -> balancers -> address -> former balancers -> workers, jobs
  *    -> former instances and their routes
- *    -> former data services -> former machines
+ *    -> former data services -> former machines -> backup of the platform file
  * </pre>
  *
  * The plan depends only on the observed state, so a new plan continues an interrupted one.
@@ -66,12 +66,17 @@ final class Planner {
         removals.rotation().ifPresent(membership::add);
         timing();
         boolean partial = platform.isRecoverySite() && !observed.isLinked();
+        List<Operation> backups = new ArrayList<>(operations.backups(desired.sourceDirectory()));
+        // A machine that leaves has no copy of the file, and so must not be asked for its backup.
+        List<Operation> last = backups.isEmpty() ? List.of() : List.of(backups.removeLast());
         if (partial) {
             link();
         } else {
-            changes();
+            changes(backups);
         }
         removals.ofLiveMachines();
+        boolean _ = performAll(last);
+        new RebuildSteps(draft).refuseOnceComplete(last);
         machines.check(!membership.isEmpty() || !draft.changes.isEmpty());
         return new Plan(
                 membership,
@@ -82,12 +87,13 @@ final class Planner {
                 partial);
     }
 
-    private void changes() {
+    private void changes(List<Operation> backups) {
         DataSteps data = new DataSteps(draft);
         InstanceSteps instances = new InstanceSteps(draft);
         FileSteps files = new FileSteps(draft);
         DeploymentSteps deployment = new DeploymentSteps(draft);
-        secrets();
+        RebuildSteps rebuild = new RebuildSteps(draft);
+        secrets(rebuild.begin());
         accounts();
         files.accessLogs();
         uploads();
@@ -117,7 +123,7 @@ final class Planner {
         deployment.background();
         alerts();
         shared |= isShared() && performAll(operations.siteService(desired.resources()));
-        boolean _ = performAll(operations.backups());
+        boolean _ = performAll(rebuild.end(backups));
         draft.forgetOthers();
         instances.retire();
         files.formerRoutes();
@@ -169,19 +175,21 @@ final class Planner {
 
     /**
      * Plans the creation of the missing secrets. The recovery site copies the applications' secrets
-     * from the main site.
+     * from the main site. The owner of an existing database may have a password already.
      */
-    private void secrets() {
+    private void secrets(Set<String> restored) {
         Set<String> missing = new TreeSet<>(desired.siteSecrets());
         missing.addAll(platform.isRecoverySite() ? Set.of() : desired.secrets());
         missing.removeAll(observed.secrets());
+        missing.removeAll(restored);
         Set<String> generated = new TreeSet<>();
         platform.database()
                 .ifPresent(
                         database -> {
-                            database.passwordSecret()
-                                    .ifPresentOrElse(
-                                            _ -> {}, () -> generated.add(database.secret()));
+                            if (database.passwordSecret().isEmpty()
+                                    && !new AdoptionSteps(draft).findsDatabase()) {
+                                generated.add(database.secret());
+                            }
                             platform.otherDatabases()
                                     .forEach(name -> generated.add(database.secret(name)));
                         });

@@ -8,6 +8,7 @@ import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.compile.Operation;
 import io.aplomb.platform.model.Account;
+import io.aplomb.storage.backup.DestinationSpec;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,9 +25,13 @@ public sealed interface Step {
         return Optional.empty();
     }
 
-    /** Returns whether it removes a machine, after which the earlier steps cannot be undone. */
+    /**
+     * Returns whether the earlier steps stay once this one has begun. The removal of a machine
+     * cannot be undone, and a release that serves is not withdrawn because its backup has failed.
+     */
     default boolean isFinal() {
-        return this instanceof Perform(Operation.RemoveMachines _);
+        return this instanceof Perform(Operation.RemoveMachines _)
+                || (this instanceof Perform(Operation.ScheduleJob it) && !it.source().isEmpty());
     }
 
     /**
@@ -98,6 +103,41 @@ public sealed interface Step {
         @Override
         public Optional<Step> inverse() {
             return restoration.map(Perform::new);
+        }
+    }
+
+    /** Records an operation as done, because what it creates exists. */
+    record Adopt(Operation operation) implements Step {
+        @Override
+        public String description() {
+            return "adopt the existing "
+                    + operation.key().replaceAll("^backup-(\\w+):", "backup $1 ");
+        }
+    }
+
+    /**
+     * Writes a certificate with its key.
+     *
+     * @param readers the first of these accounts that exists can read it
+     */
+    record InstallCertificate(String machine, String path, String text, List<String> readers)
+            implements Step {
+        @Override
+        public String description() {
+            return "restore the certificate %s:%s".formatted(machine, path);
+        }
+
+        @Override
+        public String toString() {
+            return description();
+        }
+    }
+
+    /** Adds the repository of a lost platform to the cluster, which only reads it. */
+    record Import(DestinationSpec spec) implements Step {
+        @Override
+        public String description() {
+            return "read the backups in " + spec.access().location();
         }
     }
 

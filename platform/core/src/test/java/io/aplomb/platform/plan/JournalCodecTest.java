@@ -9,6 +9,7 @@ import io.aplomb.platform.compile.Task;
 import io.aplomb.sites.model.Item;
 import io.aplomb.storage.backup.DestinationSpec;
 import io.aplomb.storage.backup.JobSpec;
+import io.aplomb.storage.backup.RestoreSpec;
 import io.aplomb.storage.volume.ServerChange;
 import io.aplomb.storage.volume.VolumeSpec;
 import io.aplomb.testkit.RecordedBytes;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the stored form of the journal. */
 class JournalCodecTest {
     private static final Operation.ScheduleJob SCHEDULE =
-            new Operation.ScheduleJob("state", "6h", 7);
+            new Operation.ScheduleJob("state", "6h", 7, "", "");
     private static final List<Operation> ALL =
             List.of(
                     new Operation.CreateSet(
@@ -65,6 +66,16 @@ class JournalCodecTest {
                     new Operation.RemoveMachines(List.of("b")),
                     new Operation.RotateKeys());
 
+    private static final List<Operation> REBUILD =
+            List.of(
+                    new Operation.Restore(
+                            new RestoreSpec("database", "0a1b", 5, List.of("--port=1")), 7, 6),
+                    new Operation.EndRebuild(
+                            "vault",
+                            List.of(
+                                    new JobSpec(
+                                            "state", "cluster", "vault", Map.of("keep", "3")))));
+
     private static Journal journal() {
         Journal journal = Journal.EMPTY.withPending("web-a-8080");
         for (int i = 0; i < ALL.size(); i++) {
@@ -75,7 +86,7 @@ class JournalCodecTest {
 
     @Test
     void everyOperation_keepsItsRecordedBytes() throws IOException {
-        assertThat(Stream.concat(ALL.stream(), LATER.stream()))
+        assertThat(Stream.of(ALL, LATER, REBUILD).flatMap(List::stream))
                 .<Class<?>>map(Operation::getClass)
                 .containsExactlyInAnyOrder(Operation.class.getPermittedSubclasses());
         assertThat(JournalCodec.decode(JournalCodec.encode(journal()))).isEqualTo(journal());
@@ -90,6 +101,18 @@ class JournalCodecTest {
                 each -> JournalCodec.encode(each).toByteArray(),
                 bytes -> JournalCodec.decode(ByteString.copyFrom(bytes)));
         assertThat(journal().databaseSecret()).contains("secret");
+    }
+
+    @Test
+    void operationsOfARebuild_keepTheirRecordedBytes() throws IOException {
+        Operation source = new Operation.ScheduleJob("state", "6h", 7, "/source", "/site.pem");
+        RecordedBytes.assertMessagesPinned(
+                "platform/core/src/test/resources/io/aplomb/platform/plan/journal-rebuild.hex",
+                Stream.concat(REBUILD.stream(), Stream.of(source))
+                        .map(each -> Journal.EMPTY.with(each, true))
+                        .toList(),
+                each -> JournalCodec.encode(each).toByteArray(),
+                bytes -> JournalCodec.decode(ByteString.copyFrom(bytes)));
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.aplomb.platform.plan.ClusterChange;
 import io.aplomb.platform.plan.Health;
 import io.aplomb.platform.plan.Observed;
 import io.aplomb.platform.plan.Plan;
+import io.aplomb.platform.plan.Rebuild;
 import io.aplomb.platform.plan.Step;
 import java.io.IOException;
 import java.time.Duration;
@@ -41,6 +42,7 @@ public final class Applier {
     private final StepRunner runner;
     private final Set<Plan.Confirmation> confirmed = new HashSet<>();
     private Set<String> replaced = Set.of();
+    private Optional<Rebuild> rebuild = Optional.empty();
 
     /**
      * The choices of the administrator.
@@ -85,11 +87,11 @@ public final class Applier {
         cluster.poll(START_LIMIT, this::newClusterProblem);
         Observed observed = observe();
         Plan plan = plan(observed);
-        confirm(plan);
-        if (!replaced.isEmpty()) {
+        if (!replaced.isEmpty() || rebuild.isPresent()) {
             out.accept("Plan:");
             plan.steps().forEach(each -> out.accept(INDENT + each.description()));
         }
+        confirm(plan);
         if (plan.membership().stream().anyMatch(Step.Unlink.class::isInstance)) {
             unlink(plan.membership().getFirst());
             observed = observe();
@@ -127,6 +129,15 @@ public final class Applier {
             }
         }
         replaced = machines;
+        apply();
+    }
+
+    /**
+     * Like {@link #apply}, but for clean machines, which get the data of some backups. No step is
+     * rolled back.
+     */
+    public void rebuild(Rebuild backups) throws IOException, InterruptedException {
+        rebuild = Optional.of(backups);
         apply();
     }
 
@@ -186,7 +197,10 @@ public final class Applier {
     }
 
     private Plan plan(Observed observed) throws IOException {
-        Plan plan = Plan.of(desired, observed, options.inLab(), replaced);
+        Plan plan =
+                rebuild.isPresent()
+                        ? Plan.of(desired, observed, options.inLab(), rebuild.get())
+                        : Plan.of(desired, observed, options.inLab(), replaced);
         if (!plan.obstacles().isEmpty()) {
             throw new IOException(
                     "the platform cannot be applied:\n  " + String.join("\n  ", plan.obstacles()));
@@ -252,6 +266,9 @@ public final class Applier {
 
     /** Undoes the steps, one of which has failed, and describes the outcome. */
     private String rollBack(List<Step> begun) throws InterruptedException {
+        if (rebuild.isPresent()) {
+            return "The earlier steps stay in place. Repeat the command to continue.";
+        }
         if (!options.rollBack() || begun.stream().anyMatch(Step::isFinal)) {
             return "The earlier steps stay in place. Apply the file again to continue.";
         }

@@ -4,13 +4,19 @@ import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.base.Diagnostics;
 import io.aplomb.cluster.cib.CibReader;
+import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.model.Element;
+import io.aplomb.platform.compile.DataOperations;
 import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.compile.Operation;
+import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.node.MachineClient;
+import io.aplomb.platform.plan.Health;
 import io.aplomb.platform.plan.Journal;
 import io.aplomb.platform.plan.Observed;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,7 +26,7 @@ public record Observer(Cluster cluster) {
     private static final Logger LOG = LoggerFactory.getLogger(Observer.class);
 
     /** Examines the cluster and its machines, without changing anything. */
-    public Observed observe(Desired desired) throws IOException {
+    public Observed observe(Desired desired) throws IOException, InterruptedException {
         PlatformSnapshot snapshot = cluster.snapshot();
         if (snapshot.cluster() == null) {
             return Observed.nothing(snapshot.self());
@@ -43,8 +49,31 @@ public record Observer(Cluster cluster) {
                 LOG.warn("cannot examine {}: {}", name, unreachable.getMessage());
             }
         }
+        boolean isNew =
+                Health.database(snapshot).isEmpty()
+                        && state.journal().find(Operation.CreateSet.KEY).isEmpty();
         return new Observed(
-                snapshot, parse(state.cib()), state.secrets(), state.journal(), machines);
+                snapshot,
+                parse(state.cib()),
+                state.secrets(),
+                state.journal(),
+                machines,
+                isNew ? databaseData(desired.platform()) : List.of());
+    }
+
+    private List<String> databaseData(Platform platform) throws IOException, InterruptedException {
+        if (platform.database().isEmpty() || platform.isRecoverySite()) {
+            return List.of();
+        }
+        try {
+            return cluster.databases()
+                    .findData(
+                            new DataOperations(platform)
+                                    .database(platform.database().get().on())
+                                    .spec());
+        } catch (CommandFailure failed) {
+            throw new IOException(failed.reason(), failed);
+        }
     }
 
     /** Returns the cluster's configuration. */
@@ -52,7 +81,8 @@ public record Observer(Cluster cluster) {
         return parse(cluster.local().state().cib());
     }
 
-    Journal journal() throws IOException {
+    /** Returns the journal. */
+    public Journal journal() throws IOException {
         return cluster.local().state().journal();
     }
 

@@ -1,6 +1,7 @@
 package io.aplomb.platform.apply;
 
 import io.aplomb.api.admin.Outcome;
+import io.aplomb.api.admin.ReplicaSetSpec;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.cluster.cli.AdminCalls;
 import io.aplomb.cluster.cli.CommandFailure;
@@ -14,6 +15,8 @@ import io.aplomb.platform.plan.Health;
 import io.aplomb.platform.plan.Journal;
 import io.aplomb.sites.model.Item;
 import io.aplomb.sites.model.ItemSpec;
+import io.aplomb.storage.backup.JobSpec;
+import io.aplomb.storage.backup.RestoreSpec;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -83,7 +86,12 @@ record OperationRunner(Cluster cluster, List<String> overwrite, Consumer<String>
             case Operation.OwnDirectory it ->
                     cluster.machine(it.machine()).own(it.path(), it.owners());
             case Operation.CreateFile it -> cluster.machine(it.machine()).createFile(it.path());
-            case Operation.ScheduleJob it -> cluster.backups().configure(it.job(), it.options());
+            case Operation.ScheduleJob it -> schedule(it);
+            case Operation.Restore it -> {
+                return restore(it.spec());
+            }
+            case Operation.EndRebuild it ->
+                    cluster.backups().takeOver(it.destination(), it.jobs().toArray(JobSpec[]::new));
             case Operation.OrderMirror it -> {
                 ClusterChange.OrderAfterFiles order =
                         new ClusterChange.OrderAfterFiles(it.mirror());
@@ -96,6 +104,23 @@ record OperationRunner(Cluster cluster, List<String> overwrite, Consumer<String>
             case Operation.ConfigureSite it -> cluster.sites().configure(it.options());
         }
         return Outcome.of(true);
+    }
+
+    private Outcome restore(RestoreSpec spec)
+            throws CommandFailure, IOException, InterruptedException {
+        cluster.backups().restore(spec);
+        return spec.definition().isEmpty()
+                ? Outcome.of(true)
+                : cluster.databases()
+                        .ensure(ReplicaSetSpec.of(Database.SET, spec.definition()), overwrite);
+    }
+
+    private void schedule(Operation.ScheduleJob schedule)
+            throws CommandFailure, IOException, InterruptedException {
+        cluster.backups().configure(schedule.job(), schedule.options());
+        if (!schedule.source().isEmpty()) {
+            cluster.backups().backUp(schedule.job());
+        }
     }
 
     private void removeMachines(List<String> names) throws IOException, InterruptedException {

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -71,6 +72,11 @@ public record Source(Path file, int author, PlatformFile contents, Map<String, P
         try (InputStream in = new BufferedInputStream(Files.newInputStream(bundle))) {
             Archive.extract(in, directory);
         }
+        return readUnpacked(directory);
+    }
+
+    /** Reads a bundle that has been unpacked in a directory. */
+    public static Source readUnpacked(Path directory) throws IOException {
         Map<String, Path> contents = new HashMap<>();
         try (Stream<Path> all = Files.walk(directory, 2)) {
             all.map(directory::relativize)
@@ -87,9 +93,24 @@ public record Source(Path file, int author, PlatformFile contents, Map<String, P
                 name -> contents.getOrDefault(key(name), directory.resolve(key(name))));
     }
 
-    /** Writes the file and its local files, for a command on another machine. */
+    /** Reads another file. Of its local files, those that this one has too are this one's. */
+    public Source withFile(String other) throws IOException {
+        Path path = existing(other);
+        Path directory = Objects.requireNonNull(path.toAbsolutePath().getParent()).toRealPath();
+        return read(
+                other, path, name -> paths.getOrDefault(name, directory.resolve(name).normalize()));
+    }
+
+    /** Returns the archive of a copy that the machines get. */
+    Archive.Content archive(Artifact artifact) throws IOException {
+        return artifact.source().equals(Artifact.PLATFORM_FILE)
+                ? this::writeBundle
+                : Archive.of(tree(artifact.source()), artifact.reader());
+    }
+
+    /** Writes the file and its local files, for a command on another machine or for a backup. */
     public void writeBundle(OutputStream out) throws IOException {
-        Map<String, SourceTree> trees = new HashMap<>();
+        Map<String, SourceTree> trees = new TreeMap<>();
         trees.put(
                 BUNDLED_FILE,
                 new SourceTree(file.toRealPath(), String.valueOf(file.getFileName())));
@@ -161,6 +182,15 @@ public record Source(Path file, int author, PlatformFile contents, Map<String, P
         }
         for (String name : site.entry().moveScript().stream().toList()) {
             artifacts.add(artifact(name, Account.ROOT.name()));
+        }
+        if (site.backups().isPresent()) {
+            artifacts.add(
+                    new Artifact(
+                            Artifact.PLATFORM_FILE,
+                            Account.ROOT.name(),
+                            Archive.digest(this::writeBundle),
+                            BUNDLED_FILE,
+                            false));
         }
         Map<String, String> texts = new HashMap<>();
         for (String name :

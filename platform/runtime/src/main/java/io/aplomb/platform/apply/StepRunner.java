@@ -63,10 +63,13 @@ record StepRunner(
             case Step.CreateAccount it -> cluster.machine(it.machine()).createAccount(it.account());
             case Step.Upload it ->
                     cluster.machine(it.machine())
-                            .upload(
-                                    source.tree(it.artifact().source()),
-                                    it.artifact().reader(),
-                                    it.artifact().digest());
+                            .upload(source.archive(it.artifact()), it.artifact().digest());
+            case Step.Adopt it ->
+                    cluster.local().record(journal -> journal.with(it.operation(), true));
+            case Step.InstallCertificate it ->
+                    cluster.machine(it.machine())
+                            .createSecretFile(it.path(), it.text(), it.readers());
+            case Step.Import it -> cluster.backups().importDestination(it.spec());
             case Step.RunBuild it ->
                     new TaskRunner(cluster, progress).build(it.machine(), it.build());
             case Step.CompareErrors it -> new ErrorCheck(cluster, it).run();

@@ -61,6 +61,7 @@ public record PlatformCommands(
                 case "app" -> app(command);
                 case "machine" -> replace(command);
                 case "maintain" -> maintain(command);
+                case "rebuild" -> rebuild(command);
                 default -> drill(command);
             };
         } catch (IOException failed) {
@@ -82,7 +83,7 @@ public record PlatformCommands(
         return Files.exists(Path.of(Source.LAB_MARKER));
     }
 
-    private static Desired compile(Source source, Platform site) throws IOException {
+    static Desired compile(Source source, Platform site) throws IOException {
         return source.compile(isInLab() ? site.inLab() : site);
     }
 
@@ -219,20 +220,30 @@ public record PlatformCommands(
         requireDaemon();
         DaemonCluster cluster = cluster();
         Desired desired = compile(source, site);
-        Applier.Options options =
-                new Applier.Options(
-                        each ->
-                                isConfirmed(
-                                        command,
-                                        each.name(),
-                                        "With this change, " + each.consequence() + "."),
-                        PlatformSpec.values(command, PlatformSpec.OVERWRITE),
-                        !command.hasMatchedOption(PlatformSpec.NO_ROLLBACK),
-                        isInLab());
         try (ApplyLock _ = lock(environment)) {
-            new Applier(cluster, source, desired, options, out::println).replace(replaced);
+            new Applier(cluster, source, desired, options(command), out::println).replace(replaced);
         }
         return OK;
+    }
+
+    private int rebuild(ParseResult command) throws IOException, InterruptedException {
+        requireDaemon();
+        try (ApplyLock _ = lock(environment)) {
+            new RebuildCommand(cluster(), out).run(command);
+        }
+        return OK;
+    }
+
+    static Applier.Options options(ParseResult command) {
+        return new Applier.Options(
+                each ->
+                        isConfirmed(
+                                command,
+                                each.name(),
+                                "With this change, " + each.consequence() + "."),
+                PlatformSpec.values(command, PlatformSpec.OVERWRITE),
+                !command.hasMatchedOption(PlatformSpec.NO_ROLLBACK),
+                isInLab());
     }
 
     static ApplyLock lock(Map<String, String> environment) throws IOException {

@@ -17,13 +17,22 @@ import picocli.CommandLine.ParseResult;
 public final class PlatformSpec {
     /** The names of the commands. */
     public static final List<String> NAMES =
-            List.of("init", "plan", "apply", "drill", "app", "machine", "maintain");
+            List.of("init", "plan", "apply", "drill", "app", "machine", "maintain", "rebuild");
 
     /** The option that directs a command to a lab. */
     public static final String LAB = "--lab";
 
     /** The internal option that tells a drill inside a lab where the lab's sockets are. */
     public static final String LAB_DIRECTORY = "--lab-directory";
+
+    /** The option of a rebuild that names the exported key. */
+    public static final String KEY = "--key";
+
+    /** The option of a rebuild that names the time to return to. */
+    public static final String TIME = "--time";
+
+    /** The option that accepts a consequence. */
+    public static final String CONFIRM = "--confirm";
 
     /** The internal option that names the copy of the files that {@code ssh} has brought. */
     static final String BUNDLE = "--bundle";
@@ -33,7 +42,7 @@ public final class PlatformSpec {
     static final String TEMPLATE = "--template";
     static final String SCHEMA = "--schema";
     static final String SHOW = "--show";
-    static final String CONFIRM = "--confirm";
+    static final String FROM = "--from";
     static final String OVERWRITE = "--overwrite";
     static final String NO_ROLLBACK = "--no-rollback";
     static final String ONLY = "--only";
@@ -96,6 +105,7 @@ public final class PlatformSpec {
             case "app" -> AppSpec.of();
             case "machine" -> machine();
             case "maintain" -> maintain();
+            case "rebuild" -> rebuild();
             default -> drill();
         };
     }
@@ -139,6 +149,34 @@ public final class PlatformSpec {
                                 "Request this page (default: the first page of each application)."))
                 .addOption(hidden(BUNDLE))
                 .addOption(fileOption());
+    }
+
+    private static CommandSpec rebuild() {
+        return command("rebuild", "Builds a lost platform on clean machines, from its backups.")
+                .addOption(
+                        CliOptions.text(
+                                FROM,
+                                "REPOSITORY",
+                                "The location of the backups (default: the one that the key names)."))
+                .addOption(
+                        CliOptions.text(
+                                        KEY,
+                                        "KEY",
+                                        "The file with the output of aplomb backup export-key.")
+                                .toBuilder()
+                                .required(true)
+                                .build())
+                .addOption(
+                        CliOptions.text(
+                                TIME,
+                                "TIME",
+                                "Return to this time, such as 2026-12-24T17:45:00Z, instead of the latest state."))
+                .addOption(list(CONFIRM, "NAME", "As for apply."))
+                .addOption(
+                        lab().toBuilder()
+                                .description(
+                                        "Rehearse on this computer, in a new lab of this name (default: rebuild).")
+                                .build());
     }
 
     private static OptionSpec fileOption() {

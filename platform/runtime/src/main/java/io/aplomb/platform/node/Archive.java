@@ -44,10 +44,26 @@ public final class Archive {
 
     private Archive() {}
 
+    /** An archive that is produced each time that it is written. */
+    public interface Content {
+        /** Writes the archive, and leaves the stream open. */
+        void writeTo(OutputStream out) throws IOException;
+    }
+
+    /** Returns the archive of a file or directory. */
+    public static Content of(SourceTree source, String reader) {
+        return out -> write(source, reader, out);
+    }
+
     /** Returns the digest of the archive of a file or directory. */
     public static String digest(SourceTree source, String reader) throws IOException {
+        return digest(of(source, reader));
+    }
+
+    /** Returns the digest of an archive. */
+    public static String digest(Content archive) throws IOException {
         DigestOutputStream out = digesting();
-        write(source, reader, out);
+        archive.writeTo(out);
         return text(out);
     }
 

@@ -1,6 +1,7 @@
 package io.aplomb.platform.node;
 
 import io.aplomb.host.account.SystemAccount;
+import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.probe.Endpoint;
 import io.aplomb.host.probe.HttpProbe;
 import io.aplomb.host.process.ProcessRunner;
@@ -10,6 +11,7 @@ import io.aplomb.platform.compile.Requirement;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -95,12 +97,7 @@ final class LocalSystem {
      * those of other accounts, which must be able to pass through it.
      */
     static void own(Path directory, List<String> accounts) throws IOException {
-        SystemAccount owner =
-                SystemAccount.named(
-                        accounts.stream()
-                                .filter(name -> UserDatabase.user(name).isPresent())
-                                .findFirst()
-                                .orElse(accounts.getFirst()));
+        SystemAccount owner = firstExisting(accounts);
         createRootDirectory(Objects.requireNonNull(directory.getParent()));
         if (!Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
             Files.createDirectory(directory);
@@ -112,6 +109,29 @@ final class LocalSystem {
         Files.setPosixFilePermissions(
                 directory,
                 PosixFilePermissions.fromString(owner.switched() ? "rwx------" : "rwx--x--x"));
+    }
+
+    private static SystemAccount firstExisting(List<String> accounts) throws IOException {
+        return SystemAccount.named(
+                accounts.stream()
+                        .filter(name -> UserDatabase.user(name).isPresent())
+                        .findFirst()
+                        .orElse(accounts.getFirst()));
+    }
+
+    static void createSecretFile(MachineClient.SecretFile request) throws IOException {
+        Path file = request.file();
+        if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+            createRootDirectory(Objects.requireNonNull(file.getParent()));
+            Path partial = Path.of(file + ".partial");
+            AtomicFile.write(
+                    partial,
+                    request.text().getBytes(StandardCharsets.UTF_8),
+                    AtomicFile.Mode.PRIVATE);
+            Files.setAttribute(partial, "unix:gid", firstExisting(request.readers()).gid());
+            Files.setPosixFilePermissions(partial, PosixFilePermissions.fromString("rw-r-----"));
+            AtomicFile.rename(partial, file);
+        }
     }
 
     static void createFile(Path file) throws IOException {

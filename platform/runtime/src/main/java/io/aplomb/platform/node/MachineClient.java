@@ -7,6 +7,7 @@ import io.aplomb.base.Bytes;
 import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.rpc.Operation.Empty;
 import io.aplomb.host.rpc.Transport;
+import io.aplomb.platform.compile.Requirement;
 import io.aplomb.platform.drill.Report;
 import io.aplomb.platform.model.Account;
 import io.aplomb.platform.model.SharedFiles;
@@ -46,6 +47,8 @@ public record MachineClient(Transport transport, String machine) {
     static final Operation<Ownership, Empty> OWN = Operation.of("platform.own", Ownership.class);
     static final Operation<Path, Empty> CREATE_FILE =
             Operation.of("platform.create-file", Path.class);
+    static final Operation<SecretFile, Empty> SECRET_FILE =
+            Operation.of("platform.secret-file", SecretFile.class);
     static final Operation<Page, Problem> CHECK =
             new Operation<>("platform.check", Page.class, Problem.class);
     static final Operation<Integer, Integer> CONNECTIONS =
@@ -94,6 +97,8 @@ public record MachineClient(Transport transport, String machine) {
     record NewAccount(String name, int id) {}
 
     record Ownership(Path directory, List<String> accounts) {}
+
+    record SecretFile(Path file, String text, List<String> readers) {}
 
     record Page(URI address, String host) {}
 
@@ -150,9 +155,9 @@ public record MachineClient(Transport transport, String machine) {
     }
 
     /** Copies a file or directory to the machine, where it appears completely or not at all. */
-    public void upload(SourceTree source, String reader, String digest) throws IOException {
+    public void upload(Archive.Content archive, String digest) throws IOException {
         try (OutputStream out = new BufferedOutputStream(new Chunks(digest), CHUNK_BYTES)) {
-            Archive.write(source, reader, out);
+            archive.writeTo(out);
         }
         transport.run(machine, UNPACK, digest);
     }
@@ -199,6 +204,15 @@ public record MachineClient(Transport transport, String machine) {
     /** Creates an empty file, unless something of that name exists. */
     public void createFile(String path) throws IOException {
         transport.run(machine, CREATE_FILE, Path.of(path));
+    }
+
+    /**
+     * Creates a file unless it exists. Apart from root, only the group of the first of the accounts
+     * that exists can read it.
+     */
+    public void createSecretFile(String path, String text, List<String> readers)
+            throws IOException {
+        transport.run(machine, SECRET_FILE, new SecretFile(Path.of(path), text, readers));
     }
 
     /** Requests a page from the machine, and returns the problem unless its status is below 400. */

@@ -46,6 +46,7 @@ public final class PlatformService implements DaemonService {
                         MachineClient.OWN,
                         request -> LocalSystem.own(request.directory(), request.accounts()))
                 .onVoid(MachineClient.CREATE_FILE, LocalSystem::createFile)
+                .onVoid(MachineClient.SECRET_FILE, LocalSystem::createSecretFile)
                 .on(
                         MachineClient.CHECK,
                         page ->

@@ -53,7 +53,12 @@ final class Clients implements AutoCloseable {
 
     /** Notes what a takeover that began at some time may have lost. */
     void noteTakeover(Takeover takeover, Instant began) {
-        announcements = kind -> Announcement.find(kind, takeover, began);
+        expect(kind -> Announcement.find(kind, takeover, began));
+    }
+
+    /** Notes what may have been lost, by {@link DrillData#kind}. */
+    void expect(Function<String, Optional<Announcement>> announced) {
+        announcements = announced;
     }
 
     private Stream<WriteLoad> writes() {

@@ -23,6 +23,7 @@ import io.aplomb.sites.node.SiteAdmin;
 import io.aplomb.storage.backup.Destination;
 import io.aplomb.storage.backup.DestinationSpec;
 import io.aplomb.storage.backup.JobSpec;
+import io.aplomb.storage.backup.RestoreSpec;
 import io.aplomb.storage.backup.node.BackupAdmin;
 import io.aplomb.storage.volume.ServerChange;
 import io.aplomb.storage.volume.VolumeSpec;
@@ -56,6 +57,12 @@ final class FakeData {
 
     Map<String, String> parameters = Map.of();
     final Map<String, JobSpec> jobs = new HashMap<>();
+
+    /** The directories, as {@code NODE:DIRECTORY}, with the data of a server outside any set. */
+    final List<String> databaseData = new ArrayList<>();
+
+    /** The secrets that a restore of the cluster provides. */
+    final Set<String> backedUpSecrets = new HashSet<>();
 
     /** The jobs that have a backup. */
     final Set<String> backedUp = new HashSet<>();
@@ -108,7 +115,7 @@ final class FakeData {
                 primary,
                 false,
                 true,
-                List.of(),
+                List.of(5432),
                 Optional.empty(),
                 members);
     }
@@ -140,7 +147,16 @@ final class FakeData {
                 ? List.of()
                 : List.of(
                         new VolumeStatus(
-                                "files", "gluster", state, "", "", List.of(), bricks, List.of()));
+                                "files",
+                                "gluster",
+                                state,
+                                "",
+                                Optional.ofNullable(mounts.get("files"))
+                                        .map(VolumeSpec.Mount::directory)
+                                        .orElse(""),
+                                List.of(),
+                                bricks,
+                                List.of()));
     }
 
     private CopyState state(String node) {
@@ -168,6 +184,11 @@ final class FakeData {
             assertThat(cluster.secrets).contains(spec.options().get("password-secret"));
             cluster.change("db setup " + spec.name(), () -> sets.put(spec.name(), spec));
             return Outcome.of(true);
+        }
+
+        @Override
+        public List<String> findData(ReplicaSetSpec spec) {
+            return List.copyOf(databaseData);
         }
 
         private ReplicaSetSpec set(String name) throws CommandFailure {
@@ -361,6 +382,52 @@ final class FakeData {
             cluster.change(
                     "backup set " + name,
                     () -> jobs.computeIfPresent(name, (_, job) -> job.with(options)));
+        }
+
+        @Override
+        public void backUp(String name) throws CommandFailure, IOException {
+            require(jobs.containsKey(name), "there is no job");
+            cluster.change("backup create " + name, () -> backedUp.add(name));
+        }
+
+        @Override
+        public void importDestination(DestinationSpec spec) throws IOException {
+            assertThat(cluster.secrets).contains(Destination.keySecret(spec.name()));
+            cluster.change(
+                    "backup import " + spec.name(),
+                    () -> destinations.put(spec.name(), spec.access()));
+        }
+
+        @Override
+        public void restore(RestoreSpec spec) throws CommandFailure, IOException {
+            require(!destinations.isEmpty(), "there is no job");
+            assertThat(cluster.configuration())
+                    .as("no application may see missing data")
+                    .doesNotContain("web-");
+            if (spec.job().equals("state")) {
+                cluster.change("restore state", () -> cluster.secrets.addAll(backedUpSecrets));
+            } else if (spec.job().equals("files")) {
+                require(mounts.containsKey("files"), "the volume is not mounted");
+                cluster.change("restore files", () -> {});
+            } else if (sets.isEmpty()) {
+                String node = ReplicaSetSpec.of("database", spec.definition()).primary();
+                cluster.change("restore database", () -> databaseData.add(node + ":/data"));
+            }
+        }
+
+        @Override
+        public void takeOver(String destination, JobSpec[] wanted) throws IOException {
+            cluster.change(
+                    "backup take over " + wanted.length,
+                    () -> {
+                        for (JobSpec each : wanted) {
+                            jobs.put(each.name(), each);
+                            backedUp.add(each.name());
+                        }
+                        destinations
+                                .keySet()
+                                .removeIf(each -> each.equals(destination) && wanted.length == 0);
+                    });
         }
 
         @Override

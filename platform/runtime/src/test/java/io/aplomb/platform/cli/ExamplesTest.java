@@ -194,6 +194,7 @@ class ExamplesTest {
                 .moveScript()
                 .ifPresent(
                         path -> artifacts.add(new Artifact(path, "root", "DIGEST", "move", false)));
+        artifacts.add(new Artifact(Artifact.PLATFORM_FILE, "root", "DIGEST", "platform", false));
         return Desired.of(
                 site, new LocalFiles(artifacts, Map.of("own.vcl", "vcl 4.1;", "own.cfg", haproxy)));
     }

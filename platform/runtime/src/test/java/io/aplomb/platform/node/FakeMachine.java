@@ -80,6 +80,9 @@ public interface FakeMachine {
                                 MachineClient.ACCOUNT,
                                 account -> createAccount(account.name(), account.id()))
                         .onVoid(MachineClient.CREATE_FILE, path -> change("create " + path))
+                        .onVoid(
+                                MachineClient.SECRET_FILE,
+                                request -> change("create " + request.file()))
                         .onVoid(MachineClient.OWN, request -> change("own " + request))
                         .on(MachineClient.CONNECTIONS, _ -> 0);
         return new MachineClient(operations.local(), "");

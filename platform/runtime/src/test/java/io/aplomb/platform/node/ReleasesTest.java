@@ -75,7 +75,7 @@ class ReleasesTest {
     }
 
     private void upload(Path path, String digest) throws IOException {
-        client.upload(tree(path), READER, digest);
+        client.upload(Archive.of(tree(path), READER), digest);
     }
 
     private static String mode(Path path) throws IOException {

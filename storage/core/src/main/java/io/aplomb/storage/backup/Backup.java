@@ -1,5 +1,7 @@
 package io.aplomb.storage.backup;
 
+import java.util.function.UnaryOperator;
+
 /**
  * A complete copy of a source. Immutable.
  *
@@ -23,7 +25,8 @@ public record Backup(
     /**
      * The properties that depend on the kind of source.
      *
-     * @param supplement the snapshot with what restic omits of a directory; empty if there is none
+     * @param supplement the snapshot with what restic omits of a directory, or with the directory
+     *     that a backup of the cluster includes; empty if there is none
      * @param vanishedFiles the number of files that were removed before they could be read
      * @param position the end of a database's log after the copy, in the engine's notation; empty
      *     if it is unknown
@@ -68,6 +71,21 @@ public record Backup(
         return isVerified() || isDamaged()
                 ? with(diverged, new Trial(trial.verifiedAtMs, complete ? "" : Trial.DAMAGED))
                 : this;
+    }
+
+    Backup copied(UnaryOperator<String> copies) {
+        String supplement = details.supplement.isEmpty() ? "" : copies.apply(details.supplement);
+        return new Backup(
+                copies.apply(snapshot),
+                node,
+                startedAtMs,
+                finishedAtMs,
+                sizeBytes,
+                series,
+                firstLog,
+                new Details(supplement, details.vanishedFiles, details.position),
+                diverged,
+                trial);
     }
 
     Backup afterDivergence() {

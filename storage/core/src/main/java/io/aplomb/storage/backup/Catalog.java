@@ -2,6 +2,7 @@ package io.aplomb.storage.backup;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -103,6 +104,29 @@ public record Catalog(List<Destination> destinations, List<Job> jobs, List<Run> 
                         jobs,
                         minus(runs, each -> each.destination().equals(name)))
                 : this;
+    }
+
+    /**
+     * Makes some imported jobs of a destination this cluster's own, with the given options. Removes
+     * its other imported jobs, and then the destination unless it has jobs.
+     */
+    public Catalog takenOver(String destination, List<JobSpec> wanted, long nowMs) {
+        Catalog result = this;
+        for (Job job : jobsOf(destination)) {
+            Optional<JobSpec> spec =
+                    wanted.stream().filter(each -> each.name().equals(job.name())).findFirst();
+            if (job.settings().imported()) {
+                result =
+                        spec.isEmpty()
+                                ? result.withoutJob(job.name())
+                                : result.withJob(
+                                        job.name(),
+                                        it ->
+                                                it.configured(spec.get().options(), nowMs)
+                                                        .configured(Map.of(), nowMs));
+            }
+        }
+        return result.withoutDestination(destination);
     }
 
     /** Returns a run that must end before another can begin. */

@@ -31,6 +31,11 @@ public record Destination(
         return "backup-" + destination + "-key";
     }
 
+    /** Returns the name of the secret that gets the credentials of an imported destination. */
+    public static String credentialsSecret(String destination) {
+        return "backup-" + destination + "-credentials";
+    }
+
     /** Returns a copy whose key is known to exist outside the cluster. */
     public Destination withKeyExported() {
         return new Destination(

@@ -121,6 +121,21 @@ public record Job(
                 alerts);
     }
 
+    /** Returns a copy whose database is restored into a set with another definition. */
+    public Job withDefinition(List<String> changed) {
+        return new Job(settings, changed, backups, attempts, archive, alerts);
+    }
+
+    /**
+     * Returns a copy with only one backup, whose snapshots have been copied to another repository.
+     *
+     * @param copies returns the short identifier of a snapshot's copy
+     */
+    public Job withOnly(Backup backup, UnaryOperator<String> copies) {
+        return new Job(
+                settings, definition, List.of(backup.copied(copies)), attempts, archive, alerts);
+    }
+
     /** Returns a copy with a backup whose programs have all succeeded. It is not verified yet. */
     public Job withBackup(Backup added, List<String> currentDefinition) {
         List<Backup> all = Stream.concat(backups.stream(), Stream.of(added)).toList();

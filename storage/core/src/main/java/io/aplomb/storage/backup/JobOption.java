@@ -20,6 +20,9 @@ public enum JobOption implements Setting {
             ValueSyntax.INTERVAL_OR_OFF,
             "the interval between copies of a database's log, or off"),
     EXCLUDE("", ValueSyntax.TEXT, "restic patterns, separated by commas, of files to leave out"),
+    INCLUDE("", ValueSyntax.PATH, "a directory of every node to add to a backup of the cluster"),
+    INCLUDE_FILE(
+            "", ValueSyntax.ANY_PATH_OR_EMPTY, "a small text file to add to it, if a node has it"),
     SCRATCH_DIRECTORY("/var/tmp", ValueSyntax.PATH, "the directory for trial restores");
 
     private final String defaultValue;

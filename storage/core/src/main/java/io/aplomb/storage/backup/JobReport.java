@@ -1,13 +1,20 @@
 package io.aplomb.storage.backup;
 
 import io.aplomb.api.platform.BackupStatus;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
 /** The status of jobs, as users read it. */
 public final class JobReport {
+    /** The error for a text that {@link #parseTime} does not accept. */
+    public static final String TIME_FORM =
+            "a time has the form 2026-12-24T17:45:00Z or 2026-12-24T18:45:00+01:00";
+
     private JobReport() {}
 
     /** Returns the status of a job of the catalog. */
@@ -109,5 +116,15 @@ public final class JobReport {
     /** Returns a time in UTC, to the second, as {@code restore --time} accepts it. */
     public static String time(long timeMs) {
         return BackupStatus.time(timeMs);
+    }
+
+    /** Parses a time with its offset into a positive number of milliseconds since the epoch. */
+    public static OptionalLong parseTime(String text) {
+        try {
+            return OptionalLong.of(
+                    Math.max(1, OffsetDateTime.parse(text).toInstant().toEpochMilli()));
+        } catch (DateTimeParseException _) {
+            return OptionalLong.empty();
+        }
     }
 }

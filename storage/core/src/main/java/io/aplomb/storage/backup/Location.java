@@ -7,6 +7,10 @@ import java.util.regex.Pattern;
 
 /** The address of a repository. Immutable. */
 public sealed interface Location {
+    /** The error for a text that {@link #parse} does not accept. */
+    String FORM =
+            "a location is /DIRECTORY, sftp:USER@HOST[:PORT]:/DIRECTORY or s3:https://HOST/BUCKET[/PREFIX]";
+
     /** A directory that every node has mounted. */
     record Mounted(String path) implements Location {}
 

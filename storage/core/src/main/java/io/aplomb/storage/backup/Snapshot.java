@@ -29,7 +29,7 @@ public record Snapshot(String id, long timeMs, Map<String, String> tags, List<St
     public enum Kind {
         /** A {@link Backup}. */
         BASE,
-        /** What restic omits from the backup of a directory. */
+        /** The {@link Backup.Details#supplement} of a backup. */
         SUPPLEMENT,
         /** Files of a database's log. */
         LOG,
@@ -58,6 +58,11 @@ public record Snapshot(String id, long timeMs, Map<String, String> tags, List<St
                 destination.owner(),
                 KIND,
                 kind.label());
+    }
+
+    /** Returns the tags for the description of a job in a repository that no cluster writes to. */
+    public static Map<String, String> descriptionTags(Job job) {
+        return Map.of(JOB, job.settings().id(), KIND, Kind.DESCRIPTION.label());
     }
 
     /**

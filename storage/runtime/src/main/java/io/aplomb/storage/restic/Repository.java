@@ -1,6 +1,7 @@
 package io.aplomb.storage.restic;
 
 import io.aplomb.cluster.secret.SecretSource;
+import io.aplomb.host.rpc.Json;
 import io.aplomb.storage.backup.Destination;
 import io.aplomb.storage.backup.Location;
 import java.io.IOException;
@@ -27,6 +28,26 @@ public record Repository(
                         ? ""
                         : secrets.value(access.credentialsSecret()),
                 access.knownHosts());
+    }
+
+    /**
+     * Reads an exported key.
+     *
+     * @param file its name, for the error
+     */
+    public static Repository parse(String file, String text) throws IOException {
+        try {
+            return Json.read(text, Repository.class);
+        } catch (IOException malformed) {
+            throw new IOException(
+                    file + " is not the output of aplomb backup export-key", malformed);
+        }
+    }
+
+    /** Returns the same repository at a location. The keys of another SSH server are unknown. */
+    public Repository at(String other) {
+        return new Repository(
+                name, other, password, credentials, other.equals(location) ? knownHosts : "");
     }
 
     @Override

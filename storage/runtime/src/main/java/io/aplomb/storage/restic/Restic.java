@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -47,7 +48,7 @@ public final class Restic implements AutoCloseable {
 
     private static final int MAX_OUTPUT_BYTES = 256 << 20;
     private static final int TAIL_BYTES = 8192;
-    private static final int FORGET_BATCH = 2000;
+    private static final int SNAPSHOT_BATCH = 2000;
     private static final String SSH_HOST = "repository";
 
     /** The name of the only file in a snapshot of a text. */
@@ -478,6 +479,32 @@ public final class Restic implements AutoCloseable {
         return OffsetDateTime.parse(object.get("time").getAsString()).toInstant().toEpochMilli();
     }
 
+    /**
+     * Copies snapshots to a repository with the same password, where they get other identifiers.
+     * Nothing is written to this one.
+     *
+     * @param directory a directory that only root controls
+     */
+    public void copy(List<Snapshot> snapshots, Path directory)
+            throws IOException, InterruptedException {
+        Map<String, String> reversed =
+                Map.of(
+                        "RESTIC_FROM_REPOSITORY",
+                                Objects.requireNonNull(environment.get("RESTIC_REPOSITORY")),
+                        "RESTIC_FROM_PASSWORD",
+                                Objects.requireNonNull(environment.get("RESTIC_PASSWORD")),
+                        "RESTIC_REPOSITORY", directory.toString());
+
+        for (int from = 0; from < snapshots.size(); from += SNAPSHOT_BATCH) {
+            List<String> command = command("copy", "--no-lock");
+            snapshots.stream()
+                    .skip(from)
+                    .limit(SNAPSHOT_BATCH)
+                    .forEach(each -> command.add(each.id()));
+            pipe(List.of("true"), command, reversed);
+        }
+    }
+
     /** Returns the locks. Fails if one is released meanwhile. */
     public List<RepositoryLock> locks() throws IOException, InterruptedException {
         List<RepositoryLock> locks = new ArrayList<>();
@@ -501,13 +528,13 @@ public final class Restic implements AutoCloseable {
 
     /** Removes snapshots, and then the data that only they use. */
     public void remove(List<Snapshot> snapshots) throws IOException, InterruptedException {
-        for (int from = 0; from < snapshots.size(); from += FORGET_BATCH) {
+        for (int from = 0; from < snapshots.size(); from += SNAPSHOT_BATCH) {
             List<String> command = command("forget");
             snapshots.stream()
                     .skip(from)
-                    .limit(FORGET_BATCH)
+                    .limit(SNAPSHOT_BATCH)
                     .forEach(each -> command.add(each.id()));
-            if (from + FORGET_BATCH >= snapshots.size()) {
+            if (from + SNAPSHOT_BATCH >= snapshots.size()) {
                 // Logs are not archived meanwhile, so the amount of data that is rewritten is
                 // bounded.
                 command.addAll(List.of("--prune", "--max-repack-size=2G"));

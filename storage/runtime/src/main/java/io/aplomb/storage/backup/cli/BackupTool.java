@@ -23,7 +23,7 @@ public final class BackupTool implements Tool {
                             "create a repository in /DIRECTORY, sftp:USER@HOST[:PORT]:/DIRECTORY or s3:URL",
                             DestinationCommands::create)
                     .add(
-                            "export-key DESTINATION",
+                            "export-key [DESTINATION]",
                             "print what is needed to restore without this cluster",
                             DestinationCommands::exportKey)
                     .add(

@@ -5,22 +5,17 @@ import io.aplomb.cluster.cli.ResourceSetup;
 import io.aplomb.host.rpc.Json;
 import io.aplomb.storage.backup.Attempts;
 import io.aplomb.storage.backup.Catalog;
-import io.aplomb.storage.backup.CatalogCodec;
 import io.aplomb.storage.backup.Destination;
 import io.aplomb.storage.backup.DestinationSpec;
 import io.aplomb.storage.backup.Job;
 import io.aplomb.storage.backup.Location;
-import io.aplomb.storage.backup.Snapshot;
+import io.aplomb.storage.backup.node.RepositoryContents;
 import io.aplomb.storage.restic.Repository;
 import io.aplomb.storage.restic.Restic;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
@@ -68,15 +63,18 @@ final class DestinationCommands {
     }
 
     static Location location(String text) throws CommandFailure {
-        return Location.parse(text)
-                .orElseThrow(
-                        () ->
-                                CommandFailure.because(
-                                        "a location is /DIRECTORY, sftp:USER@HOST[:PORT]:/DIRECTORY or s3:https://HOST/BUCKET[/PREFIX]"));
+        return Location.parse(text).orElseThrow(() -> CommandFailure.because(Location.FORM));
     }
 
     static int exportKey(BackupCall call) throws CommandFailure, IOException, InterruptedException {
-        Destination destination = call.destination(call.operand(0));
+        List<Destination> all = call.catalog().destinations();
+        if (call.operand(0).isEmpty() && all.size() != 1) {
+            throw CommandFailure.because(
+                    "name a destination; the cluster has " + all.size(),
+                    "  see: aplomb backup status");
+        }
+        Destination destination =
+                call.operand(0).isEmpty() ? all.getFirst() : call.destination(call.operand(0));
         call.tool().print(Json.write(Repository.of(destination, call.local().secrets())) + "\n");
         call.commit(
                 catalog ->
@@ -88,10 +86,25 @@ final class DestinationCommands {
         Repository repository = readKey(call);
         String name = repository.name();
         requireUnused(call, name);
+        importRepository(
+                call,
+                repository,
+                repository.credentials().isEmpty() ? "" : Destination.credentialsSecret(name));
+        return ReportCommands.print(call, call.catalog().jobsOf(name));
+    }
+
+    /**
+     * Adds a repository as a destination, with its jobs.
+     *
+     * @param credentials the secret that gets its credentials; empty if it has none
+     */
+    static void importRepository(BackupCall call, Repository repository, String credentials)
+            throws CommandFailure, IOException, InterruptedException {
+        String name = repository.name();
         List<Job> jobs;
         String knownHosts;
         try (Restic restic = call.local().open(repository)) {
-            jobs = describedJobs(restic, name);
+            jobs = RepositoryContents.read(restic, name).jobs();
             knownHosts = restic.knownHosts();
         }
         for (Job job : jobs) {
@@ -100,8 +113,6 @@ final class DestinationCommands {
                         "this cluster already has a job '%s'".formatted(job.name()));
             }
         }
-        String credentials =
-                repository.credentials().isEmpty() ? "" : "backup-%s-credentials".formatted(name);
         addSecret(call, Destination.keySecret(name), repository.password());
         if (!credentials.isEmpty()) {
             addSecret(call, credentials, repository.credentials());
@@ -120,27 +131,15 @@ final class DestinationCommands {
                     }
                     return result;
                 });
-        return ReportCommands.print(call, call.catalog().jobsOf(name));
     }
 
     private static Repository readKey(BackupCall call) throws CommandFailure, IOException {
         String text =
                 new String(call.tool().caller().readFile(call.operand(0)), StandardCharsets.UTF_8);
-        Repository key;
-        try {
-            key = Json.read(text, Repository.class);
-        } catch (IOException _) {
-            throw CommandFailure.because(
-                    call.operand(0) + " is not the output of aplomb backup export-key");
-        }
+        Repository key = Repository.parse(call.operand(0), text);
         String location = call.arguments().value("--location").orElse(key.location());
         location(location);
-        return new Repository(
-                key.name(),
-                location,
-                key.password(),
-                key.credentials(),
-                location.equals(key.location()) ? key.knownHosts() : "");
+        return key.at(location);
     }
 
     private static void addSecret(BackupCall call, String name, String value)
@@ -150,29 +149,6 @@ final class DestinationCommands {
         } else if (!call.local().secrets().value(name).equals(value)) {
             throw CommandFailure.because("the secret %s exists with another value".formatted(name));
         }
-    }
-
-    /**
-     * Returns the newest description of each job. An earlier job of the same name gets a suffix.
-     */
-    private static List<Job> describedJobs(Restic restic, String destination)
-            throws IOException, InterruptedException {
-        Map<String, Job> byId = new LinkedHashMap<>();
-        Set<String> names = new HashSet<>();
-        for (Snapshot each : Snapshot.descriptions(restic.snapshots())) {
-            if (!byId.containsKey(each.tag(Snapshot.JOB))) {
-                CatalogCodec.parseDescription(restic.readText(each.id()))
-                        .map(
-                                job ->
-                                        job.imported(
-                                                names.add(job.name())
-                                                        ? job.name()
-                                                        : job.name() + "-" + byId.size(),
-                                                destination))
-                        .ifPresent(job -> byId.put(each.tag(Snapshot.JOB), job));
-            }
-        }
-        return List.copyOf(byId.values());
     }
 
     static int remove(BackupCall call) throws CommandFailure, IOException, InterruptedException {

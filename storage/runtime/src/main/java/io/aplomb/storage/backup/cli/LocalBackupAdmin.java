@@ -1,6 +1,7 @@
 package io.aplomb.storage.backup.cli;
 
 import io.aplomb.api.admin.Outcome;
+import io.aplomb.api.admin.ReplicaSetSpec;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.ResourceSetup;
 import io.aplomb.storage.backup.Destination;
@@ -10,6 +11,7 @@ import io.aplomb.storage.backup.JobOption;
 import io.aplomb.storage.backup.JobSettings;
 import io.aplomb.storage.backup.JobSpec;
 import io.aplomb.storage.backup.Location;
+import io.aplomb.storage.backup.RestoreSpec;
 import io.aplomb.storage.backup.Run;
 import io.aplomb.storage.backup.Source;
 import io.aplomb.storage.backup.node.BackupAdmin;
@@ -157,7 +159,7 @@ record LocalBackupAdmin(BackupCall call) implements BackupAdmin {
             throws CommandFailure, IOException, InterruptedException {
         String name = spec.name();
         ResourceSetup.requireValidName(name);
-        requireValid(spec.options());
+        requireValid(spec.options(), spec.source());
         Optional<Job> known = call.catalog().job(name);
         if (known.isPresent() && !isAsRequested(known.get().settings(), spec)) {
             return Outcome.conflict(
@@ -191,7 +193,14 @@ record LocalBackupAdmin(BackupCall call) implements BackupAdmin {
                 && known.options().entrySet().containsAll(spec.options().entrySet());
     }
 
-    private static void requireValid(Map<String, String> options) throws CommandFailure {
+    private static void requireValid(Map<String, String> options, String source)
+            throws CommandFailure {
+        for (JobOption each : List.of(JobOption.INCLUDE, JobOption.INCLUDE_FILE)) {
+            if (options.containsKey(each.label()) && !source.equals(new Source.Cluster().label())) {
+                throw CommandFailure.because(
+                        "--%s applies only to the source cluster".formatted(each.label()));
+            }
+        }
         for (JobOption option : JobOption.values()) {
             Optional<String> problem =
                     Optional.ofNullable(options.get(option.label())).flatMap(option::problem);
@@ -232,7 +241,7 @@ record LocalBackupAdmin(BackupCall call) implements BackupAdmin {
     @Override
     public void configure(String job, Map<String, String> options)
             throws CommandFailure, IOException, InterruptedException {
-        requireValid(options);
+        requireValid(options, call.job(job).settings().source().label());
         String name = call.job(job).name();
         long nowMs = System.currentTimeMillis();
         call.commit(catalog -> catalog.withJob(name, known -> known.configured(options, nowMs)));
@@ -244,6 +253,76 @@ record LocalBackupAdmin(BackupCall call) implements BackupAdmin {
         if (job.isPresent()) {
             cancelRuns(job.get());
             call.commit(catalog -> catalog.withoutJob(name));
+        }
+    }
+
+    @Override
+    public void backUp(String job) throws CommandFailure, IOException, InterruptedException {
+        backUp(call.job(job), Long.MAX_VALUE);
+    }
+
+    private void backUp(Job job, long sinceMs) throws CommandFailure, IOException {
+        call.progress(
+                call.perform(
+                        call.reader(job.settings().source()), Request.backup(job.name(), sinceMs)));
+    }
+
+    @Override
+    public void importDestination(DestinationSpec spec)
+            throws CommandFailure, IOException, InterruptedException {
+        if (call.catalog().destination(spec.name()).isEmpty()) {
+            Destination destination = DestinationCommands.attached(spec.name(), spec.access());
+            requireReachable(destination);
+            DestinationCommands.importRepository(
+                    call,
+                    Repository.of(destination, call.local().secrets()),
+                    spec.access().credentialsSecret());
+        }
+    }
+
+    @Override
+    public void restore(RestoreSpec spec) throws CommandFailure, IOException, InterruptedException {
+        Job job = call.job(spec.job());
+        Request request =
+                new Request(Run.Kind.RESTORE, job.name(), spec.backup(), spec.timeMs(), "");
+        Source source = job.settings().source();
+        switch (source) {
+            case Source.Cluster _ ->
+                    call.local()
+                            .restoreSecrets(
+                                    call.destination(job.settings().destination()), spec.backup());
+            case Source.Database(String set) ->
+                    restoreDatabase(ReplicaSetSpec.of(set, spec.definition()), request);
+            case Source.SharedVolume _, Source.Directory _ ->
+                    call.progress(call.perform(call.reader(source), request));
+        }
+    }
+
+    private void restoreDatabase(ReplicaSetSpec set, Request request)
+            throws CommandFailure, IOException, InterruptedException {
+        if (call.local().databases().find(set.name()).isPresent()) {
+            return;
+        }
+        String job = request.subject();
+        String node = set.primary();
+        call.commit(
+                catalog -> catalog.withJob(job, known -> known.withDefinition(set.definition())));
+        call.progress(call.perform(node, request));
+        call.local().peers().stopDatabase(node, job);
+        String kept = call.await(node, call.local().peers().replaceData(node, job, true));
+        if (!kept.isEmpty()) {
+            call.progress("the former directory is kept in %s:%s".formatted(node, kept));
+        }
+    }
+
+    @Override
+    public void takeOver(String destination, JobSpec[] jobs)
+            throws CommandFailure, IOException, InterruptedException {
+        long nowMs = System.currentTimeMillis();
+        call.commit(catalog -> catalog.takenOver(destination, List.of(jobs), nowMs));
+        for (Job job : call.catalog().jobsOf(destination)) {
+            // The schedule may be making the same backup.
+            backUp(job, job.settings().sinceMs());
         }
     }
 

@@ -6,13 +6,12 @@ import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.ResourceSetup;
 import io.aplomb.host.backup.DatabaseCatalog;
 import io.aplomb.storage.backup.Job;
+import io.aplomb.storage.backup.JobReport;
 import io.aplomb.storage.backup.Run;
 import io.aplomb.storage.backup.Source;
 import io.aplomb.storage.backup.node.Request;
 import io.aplomb.storage.volume.node.VolumeResources;
 import java.io.IOException;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
 
@@ -40,17 +39,10 @@ final class RestoreCommand {
         if (text.isPresent() && !call.operand(1).isEmpty()) {
             throw CommandFailure.because("name either a backup or a time");
         }
-        try {
-            return text.map(
-                            each ->
-                                    Math.max(
-                                            1,
-                                            OffsetDateTime.parse(each).toInstant().toEpochMilli()))
-                    .orElse(0L);
-        } catch (DateTimeParseException _) {
-            throw CommandFailure.because(
-                    "a time has the form 2026-12-24T17:45:00Z or 2026-12-24T18:45:00+01:00");
-        }
+        return text.isEmpty()
+                ? 0
+                : JobReport.parseTime(text.get())
+                        .orElseThrow(() -> CommandFailure.because(JobReport.TIME_FORM));
     }
 
     int run() throws CommandFailure, IOException, InterruptedException {

@@ -2,8 +2,10 @@ package io.aplomb.storage.backup.node;
 
 import io.aplomb.api.admin.Outcome;
 import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.storage.backup.Destination;
 import io.aplomb.storage.backup.DestinationSpec;
 import io.aplomb.storage.backup.JobSpec;
+import io.aplomb.storage.backup.RestoreSpec;
 import java.io.IOException;
 import java.util.Map;
 
@@ -37,4 +39,29 @@ public interface BackupAdmin {
      * Cancels the runs of a job and removes it, if it exists. Its snapshots stay in the repository.
      */
     void removeJob(String job) throws CommandFailure, IOException, InterruptedException;
+
+    /** Makes and verifies a backup that begins after the call. */
+    void backUp(String job) throws CommandFailure, IOException, InterruptedException;
+
+    /**
+     * Adds the repository of another cluster and its jobs, unless the destination exists. The
+     * {@linkplain Destination#keySecret key} and the credentials must be secrets already.
+     */
+    void importDestination(DestinationSpec spec)
+            throws CommandFailure, IOException, InterruptedException;
+
+    /**
+     * Restores a source on new machines. Of a cluster, it restores only the secrets that are
+     * missing. The first node of a database gets the data directory, and keeps the former one
+     * beside it; a set that exists is left alone. A volume must be mounted.
+     */
+    void restore(RestoreSpec spec) throws CommandFailure, IOException, InterruptedException;
+
+    /**
+     * Makes some imported jobs of a destination this cluster's own, with the given options, and
+     * waits for a new backup of each. It forgets the other imported jobs, and then the destination
+     * if that has no job left. Their snapshots stay in the repository.
+     */
+    void takeOver(String destination, JobSpec[] jobs)
+            throws CommandFailure, IOException, InterruptedException;
 }

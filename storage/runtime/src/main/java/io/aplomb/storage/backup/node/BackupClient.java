@@ -23,6 +23,8 @@ public record BackupClient(Transport transport) {
             new Operation<>("backups.lock-owner", RepositoryLock.class, RepositoryLock.Owner.class);
     static final Operation<InstallFile, String> INSTALL_FILE =
             new Operation<>("backups.install-file", InstallFile.class, String.class);
+    static final Operation<String, String> INCLUDED_FILE =
+            new Operation<>("backups.included-file", String.class, String.class);
     static final Operation<String, Empty> STOP_DATABASE =
             Operation.of("backups.stop-database", String.class);
     static final Operation<ReplaceData, String> REPLACE_DATA =
@@ -64,6 +66,11 @@ public record BackupClient(Transport transport) {
     /** Writes a configuration file, and returns its path, or an empty text if it is unchanged. */
     String installFile(String node, String name, String text) throws IOException {
         return transport.call(node, INSTALL_FILE, new InstallFile(name, text));
+    }
+
+    /** Returns a node's text of the file that a job includes; empty if it has none. */
+    String includedFile(String node, String job) throws IOException {
+        return transport.call(node, INCLUDED_FILE, job);
     }
 
     /** Requires a job's set to be stopped, and stops a server that the cluster has not started. */

@@ -78,6 +78,7 @@ public final class Backups implements AutoCloseable {
                         file ->
                                 ClusterArchive.installLocally(
                                         local().configuration(), file.name(), file.text()))
+                .on(BackupClient.INCLUDED_FILE, job -> includedFile(local(), job))
                 .onVoid(BackupClient.STOP_DATABASE, job -> stoppedEngine(local(), job).stop())
                 .on(BackupClient.REPLACE_DATA, request -> startReplacing(local(), request));
     }
@@ -90,6 +91,12 @@ public final class Backups implements AutoCloseable {
     private RepositoryLock.Owner lockOwner(RepositoryLock lock) throws IOException {
         local();
         return Cleaning.localOwner(lock);
+    }
+
+    private static String includedFile(NodeContext here, String job)
+            throws IOException, InterruptedException {
+        here.store().catchUp();
+        return ClusterArchive.readIncludedFile(RunContext.job(here, job));
     }
 
     private String start(NodeContext here, Request request) {

@@ -6,10 +6,18 @@ import io.aplomb.cluster.cib.CibWriter;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.model.Element;
+import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.rpc.Json;
+import io.aplomb.storage.backup.Backup;
+import io.aplomb.storage.backup.Job;
+import io.aplomb.storage.backup.JobOption;
 import io.aplomb.storage.backup.JobReport;
+import io.aplomb.storage.restic.Restic;
+import io.aplomb.storage.restic.Supplement;
 import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,13 +35,25 @@ import java.util.TreeMap;
  * @param configuration the configuration section of the CIB, as XML
  * @param files the texts of the configuration files, by machine and then by name
  * @param secrets the decrypted secrets, since a new cluster has other keys
+ * @param includedFile the text of the job's {@link JobOption#INCLUDE_FILE}; empty if there is none
  */
 record ClusterArchive(
-        String configuration, Map<String, Map<String, String>> files, Map<String, String> secrets) {
+        String configuration,
+        Map<String, Map<String, String>> files,
+        Map<String, String> secrets,
+        String includedFile) {
     /** The suffix of a file or directory that a restore has replaced, before the time. */
     static final String REPLACED = ".before-restore-";
 
-    static ClusterArchive of(NodeContext local) throws IOException {
+    /** Far more than a certificate with its chain and its key. */
+    private static final int MAX_INCLUDED_BYTES = 256 << 10;
+
+    ClusterArchive {
+        // JSON may omit the component.
+        includedFile = Objects.requireNonNullElse(includedFile, "");
+    }
+
+    static ClusterArchive of(NodeContext local, Job job) throws IOException {
         ClusterState state = local.node().state();
         Map<String, Map<String, String>> files = new TreeMap<>();
         state.documents()
@@ -55,7 +75,36 @@ record ClusterArchive(
         return new ClusterArchive(
                 CibWriter.write(state.cib().withChildren(List.of(state.configuration()))),
                 files,
-                secrets);
+                secrets,
+                fetchIncludedFile(local, job));
+    }
+
+    private static String fetchIncludedFile(NodeContext local, Job job) throws IOException {
+        if (!job.settings().text(JobOption.INCLUDE_FILE).isEmpty()) {
+            for (String node : local.workers()) {
+                String text = local.peers().includedFile(node, job.name());
+                if (!text.isEmpty()) {
+                    return text;
+                }
+            }
+        }
+        return "";
+    }
+
+    /** Returns this machine's text of the file that a job includes; empty if it has none. */
+    static String readIncludedFile(Job job) throws IOException {
+        Path file = Path.of(job.settings().text(JobOption.INCLUDE_FILE));
+        if (!Files.isRegularFile(file)) {
+            return "";
+        }
+        try (FileChannel channel = SystemAccount.controlling(file).open(file)) {
+            if (channel.size() > MAX_INCLUDED_BYTES) {
+                throw new IOException(file + " is too large for --include-file");
+            }
+            return new String(
+                    Channels.newInputStream(channel).readNBytes(MAX_INCLUDED_BYTES),
+                    StandardCharsets.UTF_8);
+        }
     }
 
     /** Parses a stored archive, and requires its configuration to be readable. */
@@ -89,6 +138,9 @@ record ClusterArchive(
                                 (name, text) ->
                                         all.put("files/%s/%s".formatted(machine, name), text)));
         secrets.forEach((name, value) -> all.put("secrets/" + name, value));
+        if (!includedFile.isEmpty()) {
+            all.put("included-file", includedFile);
+        }
         for (Map.Entry<String, String> each : all.entrySet()) {
             AtomicFile.write(
                     below(directory, each.getKey()),
@@ -115,15 +167,7 @@ record ClusterArchive(
     String applyTo(NodeContext local) throws IOException, InterruptedException {
         ClusterState state = local.node().state();
         List<String> notes = new ArrayList<>(List.of(summary()));
-        for (Map.Entry<String, String> each : secrets.entrySet()) {
-            if (!state.secrets().containsKey(each.getKey())) {
-                local.storeSecret(each.getKey(), each.getValue());
-            } else if (!local.secrets().value(each.getKey()).equals(each.getValue())) {
-                notes.add(
-                        "the secret %s keeps its present value, which differs"
-                                .formatted(each.getKey()));
-            }
-        }
+        notes.addAll(addSecrets(local));
         Element nodes = state.configuration().childOrEmpty("nodes");
         Element restored =
                 parsedConfiguration().withChanged(child -> child.is("nodes"), nodes, _ -> nodes);
@@ -141,6 +185,31 @@ record ClusterArchive(
                                 (name, text) ->
                                         install(local, machine, name, text).ifPresent(notes::add)));
         return String.join("\n", notes);
+    }
+
+    /** Stores the secrets that the cluster lacks, and describes those that differ. */
+    List<String> addSecrets(NodeContext local) throws IOException, InterruptedException {
+        List<String> notes = new ArrayList<>();
+        for (Map.Entry<String, String> each : secrets.entrySet()) {
+            if (!local.node().state().secrets().containsKey(each.getKey())) {
+                local.storeSecret(each.getKey(), each.getValue());
+            } else if (!local.secrets().value(each.getKey()).equals(each.getValue())) {
+                notes.add(
+                        "the secret %s keeps its present value, which differs"
+                                .formatted(each.getKey()));
+            }
+        }
+        return notes;
+    }
+
+    /** Implements {@link RepositoryContents#extractIncluded}. */
+    static boolean extractIncluded(Restic restic, Backup backup, Path target)
+            throws IOException, InterruptedException {
+        String snapshot = backup.details().supplement();
+        if (!snapshot.isEmpty()) {
+            restic.extract(snapshot, Supplement.NONE, target);
+        }
+        return !snapshot.isEmpty();
     }
 
     private static Optional<String> install(

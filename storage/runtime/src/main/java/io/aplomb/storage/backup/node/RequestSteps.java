@@ -13,6 +13,7 @@ import io.aplomb.storage.backup.Run;
 import io.aplomb.storage.backup.Snapshot;
 import io.aplomb.storage.backup.Source;
 import io.aplomb.storage.restic.DamageException;
+import io.aplomb.storage.restic.GuardedDirectory;
 import io.aplomb.storage.restic.Restic;
 import io.aplomb.storage.restic.ScratchDirectory;
 import io.aplomb.storage.restic.Supplement;
@@ -156,12 +157,26 @@ record RequestSteps(NodeContext local, Runs runs, Task task) {
         return switch (job.settings().source()) {
             case Source.Cluster _ ->
                     new Copy(
-                            context.restic().storeText(Json.write(ClusterArchive.of(local)), tags),
-                            "",
+                            context.restic()
+                                    .storeText(Json.write(ClusterArchive.of(local, job)), tags),
+                            storeIncluded(context, job),
                             "");
             case Source.Database _ -> storeDatabase(context, job, tags);
             case Source.SharedVolume _, Source.Directory _ -> storeDirectory(context, job, tags);
         };
+    }
+
+    /** Returns the snapshot of the directory that a job includes, or an empty text. */
+    private static String storeIncluded(RunContext context, Job job)
+            throws IOException, InterruptedException {
+        String path = job.settings().text(JobOption.INCLUDE);
+        if (path.isEmpty()) {
+            return "";
+        }
+        Restic.Tree tree = context.restic().tree(GuardedDirectory.of(Path.of(path)), List.of());
+        return context.restic()
+                .storeDirectory(tree, true, context.tags(Snapshot.Kind.SUPPLEMENT))
+                .snapshot();
     }
 
     private Copy storeDatabase(RunContext context, Job job, Map<String, String> tags)

@@ -41,7 +41,11 @@ record Restoration(RunContext context) {
             // The usual cache would hide damage to the index and the directories in the repository.
             context.restic().useCache(privateDirectory(scratch, "cache"));
             return switch (context.job().settings().source()) {
-                case Source.Cluster _ -> readCluster(backup).summary();
+                case Source.Cluster _ -> {
+                    ClusterArchive.extractIncluded(
+                            context.restic(), backup, privateDirectory(scratch, "data"));
+                    yield readCluster(backup).summary();
+                }
                 case Source.Database _ -> {
                     BackupEngine engine = RunContext.engine(context.local(), context.job());
                     Path work = scratch.share(engine.account());
@@ -142,7 +146,14 @@ record Restoration(RunContext context) {
             throws IOException, InterruptedException {
         ClusterArchive archive = readCluster(backup);
         try (ScratchDirectory work = context.scratch()) {
-            return new FileRestore(Supplement.NONE, work.path()).fill(into, archive::writeTo);
+            return new FileRestore(Supplement.NONE, work.path())
+                    .fill(
+                            into,
+                            directory -> {
+                                ClusterArchive.extractIncluded(
+                                        context.restic(), backup, directory.resolve("included"));
+                                return archive.writeTo(directory);
+                            });
         }
     }
 

@@ -1,0 +1,102 @@
+package io.aplomb.lab.cli;
+
+import io.aplomb.lab.IsolationMode;
+import io.aplomb.lab.topology.Topology;
+import io.aplomb.platform.apply.Applier;
+import io.aplomb.platform.apply.Source;
+import io.aplomb.platform.cli.PlatformBackup;
+import io.aplomb.platform.cli.PlatformSpec;
+import io.aplomb.platform.model.Platform;
+import io.aplomb.platform.plan.Rebuild;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.ParseResult;
+
+/**
+ * The command {@code aplomb rebuild --lab}. The machines of a lab can reach nothing outside it, so
+ * they rebuild the platform from a copy of the backups that this process makes.
+ */
+record RebuildRehearsal(LabPlatforms platforms, LabDirectories labs) {
+    private static final String DEFAULT_LAB = "rebuild";
+
+    /** The directory of the copy, within that of the lab. No machine can have this name. */
+    private static final String WORK = "rebuild.d";
+
+    /** Runs the command, and returns its exit code. The lab stays up. */
+    int run(ParseResult command) throws IOException, InterruptedException {
+        long startMs = System.currentTimeMillis();
+        String name = PlatformSpec.labName(command).orElse(DEFAULT_LAB);
+        if (!Topology.isName(name)) {
+            throw new IOException("'%s' cannot be the name of a lab".formatted(name));
+        }
+        removeEarlier(name);
+        Path file = Path.of(PlatformSpec.file(command));
+        Path lab;
+        Platform site;
+        try (PlatformBackup backup =
+                PlatformBackup.open(command, "rehearsal-" + name, platforms.out())) {
+            Source source = backup.source(file.toString());
+            site = source.contents().main();
+            Optional<Path> booted =
+                    new LabStart(labs, platforms, platforms.out(), platforms.err())
+                            .boot(source.file().toString(), name, IsolationMode.best());
+            if (booted.isEmpty()) {
+                return 1;
+            }
+            lab = booted.get();
+            platforms.out().println("Copying the backups into the lab");
+            backup.copyTo(
+                    site,
+                    Files.createDirectories(lab.resolve(WORK).resolve("repository")),
+                    lab.resolve(WORK).resolve("key"),
+                    line -> platforms.out().println(Applier.INDENT + line));
+        }
+        int code =
+                platforms.runOn(
+                        lab, site.nodes().getFirst(), arguments(command, lab.resolve(WORK), file));
+        platforms
+                .out()
+                .printf(
+                        "The rehearsal has %s %s. The lab has your data and secrets; to remove it: aplomb lab down %s%n",
+                        code == 0 ? "taken" : "failed after",
+                        PlatformBackup.duration(System.currentTimeMillis() - startMs),
+                        name);
+        return code;
+    }
+
+    /** A rehearsal that continued an earlier one would report neither its time nor today's data. */
+    private void removeEarlier(String name) throws IOException {
+        Path lab = labs.directory(name);
+        if (labs.isUp(name) && Files.exists(lab.resolve(WORK))) {
+            platforms.out().println("Removing the lab of the previous rehearsal");
+            var _ = LabControlProtocol.ask(LabDirectories.socket(lab), List.of("down"));
+            LabStart.awaitEnd(lab);
+        }
+    }
+
+    private static List<String> arguments(ParseResult command, Path work, Path file)
+            throws IOException {
+        Path used =
+                Files.exists(file)
+                        ? file
+                        : Files.createDirectory(work.resolve("files")).resolve(file.getFileName());
+        List<String> arguments =
+                new ArrayList<>(
+                        List.of(
+                                "rebuild",
+                                used.toString(),
+                                PlatformSpec.KEY,
+                                work.resolve("key").toString(),
+                                PlatformSpec.CONFIRM,
+                                Rebuild.CONFIRMATION));
+        if (command.hasMatchedOption(PlatformSpec.TIME)) {
+            arguments.addAll(
+                    List.of(PlatformSpec.TIME, command.matchedOptionValue(PlatformSpec.TIME, "")));
+        }
+        return arguments;
+    }
+}

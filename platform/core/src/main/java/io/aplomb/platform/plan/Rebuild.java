@@ -1,0 +1,66 @@
+package io.aplomb.platform.plan;
+
+import io.aplomb.platform.compile.DataOperations;
+import io.aplomb.platform.compile.Operation;
+import io.aplomb.storage.backup.RestorePoint;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The backups from which a platform is rebuilt. Immutable.
+ *
+ * @param targetMs the time that the administrator has asked for, or 0 for the latest state
+ * @param points the state to restore, by job
+ * @param secrets the names of the secrets in the backup
+ * @param certificate the text of the administrator's own certificate file; empty if there is none
+ */
+public record Rebuild(
+        Key key,
+        long targetMs,
+        Map<String, RestorePoint> points,
+        Set<String> secrets,
+        String certificate) {
+    /** The name of the confirmation that a rebuild needs. */
+    public static final String CONFIRMATION = "rebuild";
+
+    /**
+     * What opens the repository.
+     *
+     * @param credentials empty for a directory
+     * @param knownHosts the keys of an SSH server, if they are known
+     */
+    public record Key(String location, String password, String credentials, String knownHosts) {
+        @Override
+        public String toString() {
+            return "Key[" + location + "]";
+        }
+    }
+
+    /** Copies the collections. */
+    public Rebuild {
+        points = Map.copyOf(points);
+        secrets = Set.copyOf(secrets);
+    }
+
+    /** Returns the restores that a journal has as done. */
+    public static List<Operation.Restore> restored(Journal journal) {
+        return journal.entries().values().stream()
+                .filter(each -> each.done() && each.operation() instanceof Operation.Restore)
+                .map(each -> (Operation.Restore) each.operation())
+                .toList();
+    }
+
+    static boolean hasBegun(Journal journal) {
+        return journal.find(Operation.Restore.key(DataOperations.STATE_JOB)).isPresent();
+    }
+
+    static boolean hasEnded(Journal journal) {
+        return journal.find(Operation.EndRebuild.KEY).filter(Journal.Entry::done).isPresent();
+    }
+
+    @Override
+    public String toString() {
+        return "Rebuild[" + key.location() + "]";
+    }
+}

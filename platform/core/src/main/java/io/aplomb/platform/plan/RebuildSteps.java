@@ -1,0 +1,253 @@
+package io.aplomb.platform.plan;
+
+import io.aplomb.api.admin.ReplicaSetSpec;
+import io.aplomb.databases.model.Option;
+import io.aplomb.platform.compile.DataOperations;
+import io.aplomb.platform.compile.Operation;
+import io.aplomb.platform.model.Backups;
+import io.aplomb.platform.model.Platform;
+import io.aplomb.storage.backup.Destination;
+import io.aplomb.storage.backup.DestinationSpec;
+import io.aplomb.storage.backup.JobReport;
+import io.aplomb.storage.backup.JobSpec;
+import io.aplomb.storage.backup.RestorePoint;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The part of a plan that gives a new platform the data of a lost one. Without a {@link Rebuild},
+ * it adds no step. Not thread-safe.
+ *
+ * <p>The data is in place before an application starts. Nothing is written to the repository until
+ * the applications serve.
+ */
+record RebuildSteps(Draft draft) {
+    /** The options of the lost replica set that describe its machines. */
+    private static final Set<Option> NOT_INHERITED =
+            Set.of(
+                    Option.LISTEN,
+                    Option.DATA_DIRECTORY,
+                    Option.CONFIGURATION_FILE,
+                    Option.ARBITRATOR);
+
+    private Platform platform() {
+        return draft.desired.platform();
+    }
+
+    /** Adds the steps up to the restore of the secrets, and returns the names of these. */
+    Set<String> begin() {
+        Journal journal = draft.observed.journal();
+        if (draft.rebuild.isEmpty()) {
+            if (Rebuild.hasBegun(journal) && !Rebuild.hasEnded(journal)) {
+                draft.obstacles.add("a rebuild has not ended; repeat aplomb rebuild");
+            }
+            return Set.of();
+        }
+        Rebuild rebuild = draft.rebuild.get();
+        refuseToOverwrite(rebuild, journal);
+        if (!Rebuild.hasBegun(journal)) {
+            draft.confirmations.add(
+                    new Plan.Confirmation(
+                            Rebuild.CONFIRMATION,
+                            "these machines take over the entry address, the applications' jobs and the backups, so the former ones must be off"));
+        }
+        Set<String> secrets = new HashSet<>(rebuild.secrets());
+        if (!Rebuild.hasEnded(journal)) {
+            DestinationSpec destination = destination(rebuild.key());
+            Map<String, String> values = new TreeMap<>();
+            values.put(Destination.keySecret(destination.name()), rebuild.key().password());
+            values.put(destination.access().credentialsSecret(), rebuild.key().credentials());
+            values.remove("");
+            values.forEach(this::store);
+            secrets.addAll(values.keySet());
+            draft.changes.add(new Step.Import(destination));
+        }
+        restore(point(DataOperations.STATE_JOB).orElseThrow(), List.of());
+        for (String machine : platform().entry().balancers()) {
+            certificatePath()
+                    .filter(path -> !draft.observed.has(machine, path))
+                    .ifPresent(
+                            path ->
+                                    draft.changes.add(
+                                            new Step.InstallCertificate(
+                                                    machine,
+                                                    path,
+                                                    rebuild.certificate(),
+                                                    FileSteps.DATA_PLANE)));
+        }
+        return secrets;
+    }
+
+    /** Returns the path at which the balancers get their certificate from the backup. */
+    Optional<String> certificatePath() {
+        return draft.rebuild
+                .filter(each -> !each.certificate().isEmpty())
+                .flatMap(_ -> platform().entry().certificate());
+    }
+
+    private void store(String secret, String value) {
+        if (!draft.observed.secrets().contains(secret)) {
+            draft.changes.add(
+                    new Step.Change(
+                            "store the secret " + secret,
+                            new ClusterChange.SetSecret(secret, Optional.of(value))));
+        }
+    }
+
+    private void refuseToOverwrite(Rebuild rebuild, Journal journal) {
+        Observed observed = draft.observed;
+        if (!Rebuild.hasBegun(journal)
+                && (!journal.entries().isEmpty()
+                        || observed.database().isPresent()
+                        || observed.hasVolume())) {
+            draft.obstacles.add(
+                    "this cluster has a platform, a database or a volume, and a rebuild needs clean machines; to replace live data, use aplomb backup restore");
+        }
+        // An interrupted restore may have placed the primary's files.
+        boolean restoring =
+                observed.entry(Operation.Restore.key(DataOperations.DATABASE_JOB)).isPresent();
+        observed.databaseData().stream()
+                .filter(each -> !restoring)
+                .forEach(
+                        each ->
+                                draft.obstacles.add(
+                                        "%s has data, and a rebuild replaces none; stop its server, and move it away"
+                                                .formatted(each)));
+        Rebuild.restored(journal).stream()
+                .filter(
+                        each ->
+                                each.targetMs() != rebuild.targetMs()
+                                        && !each.spec().job().equals(DataOperations.STATE_JOB))
+                .findFirst()
+                .ifPresent(
+                        each ->
+                                draft.obstacles.add(
+                                        "these machines have data as of %s; repeat the rebuild %s, or begin again on clean ones"
+                                                .formatted(
+                                                        JobReport.time(each.untilMs()),
+                                                        each.targetMs() == 0
+                                                                ? "without --time"
+                                                                : "with --time "
+                                                                        + Instant.ofEpochMilli(
+                                                                                each.targetMs()))));
+    }
+
+    /** Returns the backups of the file, if they go to the repository that is being read. */
+    private Optional<Backups> continued(Rebuild.Key key) {
+        return platform().backups().filter(each -> each.location().equals(key.location()));
+    }
+
+    private DestinationSpec destination(Rebuild.Key key) {
+        String name = DataOperations.destination(key.location());
+        String credentials =
+                key.credentials().isEmpty()
+                        ? ""
+                        : continued(key)
+                                .flatMap(Backups::credentials)
+                                .orElse(Destination.credentialsSecret(name));
+        return new DestinationSpec(
+                name, new Destination.Access(key.location(), credentials, key.knownHosts()));
+    }
+
+    /** Adds the step that sets up the replica set on the restored data, unless it is done. */
+    void database(ReplicaSetSpec wanted) {
+        point(DataOperations.DATABASE_JOB)
+                .ifPresent(
+                        point -> {
+                            Map<String, String> former =
+                                    ReplicaSetSpec.of(wanted.name(), point.job().definition())
+                                            .options();
+                            Map<String, String> options = new LinkedHashMap<>(wanted.options());
+                            for (Option each : Option.values()) {
+                                if (!each.isChangeable()
+                                        && !NOT_INHERITED.contains(each)
+                                        && former.containsKey(each.label())) {
+                                    options.putIfAbsent(each.label(), former.get(each.label()));
+                                }
+                            }
+                            restore(
+                                    point,
+                                    new ReplicaSetSpec(
+                                                    wanted.name(),
+                                                    wanted.engine(),
+                                                    wanted.nodes(),
+                                                    wanted.primary(),
+                                                    options)
+                                            .definition());
+                        });
+    }
+
+    /** Adds the restore of the shared files, unless it is done. */
+    void files() {
+        point(DataOperations.FILES_JOB).ifPresent(point -> restore(point, List.of()));
+    }
+
+    private Optional<RestorePoint> point(String job) {
+        return draft.rebuild.map(each -> each.points().get(job));
+    }
+
+    private void restore(RestorePoint point, List<String> definition) {
+        draft.perform(
+                new Operation.Restore(
+                        point.spec(definition),
+                        draft.rebuild.orElseThrow().targetMs(),
+                        point.untilMs()));
+    }
+
+    /**
+     * Adds the steps that continue the backups, and returns those of their operations that remain
+     * to be planned.
+     */
+    List<Operation> end(List<Operation> backups) {
+        if (draft.rebuild.isEmpty()) {
+            return backups;
+        }
+        Rebuild.Key key = draft.rebuild.get().key();
+        List<Operation> existing =
+                backups.stream()
+                        .filter(
+                                each ->
+                                        continued(key).isPresent()
+                                                && !(each instanceof Operation.ScheduleJob))
+                        .toList();
+        List<JobSpec> jobs =
+                existing.stream()
+                        .flatMap(
+                                each ->
+                                        each instanceof Operation.CreateJob job
+                                                ? Stream.of(job.scheduled())
+                                                : Stream.empty())
+                        .toList();
+        draft.perform(new Operation.EndRebuild(destination(key).name(), jobs));
+        List<Operation> adopted =
+                existing.stream()
+                        .filter(each -> draft.observed.entry(each.key()).isEmpty())
+                        .toList();
+        adopted.forEach(each -> draft.changes.add(new Step.Adopt(each)));
+        return backups.stream().filter(each -> !adopted.contains(each)).toList();
+    }
+
+    /** Keeps a rebuild that is repeated much later from returning to the releases of its backup. */
+    void refuseOnceComplete(List<Operation> last) {
+        Journal journal = draft.observed.journal();
+        if (draft.rebuild.isPresent()
+                && Rebuild.hasEnded(journal)
+                && last.stream()
+                        .allMatch(
+                                each ->
+                                        journal.find(each.key())
+                                                .filter(Journal.Entry::done)
+                                                .isPresent())
+                && !draft.changes.isEmpty()) {
+            draft.obstacles.add(
+                    "this platform has been rebuilt already; change it with aplomb apply");
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package io.aplomb.platform.cli;
+
+import io.aplomb.platform.apply.Applier;
+import io.aplomb.platform.apply.DaemonCluster;
+import io.aplomb.platform.apply.Observer;
+import io.aplomb.platform.apply.Source;
+import io.aplomb.platform.compile.Operation;
+import io.aplomb.platform.model.Platform;
+import io.aplomb.platform.node.ApplyLock;
+import io.aplomb.platform.plan.Rebuild;
+import io.aplomb.storage.backup.JobReport;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import picocli.CommandLine.ParseResult;
+
+/** The command {@code aplomb rebuild}, on one of the new machines. */
+record RebuildCommand(DaemonCluster cluster, PrintStream out) {
+    /** Runs the command. The caller holds the {@link ApplyLock}. */
+    void run(ParseResult command) throws IOException, InterruptedException {
+        long startMs = System.currentTimeMillis();
+        Platform site;
+        try (PlatformBackup backup = PlatformBackup.open(command, "rebuild", out)) {
+            Source source = source(backup, PlatformSpec.file(command));
+            site = source.contents().main();
+            if (!site.nodes().contains(cluster.self())) {
+                throw new IOException(
+                        "%s has no node named '%s'; write the names and addresses of the new machines in it, and repeat the command"
+                                .formatted(PlatformSpec.file(command), cluster.self()));
+            }
+            new Applier(
+                            cluster,
+                            source,
+                            PlatformCommands.compile(source, site),
+                            PlatformCommands.options(command),
+                            out::println)
+                    .rebuild(backup.rebuild(site));
+        }
+        out.printf(
+                "Rebuilt %s in %s.%n",
+                site.name(), PlatformBackup.duration(System.currentTimeMillis() - startMs));
+        // After an interruption, the repository may have newer backups than were restored.
+        for (Operation.Restore each : Rebuild.restored(new Observer(cluster).journal())) {
+            out.printf(
+                    "  %s: as of %s, %s before the start%n",
+                    each.subject(),
+                    JobReport.time(each.untilMs()),
+                    PlatformBackup.duration(startMs - each.untilMs()));
+        }
+    }
+
+    private Source source(PlatformBackup backup, String file)
+            throws IOException, InterruptedException {
+        if (!Files.exists(Path.of(file))) {
+            List<String> outside = backup.writeTo(Path.of(file));
+            out.printf("Wrote %s and its local files from the backup.%n", file);
+            outside.forEach(
+                    each ->
+                            out.printf(
+                                    "Note: %s is not written; provide it before the next aplomb apply%n",
+                                    each));
+        }
+        out.print(backup.difference(file));
+        return backup.source(file);
+    }
+}

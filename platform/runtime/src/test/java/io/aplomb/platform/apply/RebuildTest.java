@@ -1,0 +1,254 @@
+package io.aplomb.platform.apply;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.aplomb.platform.compile.DataOperations;
+import io.aplomb.platform.plan.Rebuild;
+import io.aplomb.storage.backup.Backup;
+import io.aplomb.storage.backup.Job;
+import io.aplomb.storage.backup.JobSettings;
+import io.aplomb.storage.backup.JobSpec;
+import io.aplomb.storage.backup.LogChain;
+import io.aplomb.storage.backup.RestorePoint;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RebuildTest {
+    private static final String FILE = FakePlatform.FILE + "backups: {to: /backups}\n";
+    private static final long BACKUP_MS = Instant.parse("2026-12-24T02:00:00Z").toEpochMilli();
+
+    @TempDir private Path directory;
+    private FakeCluster cluster;
+    private final List<String> printed = new ArrayList<>();
+    private boolean confirmed = true;
+
+    @BeforeEach
+    void cleanMachines() throws IOException {
+        Files.writeString(Files.createDirectories(directory.resolve("web")).resolve("server"), "");
+        cluster = new FakeCluster("n1");
+        cluster.data.backedUpSecrets.add("database-password");
+    }
+
+    private Applier applier(String yaml) throws IOException {
+        printed.clear();
+        cluster.log.clear();
+        Source source =
+                Source.read(Files.writeString(directory.resolve("platform.yaml"), yaml).toString());
+        return new Applier(
+                cluster,
+                source,
+                source.compile(source.contents().main()),
+                new Applier.Options(_ -> confirmed, List.of(), true, false),
+                printed::add);
+    }
+
+    private static Rebuild backups(long targetMs, String certificate) {
+        Map<String, RestorePoint> points = new HashMap<>();
+        Backup backup =
+                new Backup(
+                        "0a1b",
+                        "old",
+                        BACKUP_MS,
+                        BACKUP_MS,
+                        1,
+                        0,
+                        0,
+                        Backup.Details.NONE,
+                        false,
+                        Backup.Trial.NONE);
+        for (String name : List.of("state", "database", "files")) {
+            Job job =
+                    Job.create(
+                            new JobSettings(
+                                    name,
+                                    name,
+                                    io.aplomb.storage.backup.Source.parse("cluster").orElseThrow(),
+                                    "",
+                                    Map.of(),
+                                    0,
+                                    true));
+            points.put(name, new RestorePoint(job, backup, LogChain.NONE, 0));
+        }
+        return new Rebuild(
+                new Rebuild.Key("/backups", "password", "", ""),
+                targetMs,
+                points,
+                Set.of("database-password"),
+                certificate);
+    }
+
+    private void rebuild(String yaml) throws Exception {
+        applier(yaml).rebuild(backups(0, ""));
+    }
+
+    private void killRebuildAfter(String change) throws Exception {
+        rebuild(FILE);
+        int index = cluster.log.indexOf(change);
+        cleanMachines();
+        cluster.killedAfter = index;
+        assertThatThrownBy(() -> rebuild(FILE)).isInstanceOf(FakeCluster.Killed.class);
+        cluster.killedAfter = -1;
+    }
+
+    private String includedDirectory() {
+        return Objects.requireNonNull(cluster.data.jobs.get("state"))
+                .options()
+                .getOrDefault("include", "");
+    }
+
+    private void assertConverged(String yaml) throws Exception {
+        applier(yaml).apply();
+        assertThat(cluster.log).isEmpty();
+    }
+
+    @Test
+    void cleanMachines_getTheDataBeforeTheApplications_andTheBackupsLast() throws Exception {
+        rebuild(FILE);
+
+        assertThat(cluster.log)
+                .containsSubsequence(
+                        "restore state",
+                        "restore database",
+                        "db setup database",
+                        "volume mount files",
+                        "restore files",
+                        "configure haproxy.cfg on n2",
+                        "backup take over 3")
+                .noneMatch(
+                        each ->
+                                each.startsWith("backup destination")
+                                        || each.endsWith("database-password"));
+        assertThat(printed)
+                .contains(Applier.INDENT + "restore the database as of 2026-12-24T02:00:00Z");
+        assertConverged(FILE);
+    }
+
+    @Test
+    void rebuild_killedAfterAnyChange_isFinishedByTheNext() throws Exception {
+        rebuild(FILE);
+        String expected = cluster.configuration();
+        Map<String, JobSpec> jobs = cluster.data.jobs;
+        int changes = cluster.log.size();
+        for (int kill = 0; kill < changes; kill++) {
+            cleanMachines();
+            cluster.killedAfter = kill;
+            assertThatThrownBy(() -> rebuild(FILE)).isInstanceOf(FakeCluster.Killed.class);
+            List<String> both = new ArrayList<>(cluster.log);
+            cluster.killedAfter = -1;
+
+            rebuild(FILE);
+
+            both.addAll(cluster.log);
+            assertThat(both).contains("restore state", "restore database", "restore files");
+            assertThat(cluster.configuration()).isEqualTo(expected);
+            assertThat(cluster.data.jobs).isEqualTo(jobs);
+            assertConverged(FILE);
+        }
+    }
+
+    @Test
+    void rebuild_withoutConfirmation_showsItsPlanAndChangesNothing() {
+        confirmed = false;
+
+        assertThatThrownBy(() -> rebuild(FILE)).hasMessageContaining("--confirm rebuild");
+        assertThat(printed).anyMatch(each -> each.contains("restore the shared files"));
+        assertThat(cluster.log).isEmpty();
+    }
+
+    @Test
+    void livePlatform_isNotOverwritten() throws Exception {
+        applier(FILE).apply();
+
+        assertThatThrownBy(() -> rebuild(FILE)).hasMessageContaining("needs clean machines");
+        assertThat(cluster.log).isEmpty();
+    }
+
+    @Test
+    void serverWithData_isNotOverwritten() {
+        cluster.data.databaseData.add("n2:/data");
+
+        assertThatThrownBy(() -> rebuild(FILE)).hasMessageContaining("n2:/data has data");
+        assertThat(cluster.log).allMatch(each -> each.startsWith("cluster setup"));
+    }
+
+    @Test
+    void interruptedRebuild_isContinuedNeitherByApplyNorToAnotherTime() throws Exception {
+        killRebuildAfter("volume mount files");
+
+        assertThatThrownBy(() -> applier(FILE).apply())
+                .hasMessageContaining("repeat aplomb rebuild");
+        assertThatThrownBy(() -> applier(FILE).rebuild(backups(BACKUP_MS, "")))
+                .hasMessageContaining("repeat the rebuild without --time");
+        assertThat(cluster.log).isEmpty();
+    }
+
+    @Test
+    void completeRebuild_changesNothingWhenItIsRepeated() throws Exception {
+        rebuild(FILE);
+
+        rebuild(FILE);
+        assertThat(cluster.log).isEmpty();
+        assertThatThrownBy(() -> rebuild(FILE.replace("./server", "./old")))
+                .hasMessageContaining("has been rebuilt already");
+        assertThat(cluster.log).isEmpty();
+    }
+
+    @Test
+    void fileWithAnotherDestination_onlyReadsTheRepository() throws Exception {
+        String moved = FILE.replace("/backups", "/new");
+
+        rebuild(moved);
+
+        String name = DataOperations.destination("/new");
+        assertThat(cluster.log)
+                .containsSubsequence("backup take over 0", "backup destination " + name);
+        assertThat(cluster.data.jobs.values())
+                .hasSize(3)
+                .allMatch(each -> each.destination().equals(name));
+        assertConverged(moved);
+    }
+
+    @Test
+    void missingCertificate_isRestored_orElseReported() throws Exception {
+        String tls = FILE.replace("2.100}", "2.100, tls: {certificate: /etc/site.pem}}");
+        cluster.lacking.add("/etc/site.pem");
+
+        assertThatThrownBy(() -> rebuild(tls)).hasMessageContaining("lacks the certificate");
+        applier(tls).rebuild(backups(0, "PEM"));
+
+        assertThat(cluster.log).filteredOn("create /etc/site.pem"::equals).hasSize(2);
+    }
+
+    @Test
+    void newRelease_isBackedUpAtOnce_andStaysIfThatFails() throws Exception {
+        applier(FILE).apply();
+        String before = includedDirectory();
+        Files.writeString(directory.resolve("web/server"), "two");
+        cluster.refused = "backup create";
+
+        assertThatThrownBy(() -> applier(FILE).apply()).hasMessageContaining("stay in place");
+        cluster.refused = "nothing";
+        applier(FILE).apply();
+
+        assertThat(cluster.log)
+                .containsExactly(
+                        "record", "backup set state", "backup create state", "record", "history");
+        String after = includedDirectory();
+        assertThat(after).isNotEqualTo(before);
+        assertThat(cluster.releases)
+                .contains("n2 " + Path.of(after).getFileName())
+                .doesNotContain("n2 " + Path.of(before).getFileName());
+    }
+}

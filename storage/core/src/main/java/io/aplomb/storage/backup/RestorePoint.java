@@ -1,0 +1,50 @@
+package io.aplomb.storage.backup;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * The latest state of a source that a repository has, up to some time. Immutable.
+ *
+ * @param log the log to apply to the backup, which may be empty
+ * @param stopMs the time at which the log is left, or 0 for its end
+ */
+public record RestorePoint(Job job, Backup backup, LogChain log, long stopMs) {
+    /**
+     * Chooses the point, unless no verified backup had ended by the target. It precedes the target
+     * if the log does not reach that far.
+     *
+     * @param all the snapshots of the repository
+     * @param targetMs empty for the latest state
+     */
+    public static Optional<RestorePoint> of(Job job, List<Snapshot> all, OptionalLong targetMs) {
+        return job.baseFor(targetMs.orElse(Long.MAX_VALUE))
+                .map(backup -> of(job, backup, all, targetMs));
+    }
+
+    private static RestorePoint of(
+            Job job, Backup backup, List<Snapshot> all, OptionalLong targetMs) {
+        LogChain log = LogChain.of(job, backup, all, targetMs);
+        if (log.untilMs() < backup.finishedAtMs()) {
+            return new RestorePoint(job, backup, LogChain.NONE, 0);
+        }
+        boolean toEnd = targetMs.isEmpty() && !log.endsEarly(job, backup, all);
+        return new RestorePoint(
+                job,
+                backup,
+                log,
+                toEnd ? 0 : Math.min(targetMs.orElse(Long.MAX_VALUE), log.untilMs()));
+    }
+
+    /** Returns a time such that the restored source has every earlier write. */
+    public long untilMs() {
+        return stopMs != 0 ? stopMs : Math.max(backup.startedAtMs(), log.untilMs());
+    }
+
+    /** Returns the restore that leads to this point. */
+    public RestoreSpec spec(List<String> definition) {
+        return new RestoreSpec(
+                job.name(), log.snapshots().isEmpty() ? backup.snapshot() : "", stopMs, definition);
+    }
+}

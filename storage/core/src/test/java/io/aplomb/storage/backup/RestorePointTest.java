@@ -1,0 +1,114 @@
+package io.aplomb.storage.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+
+class RestorePointTest {
+    private static final Destination VAULT =
+            new Destination(
+                    "vault",
+                    new Destination.Access("/v", "", ""),
+                    "me",
+                    0,
+                    true,
+                    false,
+                    Attempts.NONE,
+                    false);
+
+    /** Begins at 100 and ends at 110, in the series 1. */
+    private static final Backup BACKUP =
+            new Backup(
+                    "base",
+                    "a",
+                    100,
+                    110,
+                    9,
+                    1,
+                    0,
+                    Backup.Details.NONE,
+                    false,
+                    new Backup.Trial(120, ""));
+
+    private static final Job JOB =
+            Job.create(
+                            new JobSettings(
+                                    "main",
+                                    "id",
+                                    new Source.Database("main"),
+                                    "vault",
+                                    Map.of(),
+                                    0,
+                                    true))
+                    .withBackup(BACKUP, List.of());
+
+    private static final List<Snapshot> LOG = List.of(log(1, 1, 200), log(1, 2, 300));
+
+    private static Snapshot log(long series, long next, long untilMs) {
+        Archive archive = new Archive(series, next, "", untilMs, Attempts.NONE);
+        return new Snapshot(
+                "log" + untilMs,
+                untilMs,
+                Snapshot.logTags(JOB, VAULT, archive, ""),
+                List.of("/" + untilMs));
+    }
+
+    private static void assertPoint(
+            List<Snapshot> all, OptionalLong targetMs, String backup, long timeMs, long untilMs) {
+        RestorePoint point = RestorePoint.of(JOB, all, targetMs).orElseThrow();
+        assertThat(point.spec(List.of()))
+                .isEqualTo(new RestoreSpec("main", backup, timeMs, List.of()));
+        assertThat(point.untilMs()).isEqualTo(untilMs);
+    }
+
+    @Test
+    void latest_isTheEndOfTheLog() {
+        assertPoint(LOG, OptionalLong.empty(), "", 0, 300);
+    }
+
+    @Test
+    void target_isReachedAsFarAsTheLogGoes() {
+        assertPoint(LOG, OptionalLong.of(250), "", 250, 250);
+        assertPoint(LOG, OptionalLong.of(900), "", 300, 300);
+    }
+
+    @Test
+    void logWithAGap_endsBeforeIt() {
+        assertPoint(List.of(log(1, 1, 200), log(400, 2, 400)), OptionalLong.empty(), "", 200, 200);
+    }
+
+    @Test
+    void backupWithoutALog_isCompleteOnlyUntilItsStart() {
+        assertPoint(List.of(), OptionalLong.of(250), "base", 0, 100);
+    }
+
+    @Test
+    void targetBeforeTheEndOfTheFirstBackup_hasNoPoint() {
+        assertThat(RestorePoint.of(JOB, LOG, OptionalLong.of(105))).isEmpty();
+    }
+
+    @Test
+    void takeOver_keepsOnlyTheWantedJobs_andADestinationThatHasOne() {
+        Catalog catalog = Catalog.EMPTY.add(VAULT).add(JOB).add(JOB.imported("other", "vault"));
+        JobSpec wanted = new JobSpec("main", "db:main", "vault", Map.of("keep", "3"));
+
+        Catalog own = catalog.takenOver("vault", List.of(wanted), 500);
+
+        assertThat(own.jobs())
+                .extracting(Job::settings)
+                .containsExactly(
+                        new JobSettings(
+                                "main",
+                                "id",
+                                new Source.Database("main"),
+                                "vault",
+                                wanted.options(),
+                                500,
+                                false));
+        assertThat(own.takenOver("vault", List.of(), 600)).isEqualTo(own);
+        assertThat(catalog.takenOver("vault", List.of(), 500)).isEqualTo(Catalog.EMPTY);
+    }
+}

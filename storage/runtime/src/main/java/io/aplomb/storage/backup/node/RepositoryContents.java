@@ -1,0 +1,138 @@
+package io.aplomb.storage.backup.node;
+
+import io.aplomb.storage.backup.Backup;
+import io.aplomb.storage.backup.CatalogCodec;
+import io.aplomb.storage.backup.Job;
+import io.aplomb.storage.backup.RestorePoint;
+import io.aplomb.storage.backup.Snapshot;
+import io.aplomb.storage.restic.Restic;
+import io.aplomb.storage.restic.ScratchDirectory;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * The backups in a repository, as a reader without their cluster finds them. It never writes to the
+ * repository. Not thread-safe.
+ *
+ * @param snapshots all snapshots of the repository
+ * @param jobs the newest description of each job. An earlier job of the same name has a suffix.
+ */
+public record RepositoryContents(Restic restic, List<Snapshot> snapshots, List<Job> jobs) {
+    /**
+     * Lists a repository.
+     *
+     * @param destination the name by which the jobs refer to it
+     */
+    public static RepositoryContents read(Restic restic, String destination)
+            throws IOException, InterruptedException {
+        List<Snapshot> snapshots = restic.snapshots();
+        Map<String, Job> byId = new LinkedHashMap<>();
+        Set<String> names = new HashSet<>();
+        for (Snapshot each : Snapshot.descriptions(snapshots)) {
+            if (!byId.containsKey(each.tag(Snapshot.JOB))) {
+                CatalogCodec.parseDescription(restic.readText(each.id()))
+                        .map(
+                                job ->
+                                        job.imported(
+                                                names.add(job.name())
+                                                        ? job.name()
+                                                        : job.name() + "-" + byId.size(),
+                                                destination))
+                        .ifPresent(job -> byId.put(each.tag(Snapshot.JOB), job));
+            }
+        }
+        return new RepositoryContents(restic, snapshots, List.copyOf(byId.values()));
+    }
+
+    /** Returns the latest state of a job's source up to a time, if it has one. */
+    public Optional<RestorePoint> point(String job, OptionalLong targetMs) {
+        return jobs.stream()
+                .filter(each -> each.name().equals(job))
+                .findFirst()
+                .flatMap(each -> RestorePoint.of(each, snapshots, targetMs));
+    }
+
+    /** Returns the names of the secrets in a backup of the cluster. */
+    public Set<String> secrets(Backup cluster) throws IOException, InterruptedException {
+        return ClusterArchive.parse(restic.readText(cluster.snapshot())).secrets().keySet();
+    }
+
+    /** Returns the text of the file that a backup of the cluster includes; empty for none. */
+    public String includedFile(Backup cluster) throws IOException, InterruptedException {
+        return ClusterArchive.parse(restic.readText(cluster.snapshot())).includedFile();
+    }
+
+    /**
+     * Extracts the directory that a backup of the cluster includes, and returns whether it has one.
+     *
+     * @param target a directory that no other account can enter
+     */
+    public boolean extractIncluded(Backup cluster, Path target)
+            throws IOException, InterruptedException {
+        return ClusterArchive.extractIncluded(restic, cluster, target);
+    }
+
+    /**
+     * Makes a repository that has only what is needed to restore some points.
+     *
+     * @param copy opens that repository, which has this one's password
+     * @param directory its location, which only root controls
+     */
+    public void copy(
+            Collection<RestorePoint> points, Restic copy, Path directory, Consumer<String> progress)
+            throws IOException, InterruptedException {
+        copy.create();
+        for (RestorePoint point : points) {
+            Backup backup = point.backup();
+            List<Snapshot> needed =
+                    new ArrayList<>(
+                            snapshots.stream().filter(each -> each.isPartOf(backup)).toList());
+            if (needed.size() != (backup.details().supplement().isEmpty() ? 1 : 2)) {
+                throw new IOException(
+                        "the repository lacks a snapshot of backup " + backup.snapshot());
+            }
+            needed.addAll(point.log().snapshots());
+            progress.accept(
+                    "%s: backup %s, %s in %d snapshot(s)"
+                            .formatted(
+                                    point.job().name(),
+                                    backup.snapshot(),
+                                    ScratchDirectory.size(backup.sizeBytes()),
+                                    needed.size()));
+            restic.copy(needed, directory);
+        }
+        List<Snapshot> copies = copy.snapshots();
+        for (RestorePoint point : points) {
+            Job job = point.job().withOnly(point.backup(), id -> copyOf(id, copies));
+            copy.storeText(CatalogCodec.describe(job), Snapshot.descriptionTags(job));
+        }
+    }
+
+    /** A copy has the time and the tags of its original. */
+    private String copyOf(String id, List<Snapshot> copies) {
+        Snapshot original =
+                snapshots.stream()
+                        .filter(each -> each.id().startsWith(id))
+                        .findFirst()
+                        .orElseThrow();
+        return copies.stream()
+                .filter(
+                        each ->
+                                each.timeMs() == original.timeMs()
+                                        && each.tags().equals(original.tags()))
+                .findFirst()
+                .orElseThrow()
+                .id()
+                .substring(0, id.length());
+    }
+}
