@@ -39,8 +39,8 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class FirstYearSoak {
-    private static final String ENGINE = System.getProperty("engine", "postgresql");
-    private static final String PLATFORM =
+    static final String ENGINE = System.getProperty("engine", "postgresql");
+    static final String PLATFORM =
             """
             name: portal
             machines: {node1: 192.0.2.11, node2: 192.0.2.12, node3: 192.0.2.13}
@@ -97,7 +97,7 @@ class FirstYearSoak {
     }
 
     /** Returns one of the blocks of commands that follow a heading of the guide. */
-    private static String guide(String heading, int index) throws IOException {
+    static String guide(String heading, int index) throws IOException {
         String text = page("guides/operations.md");
         return blocks(text.substring(text.indexOf("## " + heading))).get(index);
     }
@@ -362,5 +362,11 @@ class FirstYearSoak {
                 "the heal",
                 () -> Files.exists(directory.resolve("node1.disk/srv/files/brick/web/only")),
                 () -> "");
+    }
+
+    @Test
+    @Order(20)
+    void allMachines_areDestroyed_andThePlatformIsRebuilt() throws Exception {
+        new RebuildChapter(lab, directory).run();
     }
 }

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -204,8 +205,13 @@ final class OperatedLab {
         Report.Trial trial = Json.read(result, Report.Trial.class);
         assertThat(trial.problem()).isEmpty();
         assertThat(List.of(trial.writes().orElseThrow(), trial.fileWrites().orElseThrow()))
-                .allMatch(each -> each.acknowledged() > 0 && each.lost() == 0);
+                .allMatch(each -> each.acknowledged() > 0 && each.unannounced() == 0);
         return trial;
+    }
+
+    /** Notifies the clients of the present trial that all machines are off, and will be rebuilt. */
+    void noteLoss() throws IOException {
+        ask(Objects.requireNonNull(clients), LedgerClients.LOSS, LedgerClients.LOSS);
     }
 
     private static String ask(Process process, String line, String prefix) throws IOException {
