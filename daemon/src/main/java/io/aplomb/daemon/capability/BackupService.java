@@ -5,7 +5,6 @@ import io.aplomb.cluster.cli.command.ClusterPrograms;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.databases.node.Databases;
 import io.aplomb.host.rpc.Operations;
-import io.aplomb.storage.backup.cli.BackupTool;
 import io.aplomb.storage.backup.node.BackupClient;
 import io.aplomb.storage.backup.node.Backups;
 import io.aplomb.storage.backup.node.CatalogStore;
@@ -22,12 +21,7 @@ record BackupService(Backups backups, Databases databases, Path configuration)
 
     @Override
     public ClusterPrograms addCommands(ClusterPrograms programs, DaemonContext daemon) {
-        return programs.with(
-                "backup",
-                new BackupTool(
-                        backups,
-                        programs.find("pcs"),
-                        DatabaseService.tool(programs, daemon)::restore));
+        return programs.with("backup", new DataTools(backups, programs, daemon).backupTool());
     }
 
     @Override

@@ -26,13 +26,14 @@ public final class Capabilities {
     public static List<DaemonService> of(Path state, Path configuration) throws IOException {
         Databases databases = new Databases(state);
         Sites sites = new Sites(state);
+        Backups backups = new Backups();
         List<DaemonService> below =
                 List.of(
-                        new DatabaseService(databases),
+                        new DatabaseService(databases, backups),
                         new VolumeService(new Volumes(state), new DrbdVolumes()),
                         new MirrorService(new Mirrors(state), sites),
                         new SiteService(sites, databases),
-                        new BackupService(new Backups(), databases, configuration));
+                        new BackupService(backups, databases, configuration));
         return Stream.concat(below.stream(), above()).toList();
     }
 

@@ -4,16 +4,16 @@ import io.aplomb.cluster.agent.ResourceAgent;
 import io.aplomb.cluster.cli.command.ClusterPrograms;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.databases.admin.SetStatus;
-import io.aplomb.databases.cli.DatabaseTool;
 import io.aplomb.databases.node.Databases;
 import io.aplomb.databases.node.MemberClient;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.host.rpc.Transport;
 import io.aplomb.sites.node.SiteGate;
+import io.aplomb.storage.backup.node.Backups;
 import java.util.List;
 
 /** The replica sets, and {@code aplomb db}. */
-record DatabaseService(Databases databases) implements DaemonService {
+record DatabaseService(Databases databases, Backups backups) implements DaemonService {
     @Override
     public List<ResourceAgent> agents() {
         return List.of(databases.agent());
@@ -26,12 +26,7 @@ record DatabaseService(Databases databases) implements DaemonService {
 
     @Override
     public ClusterPrograms addCommands(ClusterPrograms programs, DaemonContext daemon) {
-        return programs.with("db", tool(programs, daemon));
-    }
-
-    static DatabaseTool tool(ClusterPrograms programs, DaemonContext daemon) {
-        return new DatabaseTool(
-                new MemberClient(daemon.transport()), programs.find("pcs"), daemon.state());
+        return programs.with("db", new DataTools(backups, programs, daemon).databaseTool());
     }
 
     @Override

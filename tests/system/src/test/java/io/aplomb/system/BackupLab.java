@@ -28,6 +28,7 @@ final class BackupLab implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofMinutes(10);
     private static final String CLIENT = "192.168.1.200";
     private static final int HOOK_PORT = 8099;
+    private static final String REST_PASSWORD = "p@ss/w rd:%";
     private static final Path RCLONE = Path.of("/var/cache/aplomb-tests/rclone/bin/rclone");
 
     private final DatabaseLab databases;
@@ -39,7 +40,8 @@ final class BackupLab implements AutoCloseable {
     enum Transport {
         DIRECTORY,
         SFTP,
-        S3
+        S3,
+        APPEND_ONLY
     }
 
     private BackupLab(DatabaseLab databases, Path store, Transport transport) throws IOException {
@@ -82,6 +84,9 @@ final class BackupLab implements AutoCloseable {
                             -o 'Subsystem sftp internal-sftp'
                             """
                                     .formatted(RequiredTool.path("sshd"));
+                    case APPEND_ONLY ->
+                            "exec %s serve restic --append-only --addr :2222 --user access --pass '%s' ."
+                                    .formatted(RequiredTool.built(RCLONE), REST_PASSWORD);
                     case S3 ->
                             "mkdir -p s3/vault; exec %s serve s3 --addr :2222 --auth-key access,s3-password s3"
                                     .formatted(RequiredTool.built(RCLONE));
@@ -109,7 +114,7 @@ final class BackupLab implements AutoCloseable {
         String credentials =
                 transport == Transport.SFTP
                         ? Files.readString(store.resolve("user"))
-                        : "access:s3-password";
+                        : "access:" + (transport == Transport.S3 ? "s3-password" : REST_PASSWORD);
         assertThat(
                         AdminSocket.of(first)
                                 .runWithInput(credentials, "secret", "set", "login")
@@ -122,6 +127,9 @@ final class BackupLab implements AutoCloseable {
                             case SFTP ->
                                     "sftp:root@%s:2222:%s --credentials login"
                                             .formatted(CLIENT, repository());
+                            case APPEND_ONLY ->
+                                    "rest:http://%s:2222/vault --credentials login"
+                                            .formatted(CLIENT);
                             case S3 ->
                                     "s3:http://%s:2222/vault --credentials login".formatted(CLIENT);
                         });

@@ -6,6 +6,7 @@ import io.aplomb.api.platform.BackupStatus;
 import io.aplomb.api.platform.DatabaseStatus.DatabasePhase;
 import io.aplomb.databases.model.Engine;
 import io.aplomb.host.rpc.Json;
+import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.LabProcess;
 import io.aplomb.system.BackupLab.Transport;
 import io.aplomb.system.cluster.AdminSocket;
@@ -305,21 +306,27 @@ class BackupSoak {
         long goodMs = lab.status("main").verified().lastAtMs();
         String program =
                 lab.sh("db1", "ls /usr/lib/postgresql/*/bin/pg_basebackup | tail -n 1").strip();
-        lab.sh(
-                "db1",
+        onServers(
+                lab,
                 "mv %1$s %1$s.real; printf '#!/bin/sh\\n\"$0.real\" \"$@\"; echo broken >&2; exit 1\\n' > %1$s; chmod 755 %1$s"
                         .formatted(program));
         assertThat(lab.tryBackup("create main").text())
                 .contains("the dump has failed with status 1", "broken");
         lab.awaitAlert("a backup has failed");
-        lab.sh("db1", "printf '#!/bin/sh\\n\"$0.real\" \"$@\" | head -c 1024000\\n' > " + program);
+        onServers(lab, "printf '#!/bin/sh\\n\"$0.real\" \"$@\" | head -c 1024000\\n' > " + program);
         assertThat(lab.tryBackup("create main").text()).contains("the trial restore of");
         lab.backup("schedule main --max-age 1s");
         lab.awaitAlert("the last verified backup is too old");
         lab.await("only the snapshot of the failed dump is removed", () -> bases(lab) == 2);
         assertThat(lab.status("main").verified().lastAtMs()).isEqualTo(goodMs);
-        lab.sh("db1", "mv %1$s.real %1$s".formatted(program));
+        onServers(lab, "mv %1$s.real %1$s".formatted(program));
         lab.backup("schedule main --max-age off");
+    }
+
+    private static void onServers(BackupLab lab, String script) throws IOException {
+        for (LabMachine each : lab.databases().servers()) {
+            lab.sh(each.name(), script);
+        }
     }
 
     private static int bases(BackupLab lab) throws IOException {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.databases.session.SessionSql;
+import io.aplomb.testkit.NewPostgresql;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.RequiredTool;
@@ -401,7 +402,11 @@ class DatabaseSessionsTest {
     /** Runs a script as the servers' account, with their ports as its arguments. */
     private String shell(String script) throws IOException {
         RequiredTool.path("pg_ctlcluster");
-        String setting = "export PGHOST=$PWD PATH=$(echo /usr/lib/postgresql/*/bin):$PATH\n";
+        String programs =
+                NewPostgresql.isSelected()
+                        ? NewPostgresql.programs().toString()
+                        : "/usr/lib/postgresql/*/bin";
+        String setting = "export PGHOST=$PWD PATH=$(echo " + programs + "):$PATH\n";
         Process process =
                 new ProcessBuilder(
                                 RequiredTool.path("runuser").toString(),

@@ -3,6 +3,7 @@ package io.aplomb.databases.failover;
 import io.aplomb.databases.model.Component;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Option;
+import io.aplomb.databases.model.OtherVersion;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
 import io.aplomb.databases.model.Voters;
@@ -131,6 +132,34 @@ public sealed interface Change {
 
     /** A member of a passive set becomes the primary, if its log includes the position. */
     record Activate(String node, Position floor) implements OfSite {}
+
+    /** A step of an upgrade to another major version. */
+    sealed interface OfUpgrade extends Change {}
+
+    /**
+     * Requests an upgrade, which begins like a {@link Switchover}.
+     *
+     * @param epoch the epoch whose primary has been checked
+     * @param from the version that the set runs
+     */
+    record Upgrade(long epoch, int from, OtherVersion target, long drainMs, boolean cut)
+            implements OfUpgrade {}
+
+    /**
+     * The primary is stopped, and has all of its data in the new format on disk.
+     *
+     * @param end the end of the old version's log
+     */
+    record Upgraded(long epoch, String identity, Position end) implements OfUpgrade {}
+
+    /** Makes a node the primary on its data of the former version. Later writes are lost. */
+    record RollBack(String node) implements OfUpgrade {}
+
+    /** Gives up the version that the set does not run, before its data is deleted. */
+    record AbandonVersion(int version) implements OfUpgrade {}
+
+    /** The data of the abandoned version has been deleted. */
+    record ForgetVersion() implements OfUpgrade {}
 
     /** Changes the settings of a node. */
     record SetTags(String node, Member.Tags tags) implements Change {}

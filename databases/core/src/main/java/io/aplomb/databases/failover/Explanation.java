@@ -39,6 +39,10 @@ public final class Explanation {
                                             set.voters().synchronous()
                                                     ? ", and serves once a replica has its whole log"
                                                     : ""));
+            case Phase.SwitchingOver _ when set.isUpgrading() ->
+                    lines.add(
+                            "%s is being upgraded. If that fails, the present version serves again."
+                                    .formatted(primary));
             case Phase.SwitchingOver it ->
                     lines.add(
                             "%s is ending its transactions, to hand over to %s."
@@ -59,6 +63,14 @@ public final class Explanation {
                     lines.addAll(
                             set.isGalera() ? recovering(set, it, nowMs) : electing(set, it, nowMs));
         }
+        set.settings()
+                .otherVersion()
+                .filter(_ -> !set.isUpgrading())
+                .ifPresent(
+                        other ->
+                                lines.add(
+                                        "Data of version %d is kept. To delete it: aplomb db upgrade %s --confirm"
+                                                .formatted(other.version(), set.name())));
         set.members().stream()
                 .filter(each -> !each.status().problem().isEmpty())
                 .forEach(

@@ -64,7 +64,12 @@ final class NodePlanner implements Planner {
         Change change = pending;
         if (change != null) {
             pending = null;
-            return new Step.Commit(change);
+            // A server that has been stopped for an upgrade must not get its route back.
+            return change instanceof Change.SwitchoverCancelled it
+                            && set.isUpgrading()
+                            && server instanceof Observation.Stopped
+                    ? fail("its upgrade has failed: " + it.reason())
+                    : new Step.Commit(change);
         }
         if (request != set.member(self).request()) {
             request = set.member(self).request();

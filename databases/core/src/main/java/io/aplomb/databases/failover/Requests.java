@@ -59,7 +59,7 @@ final class Requests {
                                                 .formatted(set.name())));
     }
 
-    private static boolean isUpToDate(ReplicaSet set, Member member) {
+    static boolean isUpToDate(ReplicaSet set, Member member) {
         return member.state() == Member.State.STREAMING && member.status().epoch() == set.epoch();
     }
 
@@ -136,7 +136,7 @@ final class Requests {
         return set.withoutMember(node);
     }
 
-    private static void requireServing(ReplicaSet set) throws RefusedException {
+    static void requireServing(ReplicaSet set) throws RefusedException {
         if (!(set.phase() instanceof Phase.Serving)) {
             throw new RefusedException(
                     "the set has no primary that serves; see why: aplomb db explain %s"

@@ -76,6 +76,7 @@ public final class Transitions {
             case Change.SetParameters it ->
                     set.with(set.settings().withParameters(it.parameters()));
             case Change.OfSite it -> SiteTransitions.changed(set, it, nowMs);
+            case Change.OfUpgrade it -> UpgradeTransitions.changed(set, it, facts);
             case Change.SetTags it -> set.withMember(it.node(), each -> each.with(it.tags()));
         };
     }

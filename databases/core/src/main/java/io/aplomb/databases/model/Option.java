@@ -20,6 +20,10 @@ public enum Option implements Setting {
             ValueSyntax.PATH_TEMPLATE,
             "the data directory; by default that of the installed package"),
     PROGRAM_DIRECTORY("", ValueSyntax.PATH_TEMPLATE, "the directory of the server's programs"),
+    MAJOR_VERSION(
+            "",
+            ValueSyntax.ONE_TO_99,
+            "PostgreSQL's version, if several are installed; by default that of the data"),
     CONFIGURATION_FILE("", ValueSyntax.PATH_TEMPLATE, "the server's own configuration file"),
     DATABASE("", ValueSyntax.SQL_NAME, "a database to create for the application"),
     USER(
@@ -78,6 +82,9 @@ public enum Option implements Setting {
 
     /** Returns whether the option has an effect with an engine. */
     public boolean appliesTo(Engine engine) {
+        if (this == MAJOR_VERSION) {
+            return engine == Engine.POSTGRESQL;
+        }
         return engine == Engine.GALERA
                 ? this != ON_LAST_REPLICA_LOST
                 : this != GROUP_PORT && this != ARBITRATOR;

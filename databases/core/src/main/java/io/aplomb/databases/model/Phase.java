@@ -35,7 +35,7 @@ public sealed interface Phase {
     /**
      * The primary lets its transactions finish, and then stops accepting writes.
      *
-     * @param target empty if the set is to be {@link Suspended}
+     * @param target empty if the set is to be {@link Suspended}; the primary itself in an upgrade
      * @param drainMs the time that open transactions have
      * @param cut whether those that remain are rolled back; otherwise the switchover is cancelled
      */

@@ -75,6 +75,11 @@ public record ReplicaSet(
         return phase instanceof Phase.Standby || phase instanceof Phase.Suspended;
     }
 
+    /** Returns whether the primary is ending its writes, or converting its data, for an upgrade. */
+    public boolean isUpgrading() {
+        return phase instanceof Phase.SwitchingOver it && it.target().equals(primary);
+    }
+
     /** Returns whether a replica would take over by itself if the primary were lost. */
     public boolean isProtected() {
         if (!isGalera()) {

@@ -13,8 +13,8 @@ import java.util.stream.IntStream;
  * The administrator's settings of a replica set. Immutable.
  *
  * @param name the name of the set, and of its cluster resource
- * @param options the valid values that were set, by {@link Option#label}, and the {@link
- *     #parameters}
+ * @param options the valid values that were set, by {@link Option#label}, the {@link #parameters}
+ *     and the {@link #otherVersion}
  * @param remoteServers the IP addresses of the set's servers at the other site, by node
  */
 public record Settings(
@@ -134,6 +134,34 @@ public record Settings(
                     }
                 });
         return found;
+    }
+
+    /** Returns the second version of an upgrade that has not been confirmed. */
+    public Optional<OtherVersion> otherVersion() {
+        return OtherVersion.of(options);
+    }
+
+    /** Returns a copy with the second version of an upgrade. */
+    public Settings withOtherVersion(OtherVersion other) {
+        Map<String, String> changed = new TreeMap<>(options);
+        changed.putAll(other.options());
+        return new Settings(name, engine, changed, remoteServers);
+    }
+
+    /** Returns a copy without the second version of an upgrade. */
+    public Settings withoutOtherVersion() {
+        Map<String, String> changed = new TreeMap<>(options);
+        changed.keySet().removeIf(OtherVersion::isKey);
+        return new Settings(name, engine, changed, remoteServers);
+    }
+
+    /** Returns a copy that selects the programs of a version. */
+    public Settings withVersion(OtherVersion selected) {
+        Map<String, String> changed = new TreeMap<>(options);
+        changed.put(Option.MAJOR_VERSION.label(), Integer.toString(selected.version()));
+        changed.put(Option.PROGRAM_DIRECTORY.label(), selected.programs());
+        changed.remove(Option.PROGRAM_DIRECTORY.label(), "");
+        return new Settings(name, engine, changed, remoteServers);
     }
 
     /** Returns a copy with other parameters. */

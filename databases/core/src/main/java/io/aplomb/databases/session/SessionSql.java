@@ -39,6 +39,10 @@ public final class SessionSql {
                             xor("stored_key", "repeat('5c', 32)"),
                             xor("signature", "encode(proof, 'hex')"));
 
+    /** The condition that the database has {@link #KEY_FUNCTION}. */
+    public static final String HAS_KEY_FUNCTION =
+            "to_regproc('pg_catalog.aplomb_scram_keys') IS NOT NULL";
+
     /** The keys of the shared advisory lock that marks a session which can move. */
     private static final String MARK_KEYS = "1634757743, 1";
 
@@ -83,11 +87,11 @@ public final class SessionSql {
               CASE WHEN NOT pg_is_in_recovery()
                 THEN left(pg_walfile_name(pg_current_wal_lsn()), 8) END,
               current_setting('%s', true),
-              to_regproc('pg_catalog.aplomb_scram_keys') IS NOT NULL,
+              %s,
               %s
             FROM pg_database d WHERE datname = current_database()
             """
-                    .formatted(ROLES, PROMOTION, MARK);
+                    .formatted(ROLES, PROMOTION, HAS_KEY_FUNCTION, MARK);
 
     /**
      * Takes the roles of the login and the names of custom settings. Returns what prevents a move,

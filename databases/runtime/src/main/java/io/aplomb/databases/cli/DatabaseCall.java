@@ -15,7 +15,12 @@ import java.nio.file.Path;
  *
  * @param state the state directory, which has the key for secrets
  */
-record DatabaseCall(ResourceSetup resources, Arguments arguments, MemberClient peers, Path state)
+record DatabaseCall(
+        ResourceSetup resources,
+        Arguments arguments,
+        MemberClient peers,
+        Path state,
+        DatabaseTool.SetBackups backups)
         implements CommandCall {
 
     LocalDatabaseAdmin admin() {

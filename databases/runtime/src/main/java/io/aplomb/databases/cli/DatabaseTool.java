@@ -63,6 +63,16 @@ public final class DatabaseTool implements Tool {
                             "restart the replicas, switch over, restart the former primary",
                             MemberCommands::restart)
                     .add(
+                            "upgrade NAME VERSION [--check] [--cut] [--program-directory PATH]",
+                            "upgrade PostgreSQL to a major version; --check upgrades only a copy",
+                            UpgradeCommand::run)
+                    .or(
+                            "upgrade NAME --confirm",
+                            "delete the data of the version that is not in use")
+                    .or(
+                            "upgrade NAME --rollback [--force]",
+                            "return to the former version, without the writes since the upgrade")
+                    .add(
                             "pause NAME",
                             "suspend all automatic actions",
                             call -> SettingCommands.pause(call, true))
@@ -82,6 +92,16 @@ public final class DatabaseTool implements Tool {
     private final MemberClient peers;
     private final Tool pcs;
     private final Path state;
+    private final SetBackups backups;
+
+    /** The part of an upgrade that the backups carry out. */
+    public interface SetBackups {
+        /**
+         * Gives each job of a set a verified backup that the log of its present primary continues.
+         */
+        void renew(CommandCall call, String set)
+                throws CommandFailure, IOException, InterruptedException;
+    }
 
     /**
      * Creates the command.
@@ -89,10 +109,11 @@ public final class DatabaseTool implements Tool {
      * @param pcs the program that changes the cluster's configuration
      * @param state the state directory, which has the key for secrets
      */
-    public DatabaseTool(MemberClient peers, Tool pcs, Path state) {
+    public DatabaseTool(MemberClient peers, Tool pcs, Path state, SetBackups backups) {
         this.peers = peers;
         this.pcs = pcs;
         this.state = state;
+        this.backups = backups;
     }
 
     /** Returns the usage message. */
@@ -121,6 +142,6 @@ public final class DatabaseTool implements Tool {
     }
 
     private DatabaseCall context(ToolCall call, Arguments arguments) {
-        return new DatabaseCall(new ResourceSetup(call, pcs), arguments, peers, state);
+        return new DatabaseCall(new ResourceSetup(call, pcs), arguments, peers, state, backups);
     }
 }

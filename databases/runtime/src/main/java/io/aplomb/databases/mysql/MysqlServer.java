@@ -3,6 +3,7 @@ package io.aplomb.databases.mysql;
 import io.aplomb.databases.failover.Observation;
 import io.aplomb.databases.failover.Quorum;
 import io.aplomb.databases.failover.Step;
+import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.OwnedDatabase;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
@@ -205,6 +206,9 @@ public final class MysqlServer implements DatabaseServer {
     @Override
     public void follow(Step.Follow upstream) throws IOException, InterruptedException {
         new Follower(instance, upstream).run();
+        if (environment.settings().engine() == Engine.MARIADB) {
+            new SystemTables(instance).upgrade();
+        }
         replica.attached();
     }
 

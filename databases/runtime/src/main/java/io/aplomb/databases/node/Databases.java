@@ -231,6 +231,11 @@ public final class Databases implements AutoCloseable {
                         MemberClient.HAS_PARAMETERS,
                         request -> member(request.set()).hasParameters(request.values()))
                 .on(MemberClient.NEEDS_RESTART, set -> member(set).needsRestart())
+                .on(
+                        MemberClient.INSPECT_UPGRADE,
+                        request -> member(request.set()).upgrader().inspect(request.target()))
+                .on(MemberClient.POLL_UPGRADE, task -> member(task.set()).poll(task))
+                .on(MemberClient.CAN_ROLL_BACK, set -> member(set).upgrader().canRollBack())
                 .on(MemberClient.COPY, request -> member(request.set()).copyData(request.id()))
                 .onVoid(MemberClient.REMOVE_COPY, set -> member(set).removeCopy());
     }

@@ -18,6 +18,7 @@ import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.Settings;
 import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.Health;
+import io.aplomb.databases.server.Upgrader;
 import io.aplomb.host.time.Loop;
 import io.aplomb.host.time.Poll;
 import io.aplomb.host.time.SystemClock;
@@ -64,6 +65,7 @@ final class LocalMember {
     private final Loop observer;
     private final Loop prober;
     private final NodeEnvironment environment;
+    private final UpgradeTasks upgradeTasks = new UpgradeTasks();
     private volatile @Nullable RoleEndpoint endpoint;
 
     /** The state for which the worker was last woken. Confined to the observer. */
@@ -184,6 +186,14 @@ final class LocalMember {
 
     boolean needsRestart() throws IOException {
         return server.needsRestart();
+    }
+
+    Upgrader upgrader() throws IOException {
+        return server.upgrader();
+    }
+
+    UpgradeTask.State poll(UpgradeTask task) throws IOException {
+        return upgradeTasks.poll(upgrader(), task);
     }
 
     void removeCopy() throws IOException, InterruptedException {
@@ -319,6 +329,7 @@ final class LocalMember {
     void close() throws InterruptedException {
 
         Optional.ofNullable(endpoint).ifPresent(RoleEndpoint::close);
+        upgradeTasks.cancel();
         observer.stop();
         prober.stop();
         if (!worker.stop(JOIN_LIMIT)) {

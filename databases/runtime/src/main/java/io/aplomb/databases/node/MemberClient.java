@@ -2,10 +2,12 @@ package io.aplomb.databases.node;
 
 import io.aplomb.api.platform.DatabaseStatus.DatabaseLoad;
 import io.aplomb.base.Bytes;
+import io.aplomb.databases.model.OtherVersion;
 import io.aplomb.databases.model.OwnedDatabase;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.ReplicaSetCodec;
 import io.aplomb.databases.server.Inspection;
+import io.aplomb.databases.server.Upgrader;
 import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.rpc.Operation.Empty;
 import io.aplomb.host.rpc.Transport;
@@ -34,6 +36,15 @@ public record MemberClient(Transport transport) {
             new Operation<>("databases.has-parameters", Parameters.class, Boolean.class);
     static final Operation<String, Boolean> NEEDS_RESTART =
             new Operation<>("databases.needs-restart", String.class, Boolean.class);
+
+    static final Operation<Upgrade, Upgrader.Findings> INSPECT_UPGRADE =
+            new Operation<>("databases.inspect-upgrade", Upgrade.class, Upgrader.Findings.class);
+    static final Operation<UpgradeTask, UpgradeTask.State> POLL_UPGRADE =
+            new Operation<>("databases.poll-upgrade", UpgradeTask.class, UpgradeTask.State.class);
+    static final Operation<String, Boolean> CAN_ROLL_BACK =
+            new Operation<>("databases.can-roll-back", String.class, Boolean.class);
+
+    record Upgrade(String set, OtherVersion target) {}
 
     record Parameters(String set, Map<String, String> values) {}
 
@@ -88,6 +99,22 @@ public record MemberClient(Transport transport) {
     /** Has the primary create a database and its owner, unless they exist. */
     public void createDatabase(String node, String set, OwnedDatabase database) throws IOException {
         transport.run(node, CREATE, new Create(set, database));
+    }
+
+    /** Examines a node's server for an upgrade. */
+    public Upgrader.Findings inspectUpgrade(String node, String set, OtherVersion target)
+            throws IOException {
+        return transport.call(node, INSPECT_UPGRADE, new Upgrade(set, target));
+    }
+
+    /** Has a node begin a task unless it has, and returns its state. Fails if the task has. */
+    public UpgradeTask.State pollUpgrade(String node, UpgradeTask task) throws IOException {
+        return transport.call(node, POLL_UPGRADE, task);
+    }
+
+    /** Returns whether a node has the data and the programs of the set's former version. */
+    public boolean canRollBack(String node, String set) throws IOException {
+        return transport.call(node, CAN_ROLL_BACK, set);
     }
 
     /** Fails unless a node's server knows some parameters, and accepts their values. */

@@ -16,6 +16,7 @@ import io.aplomb.host.backup.BackupEngine;
 import io.aplomb.host.backup.DatabaseCatalog;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** The {@link DatabaseCatalog} of a running node. Thread-safe. */
@@ -37,7 +38,7 @@ record SetCatalog(ClusterNode node, AgentPaths paths, Predicate<String> started)
                                 set.settings().engine().label(),
                                 nodes,
                                 set.primary(),
-                                set.settings().options())
+                                set.settings().withoutOtherVersion().options())
                         .definition();
         return new Description(
                 set.name(),
@@ -45,6 +46,34 @@ record SetCatalog(ClusterNode node, AgentPaths paths, Predicate<String> started)
                 set.phase() instanceof Phase.Serving ? set.primary() : "",
                 definition,
                 role(set));
+    }
+
+    /**
+     * Only PostgreSQL's replicas have the same log as the primary, which is the one that is
+     * archived.
+     */
+    @Override
+    public Optional<String> replica(String name) {
+        if (!SetStore.names(node.state()).contains(name)) {
+            return Optional.empty();
+        }
+        ReplicaSet set = new SetStore(node, name).set();
+        if (set.settings().engine() != Engine.POSTGRESQL
+                || !(set.phase() instanceof Phase.Serving)) {
+            return Optional.empty();
+        }
+        return set.replicas().stream()
+                .filter(
+                        each ->
+                                each.state() == Member.State.STREAMING
+                                        && each.status().epoch() == set.epoch())
+                .filter(each -> set.isVoter(each.node()))
+                .filter(
+                        each ->
+                                each.status().problem().isEmpty()
+                                        && each.request() == Member.Request.NONE)
+                .map(Member::node)
+                .findFirst();
     }
 
     private static SiteRole role(ReplicaSet set) {

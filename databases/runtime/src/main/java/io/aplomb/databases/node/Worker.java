@@ -307,7 +307,11 @@ final class Worker {
             case Step.SetQuorum(Quorum quorum) -> server.setQuorum(quorum);
             case Step.HandOver it -> {
                 Thread.sleep(ROUTE_WITHDRAWAL); // the balancers do not acknowledge a route
-                result = new Change.HandedOver(it.epoch(), server.handOver(it.switchover()));
+                result =
+                        set.isUpgrading()
+                                ? server.upgrader().convert(it.switchover())
+                                : new Change.HandedOver(
+                                        it.epoch(), server.handOver(it.switchover()));
             }
             case Step.Follow follow -> {
                 if (follow.request() == Member.Request.RESTART) {

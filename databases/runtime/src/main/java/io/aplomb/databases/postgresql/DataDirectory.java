@@ -37,6 +37,12 @@ record DataDirectory(Installation installation) {
         return control().map(file -> Long.toUnsignedString(file.getLong(0))).orElse("");
     }
 
+    /** Returns the major version of the data, or 0 if there is no cluster. */
+    int version() throws IOException {
+        String text = installation.account().read(resolve("PG_VERSION")).strip();
+        return text.matches("\\d{1,3}") ? Integer.parseInt(text) : 0;
+    }
+
     /** Returns the location of the shutdown checkpoint, if the primary was shut down cleanly. */
     Optional<Lsn> shutdownCheckpoint() throws IOException {
         return control()

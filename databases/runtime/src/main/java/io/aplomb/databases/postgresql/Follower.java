@@ -2,7 +2,6 @@ package io.aplomb.databases.postgresql;
 
 import io.aplomb.databases.failover.Step;
 import io.aplomb.databases.model.Member;
-import io.aplomb.databases.model.Settings;
 import io.aplomb.databases.server.Environment;
 import io.aplomb.host.time.Poll;
 import java.io.IOException;
@@ -49,13 +48,7 @@ final class Follower {
         this.instance = instance;
         this.standby = new Standby(environment, instance);
         this.step = step;
-        Settings settings = environment.settings();
-        this.upstream =
-                new Upstream(
-                        environment.node(),
-                        environment.address(step.primary()),
-                        settings.port(),
-                        environment.secret(settings.replicationSecret()));
+        this.upstream = Upstream.of(environment, step.primary());
         this.rebuild = new Rebuild(environment, instance, upstream);
     }
 

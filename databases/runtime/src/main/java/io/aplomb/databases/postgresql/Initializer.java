@@ -181,6 +181,11 @@ final class Initializer {
                 GRANT EXECUTE ON FUNCTION aplomb.checkpoint() TO %1$s
                 """
                         .formatted(Session.REPLICATION));
+        grantFunctions(session);
+    }
+
+    /** Lets the replicas call the functions that a rewind and a clone need. */
+    static void grantFunctions(Session session) throws IOException {
         String functions =
                 session.text(
                         ("SELECT string_agg(oid::regprocedure::text, ', ') FROM pg_proc WHERE"

@@ -1,6 +1,7 @@
 package io.aplomb.databases.postgresql;
 
 import io.aplomb.databases.model.Option;
+import io.aplomb.databases.model.Settings;
 import io.aplomb.databases.server.Account;
 import io.aplomb.databases.server.Environment;
 import java.io.IOException;
@@ -36,31 +37,85 @@ record Installation(Account account, Path programs, int version, Path data, Path
      * PostgreSQL project put it.
      */
     static Installation find(Environment environment) throws IOException, InterruptedException {
-        Optional<Path> chosen = environment.path(Option.PROGRAM_DIRECTORY);
-        Path programs =
+        return find(environment, environment.settings());
+    }
+
+    /**
+     * Like {@link #find(Environment)}, for other settings. If these name no version, the newest is
+     * taken only if no other has the set's data, so that the installation of a package changes
+     * nothing.
+     */
+    static Installation find(Environment environment, Settings settings)
+            throws IOException, InterruptedException {
+        Optional<Path> chosen = environment.path(settings, Option.PROGRAM_DIRECTORY);
+        List<Path> directories =
                 chosen.map(Stream::of)
                         .orElseGet(Installation::usualDirectories)
                         .filter(each -> Files.isExecutable(each.resolve("postgres")))
-                        .findFirst()
-                        .orElseThrow(() -> notInstalled(chosen));
+                        .toList();
+        String wanted = settings.text(Option.MAJOR_VERSION);
+        for (Path programs : directories) {
+            Installation found = in(environment, programs);
+            if (wanted.isEmpty()
+                    ? directories.size() == 1 || found.hasData(environment.identity())
+                    : wanted.equals(Integer.toString(found.version))) {
+                return found.supported();
+            }
+        }
+        if (directories.isEmpty() || !wanted.isEmpty()) {
+            throw notInstalled(chosen, wanted);
+        }
+        return in(environment, directories.getFirst()).supported();
+    }
+
+    private static Installation in(Environment environment, Path programs)
+            throws IOException, InterruptedException {
         Account account = Account.of("postgres");
         Matcher text = VERSION.matcher(account.run(programs + "/postgres", "--version"));
         int version = text.find() ? Integer.parseInt(text.group(1)) : 0;
-        if (version < OLDEST_VERSION) {
-            throw new IOException("PostgreSQL %d or later is required".formatted(OLDEST_VERSION));
-        }
-        Path data = environment.path(Option.DATA_DIRECTORY).orElse(usualData(version));
+        Path data = dataDirectory(environment, version);
         Path configuration =
                 environment.path(Option.CONFIGURATION_FILE).orElse(usualConfiguration(data));
         return new Installation(account, programs, version, data, configuration);
     }
 
-    private static IOException notInstalled(Optional<Path> chosen) {
+    private Installation supported() throws IOException {
+        if (version < OLDEST_VERSION) {
+            throw new IOException("PostgreSQL %d or later is required".formatted(OLDEST_VERSION));
+        }
+        return this;
+    }
+
+    private boolean hasData(String identity) throws IOException {
+        DataDirectory directory = new DataDirectory(this);
+        return directory.version() == version
+                && (identity.isEmpty() || identity.equals(directory.identity()));
+    }
+
+    /** Returns the data directory that the set uses while it runs a version. */
+    static Path dataDirectory(Environment environment, int version) {
+        return environment.path(Option.DATA_DIRECTORY).orElse(usualData(version));
+    }
+
+    /** Returns the same programs with a data directory that has its own configuration. */
+    Installation withData(Path other) {
+        return new Installation(
+                account, programs, version, other, other.resolve("postgresql.conf"));
+    }
+
+    private static IOException notInstalled(Optional<Path> chosen, String version) {
+        if (chosen.isPresent()) {
+            return new IOException(
+                    "there is no program %s/postgres%s"
+                            .formatted(
+                                    chosen.get(),
+                                    version.isEmpty() ? "" : " of version " + version));
+        }
         return new IOException(
-                chosen.map(directory -> "there is no program " + directory + "/postgres")
-                        .orElse(
-                                "PostgreSQL is not installed; install the package postgresql, or"
-                                        + " specify --program-directory"));
+                "PostgreSQL%s is not installed; install the package postgresql%s, or specify --program-directory"
+                        .formatted(
+                                version.isEmpty() ? "" : " " + version,
+                                version.isEmpty() ? "" : "-" + version));
     }
 
     private static Stream<Path> usualDirectories() {

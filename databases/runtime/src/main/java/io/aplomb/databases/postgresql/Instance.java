@@ -78,6 +78,15 @@ final class Instance implements AutoCloseable {
         return Session.local(postmaster.socket(), user, database, timeout);
     }
 
+    /** Returns the names of the databases that accept connections. Thread-safe. */
+    List<String> databases() throws IOException {
+        try (Session own = connect(Session.MONITOR, Session.TIMEOUT)) {
+            return own.rows("SELECT datname FROM pg_database WHERE datallowconn").stream()
+                    .map(List::getFirst)
+                    .toList();
+        }
+    }
+
     /** Returns the lasting connection, which is opened if necessary. */
     Session session() throws IOException {
         Session known = session;

@@ -1,11 +1,13 @@
 package io.aplomb.databases.postgresql;
 
+import io.aplomb.databases.model.OtherVersion;
 import io.aplomb.databases.model.Settings;
 import io.aplomb.databases.server.Account;
 import io.aplomb.databases.server.Environment;
 import io.aplomb.databases.server.TemporaryServer;
 import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.backup.BackupEngine;
+import io.aplomb.host.time.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -69,6 +70,7 @@ public final class PostgresqlBackups implements BackupEngine {
 
     private static final Path USUAL_SOCKETS = Path.of("/run/postgresql");
     private static final int MAX_PORT = 65_535;
+    private static final Duration REPLAY_LIMIT = Duration.ofMinutes(5);
 
     private final Environment environment;
     private final Installation installation;
@@ -117,13 +119,7 @@ public final class PostgresqlBackups implements BackupEngine {
                     "pg_basebackup is not installed; install the package postgresql-client-"
                             + installation.version());
         }
-        Settings settings = environment.settings();
-        Upstream self =
-                new Upstream(
-                        environment.node(),
-                        environment.address(environment.node()),
-                        settings.port(),
-                        environment.secret(settings.replicationSecret()));
+        Upstream self = Upstream.of(environment, environment.node());
         Session holder = connect();
         try {
             holder.execute(
@@ -146,6 +142,45 @@ public final class PostgresqlBackups implements BackupEngine {
                 account.command(command),
                 Map.of("PGPASSWORD", self.password()),
                 holder::close);
+    }
+
+    /**
+     * The copy of a standby ends at its minimum recovery point, which a CHECKPOINT followed by the
+     * one of the backup brings up to the replayed position.
+     */
+    @Override
+    public void awaitLog(String position) throws IOException, InterruptedException {
+        String identity = instance.data().identity();
+        Optional<WalArchive.End> end =
+                WalArchive.End.parse(position).filter(each -> each.identity().equals(identity));
+        try (Session session = connect()) {
+            String replayed =
+                    "pg_last_wal_replay_lsn() >= '%s' AND (SELECT at_ms FROM aplomb.heartbeat) >= %d"
+                            .formatted(
+                                    end.map(each -> each.lsn().toString()).orElse("0/0"),
+                                    System.currentTimeMillis());
+            if (!session.holds("pg_is_in_recovery()")) {
+                return;
+            }
+            Poll poll = new Poll(REPLAY_LIMIT);
+            while (!session.holds(replayed)) {
+                poll.pauseOrFail("the replica has not caught up with the primary");
+            }
+            var _ = session.rowsWithin(Duration.ofHours(1), "CHECKPOINT");
+        }
+    }
+
+    @Override
+    public String position(String reader) throws IOException {
+        try (Session session = connect()) {
+            if (!session.holds("pg_is_in_recovery()")) {
+                return new WalArchive(instance.data()).files(session, reader, "").position();
+            }
+            Lsn replayed = Lsn.parse(session.text("SELECT pg_last_wal_replay_lsn()"));
+            return new WalArchive.End(
+                            instance.data().identity(), instance.data().timeline(), replayed)
+                    .text();
+        }
     }
 
     @Override
@@ -209,7 +244,7 @@ public final class PostgresqlBackups implements BackupEngine {
                                 Long.parseLong(session.text("SELECT at_ms FROM aplomb.heartbeat")));
             }
             account.run(
-                    installation.program("pg_ctl"),
+                    programsFor(data).program("pg_ctl"),
                     "stop",
                     "--no-wait",
                     "--mode=fast",
@@ -255,14 +290,16 @@ public final class PostgresqlBackups implements BackupEngine {
                                         "recovery_target_time="
                                                 + TARGET.format(Instant.ofEpochMilli(ms))));
         List<String> command =
-                new ArrayList<>(List.of(installation.program("postgres"), "-D", data.toString()));
+                new ArrayList<>(
+                        List.of(programsFor(data).program("postgres"), "-D", data.toString()));
         parameters.forEach(each -> command.addAll(List.of("-c", each)));
         return command;
     }
 
     /**
      * Returns the {@code restore_command} of a recovery. The segments of the backup itself are
-     * complete, and the archived versions may not be.
+     * complete, and the archived versions may not be. A standby cannot end its last segment,
+     * however, so the archived versions are taken if they reach further.
      */
     private String restoreCommand(Path work, Path data, Replay replay)
             throws IOException, InterruptedException {
@@ -270,18 +307,63 @@ public final class PostgresqlBackups implements BackupEngine {
             return "false";
         }
         Path included = work.resolve("included");
-        account.write(included, account.run("ls", data.resolve("pg_wal").toString()));
+        account.write(
+                included,
+                isOvertaken(data, replay)
+                        ? ""
+                        : account.run("ls", data.resolve("pg_wal").toString()));
         return "! grep -qx %%f %s && cp %s/%%f %%p"
                 .formatted(included, replay.files().getFirst().getParent());
     }
 
+    /** Returns whether a copy is that of a standby, and the archived log reaches its end. */
+    private boolean isOvertaken(Path data, Replay replay) throws IOException, InterruptedException {
+        if (!account.read(data.resolve("backup_label")).contains("BACKUP FROM: standby")) {
+            return false;
+        }
+        Lsn end = Lsn.parse(control(data, "Minimum recovery ending location").orElse("0/0"));
+        return WalArchive.End.parse(replay.position())
+                .filter(each -> !end.isAfter(each.lsn()))
+                .isPresent();
+    }
+
+    /** Returns the programs for a restored copy, which may be older than an upgrade of the set. */
+    private Installation programsFor(Path data) throws IOException, InterruptedException {
+        int version = new DataDirectory(installation.withData(data)).version();
+        if (version == installation.version() || version == 0) {
+            return installation;
+        }
+        Settings settings = environment.settings();
+        OtherVersion other =
+                settings.otherVersion()
+                        .filter(each -> each.version() == version)
+                        .orElse(OtherVersion.planned(version, ""));
+        return Installation.find(environment, settings.withVersion(other));
+    }
+
+    @Override
+    public void requireCompatible(Path data) throws IOException {
+        int version = new DataDirectory(installation.withData(data)).version();
+        if (version != installation.version()) {
+            throw new IOException(
+                    "the backup is of PostgreSQL %d, and the set runs %d; restore it with --into"
+                            .formatted(version, installation.version()));
+        }
+    }
+
     private String preparedTransactions(Path data) throws IOException, InterruptedException {
-        Matcher setting =
-                Pattern.compile("max_prepared_xacts setting:\\s*(\\d+)")
-                        .matcher(
-                                account.run(
-                                        installation.program("pg_controldata"), data.toString()));
-        return setting.find() ? setting.group(1) : "0";
+        return control(data, "max_prepared_xacts setting").orElse("0");
+    }
+
+    /** Returns a value that pg_controldata prints. */
+    private Optional<String> control(Path data, String label)
+            throws IOException, InterruptedException {
+        String text = account.run(programsFor(data).program("pg_controldata"), data.toString());
+        return Pattern.compile(label + ":\\s*(\\S+)")
+                .matcher(text)
+                .results()
+                .map(each -> each.group(1))
+                .findFirst();
     }
 
     /**
@@ -312,7 +394,7 @@ public final class PostgresqlBackups implements BackupEngine {
         account.write(
                 automatic, account.read(automatic) + "\n" + String.join("\n", parameters) + "\n");
         return "to start a server on port %d, run as %s: %s start -D %s"
-                .formatted(port, account.name(), installation.program("pg_ctl"), data);
+                .formatted(port, account.name(), programsFor(data).program("pg_ctl"), data);
     }
 
     @Override

@@ -3,9 +3,11 @@ package io.aplomb.databases.postgresql;
 import io.aplomb.databases.failover.Observation;
 import io.aplomb.databases.failover.Quorum;
 import io.aplomb.databases.failover.Step;
+import io.aplomb.databases.model.Option;
 import io.aplomb.databases.model.OwnedDatabase;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
+import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.server.Activity;
 import io.aplomb.databases.server.DataCopy;
 import io.aplomb.databases.server.DatabaseServer;
@@ -13,6 +15,7 @@ import io.aplomb.databases.server.DiskSpace;
 import io.aplomb.databases.server.Environment;
 import io.aplomb.databases.server.Health;
 import io.aplomb.databases.server.Inspection;
+import io.aplomb.databases.server.Upgrader;
 import io.aplomb.databases.session.SessionSql;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -57,10 +60,14 @@ public final class PostgresqlServer implements DatabaseServer {
             """;
 
     private final Environment environment;
-    private final Instance instance;
-    private final Standby standby;
-    private final Primary primary;
-    private final ProbeConnection probes;
+    private final Upgrader upgrader;
+
+    // The following four fields are replaced when the set changes its version.
+    private volatile Instance instance;
+    private volatile Standby standby;
+    private volatile Primary primary;
+    private volatile ProbeConnection probes;
+
     private volatile long lagBytes = -1;
 
     private PostgresqlServer(Environment environment, Instance instance) {
@@ -69,6 +76,24 @@ public final class PostgresqlServer implements DatabaseServer {
         this.standby = new Standby(environment, instance);
         this.primary = new Primary(environment, instance);
         this.probes = new ProbeConnection(instance, environment.processes());
+        this.upgrader = new PostgresqlUpgrader(environment, () -> this.instance);
+    }
+
+    /** Selects the programs and the data of the committed version, before a server is started. */
+    private void selectVersion() throws IOException, InterruptedException {
+        ReplicaSet set = environment.set();
+        String wanted = set.settings().text(Option.MAJOR_VERSION);
+        if (!wanted.isEmpty()
+                && !wanted.equals(Integer.toString(instance.installation().version()))) {
+            Instance selected =
+                    new Instance(environment, Installation.find(environment, set.settings()));
+            close();
+            instance = selected;
+            standby = new Standby(environment, selected);
+            primary = new Primary(environment, selected);
+            probes = new ProbeConnection(selected, environment.processes());
+        }
+        new VersionDirectories(environment, instance.installation()).arrange(set);
     }
 
     /**
@@ -183,6 +208,7 @@ public final class PostgresqlServer implements DatabaseServer {
 
     @Override
     public Position freeze() throws IOException, InterruptedException {
+        selectVersion();
         standby.ensureRunning();
         Lsn end = standby.detach();
         String lastWriteMs =
@@ -193,6 +219,7 @@ public final class PostgresqlServer implements DatabaseServer {
     @Override
     public void promote(long epoch, Quorum quorum, Position floor)
             throws IOException, InterruptedException {
+        selectVersion();
         instance.requireOwnData();
         if (instance.data().isStandby()) {
             standby.ensureRunning();
@@ -256,6 +283,7 @@ public final class PostgresqlServer implements DatabaseServer {
 
     @Override
     public void follow(Step.Follow upstream) throws IOException, InterruptedException {
+        selectVersion();
         new Follower(environment, instance, upstream).follow();
     }
 
@@ -278,6 +306,11 @@ public final class PostgresqlServer implements DatabaseServer {
     @Override
     public boolean needsRestart() throws IOException {
         return new ParameterState(environment, instance).needsRestart();
+    }
+
+    @Override
+    public Upgrader upgrader() {
+        return upgrader;
     }
 
     @Override

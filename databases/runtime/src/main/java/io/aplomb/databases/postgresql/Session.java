@@ -3,6 +3,8 @@ package io.aplomb.databases.postgresql;
 import io.aplomb.databases.server.UnixSocketFactory;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Driver;
@@ -95,7 +97,12 @@ final class Session implements AutoCloseable {
             throws IOException {
         try {
             return new Session(
-                    DRIVER.connect("jdbc:postgresql://" + host + "/" + database, properties));
+                    DRIVER.connect(
+                            "jdbc:postgresql://"
+                                    + host
+                                    + "/"
+                                    + URLEncoder.encode(database, StandardCharsets.UTF_8),
+                            properties));
         } catch (SQLException failed) {
             throw converted(failed);
         }

@@ -1,5 +1,8 @@
 package io.aplomb.databases.postgresql;
 
+import io.aplomb.databases.model.Settings;
+import io.aplomb.databases.server.Environment;
+import java.io.IOException;
 import java.util.Locale;
 import java.util.Map;
 
@@ -13,6 +16,16 @@ record Upstream(String node, String address, int port, String password) {
     static final String SLOT_PREFIX = "aplomb_";
 
     private static final int MAX_SLOT_NODE_CHARS = 40;
+
+    /** Returns the server of a node, as the local node reaches it. */
+    static Upstream of(Environment environment, String server) throws IOException {
+        Settings settings = environment.settings();
+        return new Upstream(
+                environment.node(),
+                environment.address(server),
+                settings.port(),
+                environment.secret(settings.replicationSecret()));
+    }
 
     /** Returns the name of a node's replication slot. */
     static String slot(String node) {

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * space that a failing archive takes.
  */
 record WalArchive(DataDirectory data) {
-    private static final String SLOT_PREFIX = "backup_";
+    static final String SLOT_PREFIX = "backup_";
     private static final Pattern ENTRY =
             Pattern.compile("^(\\d+)\\s+([0-9A-F]+/[0-9A-F]+)", Pattern.MULTILINE);
 

@@ -26,23 +26,30 @@ public final class CopyProgress implements AutoCloseable {
 
     /** Starts to report, once a second. */
     public static CopyProgress watch(Path directory, Consumer<String> progress) {
-        progress.accept("cloning");
+        return watch("cloning", directory, progress);
+    }
+
+    /** Starts to report other work that fills a directory. */
+    public static CopyProgress watch(String work, Path directory, Consumer<String> progress) {
+        progress.accept(work);
         long startMs = SystemClock.nowMs();
         Loop.Task report =
                 () ->
                         size(directory)
                                 .ifPresent(
-                                        bytes -> progress.accept(describe(bytes / MIB, startMs)));
+                                        bytes ->
+                                                progress.accept(
+                                                        describe(work, bytes / MIB, startMs)));
         Loop loop =
                 new Loop("db-clone-progress", report, INTERVAL::toMillis).startingAfter(INTERVAL);
         loop.start();
         return new CopyProgress(loop);
     }
 
-    private static String describe(double sizeMib, long startMs) {
+    private static String describe(String work, double sizeMib, long startMs) {
         double seconds = (SystemClock.nowMs() - startMs) / 1e3;
         return String.format(
-                Locale.ROOT, "cloning: %.0f MiB at %.1f MiB/s", sizeMib, sizeMib / seconds);
+                Locale.ROOT, "%s: %.0f MiB at %.1f MiB/s", work, sizeMib, sizeMib / seconds);
     }
 
     private static OptionalLong size(Path directory) {

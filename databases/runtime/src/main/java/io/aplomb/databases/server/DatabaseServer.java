@@ -134,6 +134,11 @@ public interface DatabaseServer extends AutoCloseable {
         return false;
     }
 
+    /** Returns the means to upgrade the server, or fails if its engine needs none. Thread-safe. */
+    default Upgrader upgrader() throws IOException {
+        throw new IOException("this engine is upgraded by a restart");
+    }
+
     /**
      * Copies the data of the stopped server, for a second server that affects nothing else.
      *

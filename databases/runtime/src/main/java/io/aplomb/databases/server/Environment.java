@@ -30,7 +30,12 @@ public interface Environment {
 
     /** Returns the value of an option that is a path on this node. */
     default Optional<Path> path(Option option) {
-        return Optional.of(settings().text(option))
+        return path(settings(), option);
+    }
+
+    /** Like {@link #path(Option)}, for other settings than the committed ones. */
+    default Optional<Path> path(Settings settings, Option option) {
+        return Optional.of(settings.text(option))
                 .filter(text -> !text.isEmpty())
                 .map(text -> Path.of(text.replace("{node}", node())));
     }

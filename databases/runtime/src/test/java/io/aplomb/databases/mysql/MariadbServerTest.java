@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Settings;
+import io.aplomb.databases.server.Account;
 import io.aplomb.databases.server.Health;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +67,26 @@ final class MariadbServerTest extends EngineScenarios {
             follow(each, true);
         }
         assertThat(group).allMatch(CompletableFuture::join);
+    }
+
+    @Test
+    void aReplicaWithTheTablesOfAnOlderSeriesIsUpgradedWithoutDiverging() throws Exception {
+        TestNode replica = replicas().getLast();
+        int clones = replica.clones();
+        Path version = replica.data().resolve("mysql_upgrade_info");
+        try (Session session = replica.administrator()) {
+            session.execute("SET sql_log_bin = 0", "DROP TABLE mysql.index_stats");
+            follow(replica, true);
+            assertThat(session.rows("SHOW TABLES IN mysql LIKE 'index_stats'")).isEmpty();
+
+            Account.of("mysql").write(version, "10.5.19-MariaDB");
+            follow(replica, true);
+            assertThat(session.rows("SHOW TABLES IN mysql LIKE 'index_stats'")).hasSize(1);
+        }
+        assertThat(version).content().doesNotContain("10.5.19");
+        replica.server().freeze();
+        follow(replica, true);
+        assertThat(replica.clones()).isEqualTo(clones);
     }
 
     @Test

@@ -73,7 +73,19 @@ public interface BackupEngine {
         return 0;
     }
 
-    /** Prepares a copy of the primary. */
+    /**
+     * Waits until a copy of this server would have the writes up to now, and reach a {@link
+     * LogFiles#position}, so that the log which is archived from there on continues the copy. Only
+     * a replica can be behind.
+     */
+    default void awaitLog(String position) throws IOException, InterruptedException {}
+
+    /** Returns the end of this server's log, in the notation of {@link LogFiles#position}. */
+    default String position(String reader) throws IOException, InterruptedException {
+        return log(reader, "").position();
+    }
+
+    /** Prepares a copy of the primary, or of a {@linkplain DatabaseCatalog#replica replica}. */
     Dump dump(Path work) throws IOException, InterruptedException;
 
     /**
@@ -106,6 +118,9 @@ public interface BackupEngine {
      * down. The result can be the primary of a new set.
      */
     Recovered recover(Path work, Path data, Replay replay) throws IOException, InterruptedException;
+
+    /** Fails unless the set's server can run on a recovered copy. */
+    default void requireCompatible(Path data) throws IOException {}
 
     /**
      * Configures a recovered copy so that a server can be started on it by hand, beside the set's

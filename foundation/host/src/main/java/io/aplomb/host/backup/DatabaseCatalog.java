@@ -45,6 +45,13 @@ public interface DatabaseCatalog {
     }
 
     /**
+     * Returns a replica that is up to date and from which a set can be backed up, if there is one.
+     */
+    default Optional<String> replica(String name) {
+        return Optional.empty();
+    }
+
+    /**
      * Locates the programs and files of a set on this machine.
      *
      * @param definition an earlier {@link Description#definition}, for a set that does not exist

@@ -340,10 +340,13 @@ final class Grammar {
                     required(
                             "to",
                             new Text(
-                                    "/\\S+|sftp:\\w[\\w.-]*@[\\w.:\\[\\]-]+:/\\S+|s3:https?://[\\w.:\\[\\]-]+/[\\w./-]+",
-                                    "/DIRECTORY, sftp:USER@HOST:/DIRECTORY or s3:https://HOST/BUCKET"),
+                                    "/\\S+|sftp:\\w[\\w.-]*@[\\w.:\\[\\]-]+:/\\S+|s3:https?://[\\w.:\\[\\]-]+/[\\w./-]+|rest:https?://[\\w.:\\[\\]-]+(/[\\w./-]*)?",
+                                    "/DIRECTORY, sftp:USER@HOST:/DIRECTORY, s3:https://HOST/BUCKET or rest:https://HOST"),
                             "The destination."),
-                    optional("credentials", WORD, "Your secret with the SSH key or the S3 keys."),
+                    optional(
+                            "credentials",
+                            WORD,
+                            "Your secret with the SSH key, the S3 keys or the REST login."),
                     optional(
                             "every",
                             new Text("[1-9][0-9]{0,3}[mhd]", "an interval, such as 30m, 6h or 1d"),

@@ -2,6 +2,7 @@ package io.aplomb.platform.trial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.platform.apply.Cluster;
@@ -362,5 +363,14 @@ class FirstYearSoak {
                 "the heal",
                 () -> Files.exists(directory.resolve("node1.disk/srv/files/brick/web/only")),
                 () -> "");
+    }
+
+    @Test
+    @Order(8)
+    void database_isUpgraded_afterAnInterruption() throws Exception {
+        assumeTrue(ENGINE.equals("postgresql"), "only PostgreSQL has this command");
+        String heading = "PostgreSQL needs a new major version";
+        new UpgradeChapter(lab).run(guide(heading, 0), guide(heading, 1), guide(heading, 2));
+        assertComplete();
     }
 }

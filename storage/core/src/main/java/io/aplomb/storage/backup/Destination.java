@@ -21,7 +21,8 @@ public record Destination(
      * The way to reach a repository.
      *
      * @param location a text that {@link Location#parse} accepts
-     * @param credentialsSecret the name of the secret with the SSH or S3 key; empty for a directory
+     * @param credentialsSecret the name of the secret with the key or the login; empty for a
+     *     directory
      * @param knownHosts the SSH server's keys, in the format of {@code known_hosts}
      */
     public record Access(String location, String credentialsSecret, String knownHosts) {}
@@ -29,6 +30,11 @@ public record Destination(
     /** Returns the name of the secret from which the encryption key is derived. */
     public static String keySecret(String destination) {
         return "backup-" + destination + "-key";
+    }
+
+    /** Returns whether the cluster deletes nothing from the repository, other than locks. */
+    public boolean isAppendOnly() {
+        return Location.parse(access.location()).orElse(null) instanceof Location.Rest;
     }
 
     /** Returns a copy whose key is known to exist outside the cluster. */

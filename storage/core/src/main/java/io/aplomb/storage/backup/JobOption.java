@@ -19,6 +19,10 @@ public enum JobOption implements Setting {
             "1m",
             ValueSyntax.INTERVAL_OR_OFF,
             "the interval between copies of a database's log, or off"),
+    BANDWIDTH(
+            "off",
+            ValueSyntax.LARGE_COUNT_OR_OFF,
+            "the KiB per second of a backup and its trial restore, or off"),
     EXCLUDE("", ValueSyntax.TEXT, "restic patterns, separated by commas, of files to leave out"),
     SCRATCH_DIRECTORY("/var/tmp", ValueSyntax.PATH, "the directory for trial restores");
 

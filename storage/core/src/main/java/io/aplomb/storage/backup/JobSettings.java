@@ -3,6 +3,7 @@ package io.aplomb.storage.backup;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
@@ -50,6 +51,13 @@ public record JobSettings(
                     case 'h' -> Duration.ofHours(count).toMillis();
                     default -> Duration.ofDays(count).toMillis();
                 });
+    }
+
+    /** Returns the KiB per second to which a backup and its trial restore are limited. */
+    public OptionalInt bandwidthKib() {
+        return text(JobOption.BANDWIDTH).equals("off")
+                ? OptionalInt.empty()
+                : OptionalInt.of(number(JobOption.BANDWIDTH));
     }
 
     /** Returns whether the source is a database whose log is to be archived. */

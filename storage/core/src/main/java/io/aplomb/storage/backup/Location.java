@@ -1,5 +1,7 @@
 package io.aplomb.storage.backup;
 
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -16,7 +18,33 @@ public sealed interface Location {
     /** A bucket, with the scheme and host of its server and an optional prefix. */
     record S3(String url) implements Location {}
 
-    /** Parses {@code /PATH}, {@code sftp:USER@HOST[:PORT]:/PATH} or {@code s3:URL}. */
+    /**
+     * A server of restic's REST protocol. It may be append-only, so nothing is ever deleted there.
+     */
+    record Rest(String url) implements Location {
+        /**
+         * Returns the URL with credentials, or empty unless they have the form {@code
+         * USER:PASSWORD}.
+         */
+        public Optional<String> withLogin(String credentials) {
+            String[] parts = credentials.strip().split(":", 2);
+            return parts.length < 2
+                    ? Optional.empty()
+                    : Optional.of(
+                            url.replace(
+                                    "://",
+                                    "://%s:%s@".formatted(encode(parts[0]), encode(parts[1]))));
+        }
+
+        private static String encode(String text) {
+            return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+        }
+    }
+
+    /**
+     * Parses {@code /PATH}, {@code sftp:USER@HOST[:PORT]:/PATH}, {@code s3:URL} or {@code
+     * rest:URL}.
+     */
     static Optional<Location> parse(String text) {
         Matcher sftp =
                 Pattern.compile(
@@ -29,6 +57,9 @@ public sealed interface Location {
                             Objects.requireNonNullElse(sftp.group(2), sftp.group(3)),
                             Integer.parseInt(Objects.requireNonNullElse(sftp.group(4), "22")),
                             sftp.group(5)));
+        }
+        if (text.matches("rest:https?://[\\w.:\\[\\]-]+(/[\\w./-]*)?")) {
+            return Optional.of(new Rest(text.substring("rest:".length())));
         }
         if (text.matches("s3:https?://[\\w.:\\[\\]-]+/[\\w./-]+")) {
             return Optional.of(new S3(text.substring("s3:".length())));

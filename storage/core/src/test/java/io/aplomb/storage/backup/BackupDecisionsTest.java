@@ -414,11 +414,14 @@ final class BackupDecisionsTest {
                 .allMatch(text -> Source.parse(text).isEmpty());
         assertThat(Location.parse("sftp:me@[::1]:2222:/b"))
                 .contains(new Location.Sftp("me", "::1", 2222, "/b"));
+        assertThat(new Location.Rest("https://host/b").withLogin("me:a b@:/\n"))
+                .contains("https://me:a%20b%40%3A%2F@host/b");
         assertThat(
                         List.of(
                                 "backups",
                                 "sftp:me@-oProxy:/b",
                                 "s3:https://key:secret@host/b",
+                                "rest:https://user:secret@host/b",
                                 "rclone:x"))
                 .allMatch(text -> Location.parse(text).isEmpty());
     }

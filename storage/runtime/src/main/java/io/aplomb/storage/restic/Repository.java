@@ -11,7 +11,8 @@ import java.io.IOException;
  *
  * @param location a text that {@link Location#parse} accepts
  * @param password the password of restic
- * @param credentials an SSH private key, or {@code ACCESS_KEY:SECRET_KEY} for S3; else empty
+ * @param credentials an SSH private key, or {@code ACCESS_KEY:SECRET_KEY} for S3, or {@code
+ *     USER:PASSWORD} for REST; else empty
  * @param knownHosts the SSH server's keys; if empty, the key that it presents is accepted
  */
 public record Repository(

@@ -143,6 +143,11 @@ public final class Restic implements AutoCloseable {
         environment.put("RESTIC_CACHE_DIR", cache.toString());
     }
 
+    /** Limits the transfers of the following commands, in each direction, in KiB per second. */
+    public void limit(int rateKib) {
+        options.addAll(List.of("--limit-upload=" + rateKib, "--limit-download=" + rateKib));
+    }
+
     private String locate(Repository repository) throws IOException, InterruptedException {
         return switch (location) {
             case Location.Mounted(String path) -> {
@@ -164,6 +169,13 @@ public final class Restic implements AutoCloseable {
                 environment.put("AWS_SECRET_ACCESS_KEY", keys[1]);
                 yield "s3:" + url;
             }
+            case Location.Rest server ->
+                    "rest:"
+                            + server.withLogin(repository.credentials())
+                                    .orElseThrow(
+                                            () ->
+                                                    new IOException(
+                                                            "the credentials for REST have the form USER:PASSWORD"));
             case Location.Sftp server -> {
                 String ssh = SystemPrograms.find("ssh", "openssh-client").toString();
                 options.add(
@@ -421,6 +433,7 @@ public final class Restic implements AutoCloseable {
                 String root = environment.get("RESTIC_REPOSITORY") + "/";
                 SystemPrograms.run(guard, "mv", "-T", "--", root + name, root + aside);
             }
+            case Location.Rest _ -> throw new IOException("the repository is append-only");
             case Location.Sftp server -> {
                 String root = server.path().replaceAll("[^\\w/.-]", "\\\\$0") + "/";
                 Path batch =
@@ -533,6 +546,7 @@ public final class Restic implements AutoCloseable {
                         Stream.of(
                                 "env",
                                 "--unset=RESTIC_PASSWORD",
+                                "--unset=RESTIC_REPOSITORY",
                                 "--unset=AWS_ACCESS_KEY_ID",
                                 "--unset=AWS_SECRET_ACCESS_KEY"),
                         command.stream())
@@ -610,10 +624,15 @@ public final class Restic implements AutoCloseable {
         return Stream.of(result.output().strip().split(" ")).map(Integer::valueOf).toList();
     }
 
-    /** Returns an exception with a program's last errors, without the stack traces of Go. */
+    /**
+     * Returns an exception with a program's last errors, without logins and the stack traces of Go.
+     */
     private static IOException failure(String name, int status, String errors) {
         return SystemPrograms.failure(
-                name, status, errors.replaceAll("(?m)^(\\t.*|[\\w./]+\\.[\\w.()*]+)$", ""));
+                name,
+                status,
+                errors.replaceAll("(?m)^(\\t.*|[\\w./]+\\.[\\w.()*]+)$", "")
+                        .replaceAll("://[^/\\s]*@", "://"));
     }
 
     private void requireSuccess(List<Integer> statuses, List<String> first, List<String> second)

@@ -11,6 +11,7 @@ import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.system.cluster.AdminSocket;
 import io.aplomb.system.cluster.AdminSocket.Result;
 import io.aplomb.system.cluster.ClusterLab;
+import io.aplomb.testkit.NewPostgresql;
 import io.aplomb.testkit.Polling;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,6 +62,14 @@ public final class DatabaseLab implements AutoCloseable {
         List<String> names = List.of("db1", "db2", "db3");
         ClusterLab lab = ClusterLab.boot(directory, aplomb, names, List.of("192.168.1."));
         try {
+            if (engine == Engine.POSTGRESQL && NewPostgresql.isSelected()) {
+                for (LabMachine each : lab.machines()) {
+                    each.runChecked(
+                            "sh",
+                            "-ec",
+                            "rm -r /usr/lib/postgresql/*\n" + NewPostgresql.installation());
+                }
+            }
             lab.startDaemons(lab.machines());
             LabMachine first = lab.machines().getFirst();
             // Galera's arbitrator is the only part of a set that runs on a witness.

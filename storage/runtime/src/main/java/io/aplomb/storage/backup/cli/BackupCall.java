@@ -97,6 +97,12 @@ record BackupCall(
                                                 .formatted(source.label())));
     }
 
+    /** Returns the node that makes a job's next backup, or fails. */
+    String copier(Job job) throws CommandFailure {
+        String reader = reader(job.settings().source());
+        return local.copier(job).orElse(reader);
+    }
+
     /** Has a node carry out a request, and returns the result. */
     String perform(String node, Request request) throws CommandFailure, IOException {
         return await(node, local.peers().start(node, request));

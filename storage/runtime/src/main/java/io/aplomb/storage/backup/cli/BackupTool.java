@@ -9,9 +9,13 @@ import io.aplomb.cluster.cli.ResourceSetup;
 import io.aplomb.cluster.cli.Subcommands;
 import io.aplomb.cluster.cli.Tool;
 import io.aplomb.cluster.cli.ToolCall;
+import io.aplomb.storage.backup.Job;
 import io.aplomb.storage.backup.JobOption;
+import io.aplomb.storage.backup.Run;
+import io.aplomb.storage.backup.Source;
 import io.aplomb.storage.backup.node.BackupAdmin;
 import io.aplomb.storage.backup.node.Backups;
+import io.aplomb.storage.backup.node.Request;
 import java.io.IOException;
 
 /** The command {@code aplomb backup}. Thread-safe. */
@@ -20,7 +24,7 @@ public final class BackupTool implements Tool {
             new Subcommands<BackupCall>("backup")
                     .add(
                             "destination NAME LOCATION [--credentials SECRET] [--known-hosts FILE]",
-                            "create a repository in /DIRECTORY, sftp:USER@HOST[:PORT]:/DIRECTORY or s3:URL",
+                            "create a repository in /DIRECTORY, sftp:USER@HOST[:PORT]:/DIRECTORY, s3:URL or rest:URL",
                             DestinationCommands::create)
                     .add(
                             "export-key DESTINATION",
@@ -98,6 +102,26 @@ public final class BackupTool implements Tool {
                     call, BackupAdmin.class, new LocalBackupAdmin(context(call, Arguments.NONE)));
         }
         return COMMANDS.run(call, arguments -> context(call, arguments));
+    }
+
+    /**
+     * Gives each job of a replica set a verified backup that the log of its present primary
+     * continues, for another command. The copy of the log shows whether the last backup will do.
+     */
+    public void renew(CommandCall command, String set)
+            throws CommandFailure, IOException, InterruptedException {
+        BackupCall call = context(command.tool(), command.arguments());
+        Source source = new Source.Database(set);
+        for (Job job : call.catalog().jobs()) {
+            if (job.settings().source().equals(source) && !job.settings().imported()) {
+                boolean archives = job.settings().archivesLog();
+                if (archives) {
+                    call.perform(call.reader(source), Request.of(Run.Kind.ARCHIVE, job.name()));
+                }
+                Request backup = Request.backup(job.name(), archives ? 0 : Long.MAX_VALUE);
+                call.progress(call.perform(call.copier(job), backup));
+            }
+        }
     }
 
     private BackupCall context(ToolCall call, Arguments arguments)

@@ -72,7 +72,7 @@ final class DestinationCommands {
                 .orElseThrow(
                         () ->
                                 CommandFailure.because(
-                                        "a location is /DIRECTORY, sftp:USER@HOST[:PORT]:/DIRECTORY or s3:https://HOST/BUCKET[/PREFIX]"));
+                                        "a location is /DIRECTORY, sftp:USER@HOST[:PORT]:/DIRECTORY, s3:https://HOST/BUCKET[/PREFIX] or rest:https://HOST[/PATH]"));
     }
 
     static int exportKey(BackupCall call) throws CommandFailure, IOException, InterruptedException {

@@ -52,15 +52,12 @@ final class JobCommands {
                             + job.name());
         }
         return call.finish(
-                call.perform(
-                        call.reader(job.settings().source()),
-                        Request.backup(job.name(), Long.MAX_VALUE)));
+                call.perform(call.copier(job), Request.backup(job.name(), Long.MAX_VALUE)));
     }
 
     static int verify(BackupCall call) throws CommandFailure, IOException {
         Job job = call.job();
-        String node =
-                call.local().reader(job.settings().source()).orElse(call.local().node().self());
+        String node = call.local().copier(job).orElse(call.local().node().self());
         return call.finish(
                 call.perform(
                         node, new Request(Run.Kind.VERIFY, job.name(), call.operand(1), 0, "")));

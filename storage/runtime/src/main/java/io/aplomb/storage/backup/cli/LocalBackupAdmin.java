@@ -59,7 +59,7 @@ record LocalBackupAdmin(BackupCall call) implements BackupAdmin {
         if (DestinationCommands.location(location) instanceof Location.Mounted
                 != secret.isEmpty()) {
             throw CommandFailure.because(
-                    "--credentials is required for SFTP and S3, and does not apply to a directory");
+                    "--credentials is required for SFTP, S3 and REST, and does not apply to a directory");
         }
         String knownHosts = createRepository(name, spec.access());
         if (spec.access().knownHosts().isEmpty() && !knownHosts.isEmpty()) {
@@ -170,7 +170,7 @@ record LocalBackupAdmin(BackupCall call) implements BackupAdmin {
                     "the job '%s' exists, and has a backup".formatted(name));
         }
         Job job = known.isPresent() ? known.get() : Job.create(settings(spec));
-        String node = call.reader(job.settings().source());
+        String node = call.copier(job);
         call.commit(catalog -> catalog.add(job));
         try {
             return new Outcome(

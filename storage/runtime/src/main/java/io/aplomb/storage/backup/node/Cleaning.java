@@ -28,6 +28,9 @@ record Cleaning(RunContext context) {
     String run() throws IOException, InterruptedException {
         context.task().step("examining the locks");
         removeAbandonedLocks();
+        if (context.destination().isAppendOnly()) {
+            return "no snapshot is removed from an append-only repository";
+        }
         List<Snapshot> all = context.restic().snapshots();
         List<Snapshot> unneeded = new ArrayList<>();
         for (Job job : context.local().store().catalog().jobsOf(context.destination().name())) {

@@ -10,6 +10,7 @@ import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.pki.SecretCipher;
 import io.aplomb.cluster.secret.SecretSource;
 import io.aplomb.host.backup.DatabaseCatalog;
+import io.aplomb.storage.backup.Job;
 import io.aplomb.storage.backup.Source;
 import io.aplomb.storage.restic.GuardedDirectory;
 import io.aplomb.storage.restic.Repository;
@@ -97,6 +98,18 @@ public record NodeContext(
                     case Source.Cluster _ -> workers();
                 };
         return nodes.stream().filter(node.state()::isUp).findFirst();
+    }
+
+    /**
+     * Returns the node that makes a job's next backup. For a database, that is a replica if
+     * possible. After a failure, the primary and the replica take turns, in case only one of them
+     * is at fault.
+     */
+    public Optional<String> copier(Job job) {
+        Source source = job.settings().source();
+        return source instanceof Source.Database(String set) && job.attempts().failures() % 2 == 0
+                ? databases.replica(set).filter(node.state()::isUp).or(() -> reader(source))
+                : reader(source);
     }
 
     /** Returns the local directory of a volume or a directory. */

@@ -84,6 +84,9 @@ record Repair(NodeContext local, Runs runs, Task task, Job job) {
 
     private boolean repairAndExamine(RunContext context, RepositoryRepair.Damage damage)
             throws IOException, InterruptedException {
+        if (damage.isRepairable() && context.destination().isAppendOnly()) {
+            throw new IOException("it is append-only; repair it with restic on its server");
+        }
         if (damage.isRepairable()) {
             task.step("repairing the repository");
             new Cleaning(context).removeAbandonedLocks();

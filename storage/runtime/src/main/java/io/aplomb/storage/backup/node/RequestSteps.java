@@ -4,6 +4,7 @@ import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.backup.BackupEngine;
 import io.aplomb.host.backup.DatabaseCatalog;
 import io.aplomb.host.rpc.Json;
+import io.aplomb.host.time.Poll;
 import io.aplomb.storage.backup.Archive;
 import io.aplomb.storage.backup.Backup;
 import io.aplomb.storage.backup.Job;
@@ -21,6 +22,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +35,9 @@ import org.slf4j.LoggerFactory;
 /** The steps of each kind of {@link Request}. For the thread of the task. */
 record RequestSteps(NodeContext local, Runs runs, Task task) {
     private static final Logger LOG = LoggerFactory.getLogger(RequestSteps.class);
+
+    /** The time for which a backup on a replica waits for the primary to archive its log. */
+    private static final Duration ARCHIVE_LIMIT = Duration.ofMinutes(15);
 
     /**
      * Carries out a request, and returns a description of the result. If it meets damaged data, the
@@ -141,11 +146,30 @@ record RequestSteps(NodeContext local, Runs runs, Task task) {
     private void tryToArchive(Job job) throws InterruptedException {
         if (job.settings().archivesLog()) {
             try {
-                execute(Request.of(Run.Kind.ARCHIVE, job.name()));
+                archiveOnPrimary(job);
             } catch (IOException failed) {
                 LOG.warn("{}: {}", job.name(), failed.getMessage());
             }
         }
+    }
+
+    private void archiveOnPrimary(Job job) throws IOException, InterruptedException {
+        Request request = Request.of(Run.Kind.ARCHIVE, job.name());
+        String primary = local.reader(job.settings().source()).orElse(local.node().self());
+        if (primary.equals(local.node().self())) {
+            execute(request);
+            return;
+        }
+        task.step("waiting for %s to archive the log".formatted(primary));
+        String id = local.peers().start(primary, request);
+        // A repair on the primary would wait for the end of this run.
+        Repair repair = new Repair(local, runs, task, job);
+        new Poll(ARCHIVE_LIMIT)
+                .until(
+                        () ->
+                                local.peers().await(primary, id).state() != TaskStatus.State.RUNNING
+                                        || repair.isPending());
+        local.store().catchUp();
     }
 
     /** A stored copy of a source, with the texts of its {@link Backup.Details}. */
@@ -169,14 +193,13 @@ record RequestSteps(NodeContext local, Runs runs, Task task) {
         BackupEngine engine = RunContext.engine(local, job);
         try (ScratchDirectory scratch = context.scratch()) {
             ScratchDirectory.requireSpace(scratch.path(), engine.dumpSpaceBytes());
+            engine.awaitLog(job.archive().position());
             try (BackupEngine.Dump dump = engine.dump(scratch.share(engine.account()))) {
                 Restic.Stored stored = context.restic().storeOutput(dump, tags);
                 return new Copy(
                         stored,
                         "",
-                        job.archive().series() == 0
-                                ? ""
-                                : engine.log(job.settings().id(), "").position());
+                        job.archive().series() == 0 ? "" : engine.position(job.settings().id()));
             }
         }
     }

@@ -223,6 +223,9 @@ record Restoration(RunContext context) {
         boolean complete = false;
         try (ScratchDirectory scratch = context.scratch()) {
             String result = recover(recovery, scratch, scratch.share(account), data);
+            if (!standalone) {
+                recovery.engine().requireCompatible(data);
+            }
             String advice = standalone ? recovery.engine().makeStandalone(data) : "";
             SystemPrograms.run(account.commandPrefix(), "sync", "-f", data.toString());
             complete = true;

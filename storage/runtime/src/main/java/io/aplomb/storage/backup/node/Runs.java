@@ -43,6 +43,12 @@ final class Runs {
                             .destination(run.destination())
                             .orElseThrow(() -> new IOException("the destination has been removed"));
             try (Restic restic = local.open(Repository.of(destination, local.secrets()))) {
+                if (run.kind() == Run.Kind.BACKUP || run.kind() == Run.Kind.VERIFY) {
+                    RunContext.job(local, run.job())
+                            .settings()
+                            .bandwidthKib()
+                            .ifPresent(restic::limit);
+                }
                 T result = body.run(new RunContext(local, task, run, destination, restic));
                 problem = "";
                 return result;

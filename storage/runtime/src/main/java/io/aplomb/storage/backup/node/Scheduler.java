@@ -107,8 +107,7 @@ final class Scheduler {
     private void startDueRuns(Catalog catalog, long nowMs) {
         Optional<String> self = Optional.of(local.node().self());
         for (Job job : catalog.jobs()) {
-            if (Schedule.isBackupDue(job, nowMs)
-                    && local.reader(job.settings().source()).equals(self)) {
+            if (Schedule.isBackupDue(job, nowMs) && local.copier(job).equals(self)) {
                 start(catalog, job.settings().destination(), Request.backup(job.name(), nowMs));
             }
             if (Schedule.isArchiveDue(job, nowMs)

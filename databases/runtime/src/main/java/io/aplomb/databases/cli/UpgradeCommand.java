@@ -1,0 +1,63 @@
+package io.aplomb.databases.cli;
+
+import io.aplomb.base.RefusedException;
+import io.aplomb.cluster.cli.Arguments;
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.databases.admin.VersionUpgrade;
+import io.aplomb.databases.model.Option;
+import io.aplomb.databases.model.OtherVersion;
+import io.aplomb.databases.node.SetStore;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The subcommand {@code upgrade}. */
+final class UpgradeCommand {
+    private static final String PROGRAMS = "--" + Option.PROGRAM_DIRECTORY.label();
+
+    private UpgradeCommand() {}
+
+    static int run(DatabaseCall call)
+            throws CommandFailure, RefusedException, IOException, InterruptedException {
+        Arguments arguments = call.arguments();
+        String name = call.operand(0);
+        long forms =
+                Stream.of(
+                                !call.operand(1).isEmpty(),
+                                arguments.has("--confirm"),
+                                arguments.has("--rollback"))
+                        .filter(given -> given)
+                        .count();
+        if (forms != 1 || (arguments.has("--check") && call.operand(1).isEmpty())) {
+            throw CommandFailure.because(
+                    "give either the new version, or --confirm, or --rollback",
+                    "  for example: aplomb db upgrade %s 18 --check".formatted(name));
+        }
+        SetStore store = call.store(name);
+        VersionUpgrade upgrade =
+                new VersionUpgrade(call.admin(), store, () -> call.backups().renew(call, name));
+        if (arguments.has("--confirm")) {
+            upgrade.confirm();
+        } else if (arguments.has("--rollback")) {
+            upgrade.rollBack(arguments.has("--force"));
+        } else if (arguments.has("--check")) {
+            upgrade.check(target(call));
+        } else {
+            upgrade.upgrade(target(call), arguments.has("--cut"));
+        }
+        return call.finish(store);
+    }
+
+    private static OtherVersion target(DatabaseCall call) throws CommandFailure {
+        if (Option.MAJOR_VERSION.problem(call.operand(1)).isPresent()) {
+            throw CommandFailure.because(
+                    "'%s' is not a major version, such as 18".formatted(call.operand(1)));
+        }
+        Optional<String> programs = call.arguments().value(PROGRAMS);
+        Optional<String> problem = programs.flatMap(Option.PROGRAM_DIRECTORY::problem);
+        if (problem.isPresent()) {
+            throw CommandFailure.because(problem.get());
+        }
+        return OtherVersion.planned(Integer.parseInt(call.operand(1)), programs.orElse(""));
+    }
+}

@@ -1,0 +1,50 @@
+package io.aplomb.databases.mysql;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The upgrade of a MariaDB replica's system tables to the release series of its server. MySQL does
+ * this itself when it starts.
+ *
+ * <p>Source: MariaDB documentation, "mariadb-upgrade".
+ */
+record SystemTables(Instance instance) {
+    /** The file with the version of the last upgrade, since and before MariaDB 11. */
+    private static final List<String> VERSION_FILES =
+            List.of("mariadb_upgrade_info", "mysql_upgrade_info");
+
+    /** Runs mariadb-upgrade if the server is of another series than its data. It logs no change. */
+    void upgrade() throws IOException, InterruptedException {
+        Installation installation = instance.installation();
+        String recorded = recordedSeries();
+        if (recorded.isEmpty() || recorded.equals(series(instance.session().text("@@version")))) {
+            return;
+        }
+        instance.environment().progress("upgrading the tables of version " + recorded);
+        List<String> command =
+                List.of(
+                        installation.program("mariadb-upgrade"),
+                        "--no-defaults",
+                        "--skip-write-binlog",
+                        "--socket=" + installation.socket(),
+                        "--user=" + installation.account().name());
+        String _ = installation.account().run(command, Map.of(), "", Instance.LONG_LIMIT);
+    }
+
+    private String recordedSeries() throws IOException {
+        for (String name : VERSION_FILES) {
+            String text = instance.data().account().read(instance.data().path().resolve(name));
+            if (!text.isEmpty()) {
+                return series(text);
+            }
+        }
+        return "";
+    }
+
+    /** Returns 10.11 for 10.11.6-MariaDB. */
+    private static String series(String version) {
+        return version.replaceFirst("(?s)^(\\d+\\.\\d+).*", "$1");
+    }
+}

@@ -1,0 +1,213 @@
+package io.aplomb.databases.postgresql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.aplomb.cluster.agent.AgentPaths;
+import io.aplomb.cluster.pki.HostIdentity;
+import io.aplomb.databases.failover.Change;
+import io.aplomb.databases.failover.Facts;
+import io.aplomb.databases.failover.Quorum;
+import io.aplomb.databases.failover.Step;
+import io.aplomb.databases.failover.Transitions;
+import io.aplomb.databases.model.Engine;
+import io.aplomb.databases.model.Member;
+import io.aplomb.databases.model.Option;
+import io.aplomb.databases.model.OtherVersion;
+import io.aplomb.databases.model.Phase;
+import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.model.Settings;
+import io.aplomb.databases.server.DatabaseServer;
+import io.aplomb.databases.server.Environment;
+import io.aplomb.databases.server.ServerProcesses;
+import io.aplomb.databases.server.Upgrader;
+import io.aplomb.databases.session.SessionSql;
+import io.aplomb.testkit.NewPostgresql;
+import io.aplomb.testkit.Ports;
+import io.aplomb.testkit.RequiredPrivileges;
+import io.aplomb.testkit.SystemTest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Upgrades two real servers on loopback addresses, whose data directory is the same for both
+ * versions. The test takes the steps that a cluster would take.
+ */
+@SystemTest
+@Timeout(600)
+class PostgresqlUpgraderSoak {
+    private static final Facts FACTS = new Facts(Map.of("n1", 1L, "n2", 1L), false, 0, 0);
+
+    private final List<DatabaseServer> servers = new ArrayList<>();
+    private Path directory;
+    private volatile ReplicaSet set;
+
+    private final class Node implements Environment {
+        private final String name;
+        private final Path state;
+        private final ServerProcesses processes;
+
+        Node(String name) throws IOException {
+            this.name = name;
+            this.state = directory.resolve(name + "-state");
+            Files.createDirectories(state.resolve("run"));
+            this.processes = new ServerProcesses("db", AgentPaths.of(name, state), () -> {});
+        }
+
+        @Override
+        public String node() {
+            return name;
+        }
+
+        /**
+         * Returns the set with a directory of this node's for the socket, which both would share.
+         */
+        @Override
+        public ReplicaSet set() {
+            return set.with(
+                    set.settings()
+                            .withParameters(
+                                    Map.of(
+                                            "unix_socket_directories",
+                                            directory.resolve(name).toString())));
+        }
+
+        @Override
+        public String address(String node) {
+            return "127.0.0.1" + node.substring(1);
+        }
+
+        @Override
+        public String secret(String secret) {
+            return "secret";
+        }
+
+        @Override
+        public ServerProcesses processes() {
+            return processes;
+        }
+
+        @Override
+        public HostIdentity certificate() throws IOException {
+            return HostIdentity.of(state);
+        }
+
+        @Override
+        public void progress(String description) {}
+
+        @Override
+        public void rebuilding() {}
+
+        @Override
+        public void diverged(String description) {}
+    }
+
+    @BeforeEach
+    void createSet(@TempDir Path temporary) throws Exception {
+        RequiredPrivileges.root();
+        directory = temporary;
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Settings settings =
+                new Settings("db", Engine.POSTGRESQL, Map.of())
+                        .with(Option.LISTEN, "cluster")
+                        .with(Option.PORT, Integer.toString(Ports.free()))
+                        .with(Option.DATA_DIRECTORY, directory + "/{node}/data")
+                        .with(Option.DATABASE, "app")
+                        .with(Option.PASSWORD_SECRET, "app");
+        Member.Status streaming = new Member.Status(Member.State.STREAMING, 1, 1, "");
+        List<Member> members =
+                Stream.of("n1", "n2")
+                        .map(
+                                node ->
+                                        new Member(
+                                                node,
+                                                Member.Tags.DEFAULT,
+                                                streaming,
+                                                Member.Request.NONE))
+                        .toList();
+        set = ReplicaSet.create(settings, "n1", members);
+        for (Member each : members) {
+            servers.add(PostgresqlServer.open(new Node(each.node())));
+        }
+        // Unlike Aplomb's own clusters and the default of version 18, this one has no checksums.
+        Installation first = Installation.find(new Node("n1"));
+        first.account().createDirectory(directory.resolve("n1"));
+        first.account()
+                .run(first.program("initdb"), "--auth-local=peer", "--pgdata=" + first.data());
+        set = set.withIdentity(servers.getFirst().initialize()).with(new Phase.Serving());
+
+        start(servers.getFirst(), servers.getLast());
+    }
+
+    @AfterEach
+    void killServers() throws Exception {
+        for (DatabaseServer each : servers) {
+            each.kill();
+            each.close();
+        }
+    }
+
+    private void start(DatabaseServer primary, DatabaseServer replica) throws Exception {
+        primary.promote(set.epoch(), Quorum.NONE, set.voters().floor());
+        replica.follow(new Step.Follow(set.primary(), set.epoch(), false, Member.Request.NONE));
+    }
+
+    private String query(String node, String sql) throws Exception {
+        Node environment = new Node(node);
+        try (Instance instance = new Instance(environment, Installation.find(environment));
+                Session session = instance.connect(Session.MONITOR, "app", Session.TIMEOUT)) {
+            return session.text(sql);
+        }
+    }
+
+    @Test
+    void upgrade_keepsTheData_andAReplicaCanReturnToTheOldVersion() throws Exception {
+        DatabaseServer first = servers.getFirst();
+        DatabaseServer second = servers.getLast();
+        OtherVersion target = OtherVersion.planned(18, NewPostgresql.programs().toString());
+        query("n1", "CREATE TABLE public.marks AS SELECT 1 AS id");
+        Upgrader.Findings found = first.upgrader().inspect(target);
+        assertThat(found.obstacles()).isEmpty();
+        System.out.println("the check took " + first.upgrader().rehearse(target, _ -> {}));
+        query("n1", "INSERT INTO public.marks VALUES (2)");
+
+        set =
+                Transitions.apply(
+                        set, new Change.Upgrade(1, found.version(), target, 1_000, false), FACTS);
+        set =
+                Transitions.apply(
+                        set, first.upgrader().convert((Phase.SwitchingOver) set.phase()), FACTS);
+        assertThatThrownBy(second::freeze).hasMessageContaining("no complete copy");
+        start(first, second);
+        first.upgrader().analyze(_ -> {});
+        assertThat(query("n2", "SHOW server_version")).startsWith("18.");
+        assertThat(query("n2", "SELECT sum(id) FROM public.marks")).isEqualTo("3");
+        assertThat(query("n2", "SELECT " + SessionSql.HAS_KEY_FUNCTION)).isEqualTo("t");
+        assertThat(query("n1", "SHOW " + SessionSql.PROMOTION)).isEqualTo("2");
+
+        query("n1", "INSERT INTO public.marks VALUES (4)");
+        first.kill();
+        assertThat(second.upgrader().canRollBack()).isTrue();
+        set =
+                Transitions.apply(
+                        set, new Change.RollBack("n2"), new Facts(Map.of("n2", 1L), false, 0, 0));
+        start(second, first);
+        assertThat(query("n1", "SHOW server_version")).startsWith(found.version() + ".");
+        assertThat(query("n1", "SELECT sum(id) FROM public.marks")).isEqualTo("3");
+
+        assertThat(directory.resolve("n1/data.version-18")).exists();
+        first.upgrader().discard(target);
+        assertThat(directory.resolve("n1/data.version-18")).doesNotExist();
+    }
+}
