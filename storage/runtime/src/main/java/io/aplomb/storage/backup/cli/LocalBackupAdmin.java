@@ -61,7 +61,7 @@ record LocalBackupAdmin(BackupCall call) implements BackupAdmin {
         if (DestinationCommands.location(location) instanceof Location.Mounted
                 != secret.isEmpty()) {
             throw CommandFailure.because(
-                    "--credentials is required for SFTP and S3, and does not apply to a directory");
+                    "--credentials is required for SFTP, S3 and REST, and does not apply to a directory");
         }
         String knownHosts = createRepository(name, spec.access());
         if (spec.access().knownHosts().isEmpty() && !knownHosts.isEmpty()) {
@@ -172,7 +172,7 @@ record LocalBackupAdmin(BackupCall call) implements BackupAdmin {
                     "the job '%s' exists, and has a backup".formatted(name));
         }
         Job job = known.isPresent() ? known.get() : Job.create(settings(spec));
-        String node = call.reader(job.settings().source());
+        String node = call.copier(job);
         call.commit(catalog -> catalog.add(job));
         try {
             return new Outcome(
@@ -262,9 +262,7 @@ record LocalBackupAdmin(BackupCall call) implements BackupAdmin {
     }
 
     private void backUp(Job job, long sinceMs) throws CommandFailure, IOException {
-        call.progress(
-                call.perform(
-                        call.reader(job.settings().source()), Request.backup(job.name(), sinceMs)));
+        call.progress(call.perform(call.copier(job), Request.backup(job.name(), sinceMs)));
     }
 
     @Override
