@@ -2,6 +2,7 @@ package io.aplomb.platform.trial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.platform.apply.Cluster;
@@ -39,8 +40,8 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class FirstYearSoak {
-    private static final String ENGINE = System.getProperty("engine", "postgresql");
-    private static final String PLATFORM =
+    static final String ENGINE = System.getProperty("engine", "postgresql");
+    static final String PLATFORM =
             """
             name: portal
             machines: {node1: 192.0.2.11, node2: 192.0.2.12, node3: 192.0.2.13}
@@ -97,7 +98,7 @@ class FirstYearSoak {
     }
 
     /** Returns one of the blocks of commands that follow a heading of the guide. */
-    private static String guide(String heading, int index) throws IOException {
+    static String guide(String heading, int index) throws IOException {
         String text = page("guides/operations.md");
         return blocks(text.substring(text.indexOf("## " + heading))).get(index);
     }
@@ -362,5 +363,20 @@ class FirstYearSoak {
                 "the heal",
                 () -> Files.exists(directory.resolve("node1.disk/srv/files/brick/web/only")),
                 () -> "");
+    }
+
+    @Test
+    @Order(8)
+    void database_isUpgraded_afterAnInterruption() throws Exception {
+        assumeTrue(ENGINE.equals("postgresql"), "only PostgreSQL has this command");
+        String heading = "PostgreSQL needs a new major version";
+        new UpgradeChapter(lab).run(guide(heading, 0), guide(heading, 1), guide(heading, 2));
+        assertComplete();
+    }
+
+    @Test
+    @Order(20)
+    void allMachines_areDestroyed_andThePlatformIsRebuilt() throws Exception {
+        new RebuildChapter(lab, directory).run();
     }
 }

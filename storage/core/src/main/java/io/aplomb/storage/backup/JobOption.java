@@ -19,7 +19,14 @@ public enum JobOption implements Setting {
             "1m",
             ValueSyntax.INTERVAL_OR_OFF,
             "the interval between copies of a database's log, or off"),
+    BANDWIDTH(
+            "off",
+            ValueSyntax.LARGE_COUNT_OR_OFF,
+            "the KiB per second of a backup and its trial restore, or off"),
     EXCLUDE("", ValueSyntax.TEXT, "restic patterns, separated by commas, of files to leave out"),
+    INCLUDE("", ValueSyntax.PATH, "a directory of every node to add to a backup of the cluster"),
+    INCLUDE_FILE(
+            "", ValueSyntax.ANY_PATH_OR_EMPTY, "a small text file to add to it, if a node has it"),
     SCRATCH_DIRECTORY("/var/tmp", ValueSyntax.PATH, "the directory for trial restores");
 
     private final String defaultValue;

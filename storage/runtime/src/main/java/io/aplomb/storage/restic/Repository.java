@@ -1,6 +1,7 @@
 package io.aplomb.storage.restic;
 
 import io.aplomb.cluster.secret.SecretSource;
+import io.aplomb.host.rpc.Json;
 import io.aplomb.storage.backup.Destination;
 import io.aplomb.storage.backup.Location;
 import java.io.IOException;
@@ -11,7 +12,8 @@ import java.io.IOException;
  *
  * @param location a text that {@link Location#parse} accepts
  * @param password the password of restic
- * @param credentials an SSH private key, or {@code ACCESS_KEY:SECRET_KEY} for S3; else empty
+ * @param credentials an SSH private key, or {@code ACCESS_KEY:SECRET_KEY} for S3, or {@code
+ *     USER:PASSWORD} for REST; else empty
  * @param knownHosts the SSH server's keys; if empty, the key that it presents is accepted
  */
 public record Repository(
@@ -27,6 +29,26 @@ public record Repository(
                         ? ""
                         : secrets.value(access.credentialsSecret()),
                 access.knownHosts());
+    }
+
+    /**
+     * Reads an exported key.
+     *
+     * @param file its name, for the error
+     */
+    public static Repository parse(String file, String text) throws IOException {
+        try {
+            return Json.read(text, Repository.class);
+        } catch (IOException malformed) {
+            throw new IOException(
+                    file + " is not the output of aplomb backup export-key", malformed);
+        }
+    }
+
+    /** Returns the same repository at a location. The keys of another SSH server are unknown. */
+    public Repository at(String other) {
+        return new Repository(
+                name, other, password, credentials, other.equals(location) ? knownHosts : "");
     }
 
     @Override

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -47,7 +48,7 @@ public final class Restic implements AutoCloseable {
 
     private static final int MAX_OUTPUT_BYTES = 256 << 20;
     private static final int TAIL_BYTES = 8192;
-    private static final int FORGET_BATCH = 2000;
+    private static final int SNAPSHOT_BATCH = 2000;
     private static final String SSH_HOST = "repository";
 
     /** The name of the only file in a snapshot of a text. */
@@ -143,6 +144,11 @@ public final class Restic implements AutoCloseable {
         environment.put("RESTIC_CACHE_DIR", cache.toString());
     }
 
+    /** Limits the transfers of the following commands, in each direction, in KiB per second. */
+    public void limit(int rateKib) {
+        options.addAll(List.of("--limit-upload=" + rateKib, "--limit-download=" + rateKib));
+    }
+
     private String locate(Repository repository) throws IOException, InterruptedException {
         return switch (location) {
             case Location.Mounted(String path) -> {
@@ -164,6 +170,13 @@ public final class Restic implements AutoCloseable {
                 environment.put("AWS_SECRET_ACCESS_KEY", keys[1]);
                 yield "s3:" + url;
             }
+            case Location.Rest server ->
+                    "rest:"
+                            + server.withLogin(repository.credentials())
+                                    .orElseThrow(
+                                            () ->
+                                                    new IOException(
+                                                            "the credentials for REST have the form USER:PASSWORD"));
             case Location.Sftp server -> {
                 String ssh = SystemPrograms.find("ssh", "openssh-client").toString();
                 options.add(
@@ -421,6 +434,7 @@ public final class Restic implements AutoCloseable {
                 String root = environment.get("RESTIC_REPOSITORY") + "/";
                 SystemPrograms.run(guard, "mv", "-T", "--", root + name, root + aside);
             }
+            case Location.Rest _ -> throw new IOException("the repository is append-only");
             case Location.Sftp server -> {
                 String root = server.path().replaceAll("[^\\w/.-]", "\\\\$0") + "/";
                 Path batch =
@@ -478,6 +492,32 @@ public final class Restic implements AutoCloseable {
         return OffsetDateTime.parse(object.get("time").getAsString()).toInstant().toEpochMilli();
     }
 
+    /**
+     * Copies snapshots to a repository with the same password, where they get other identifiers.
+     * Nothing is written to this one.
+     *
+     * @param directory a directory that only root controls
+     */
+    public void copy(List<Snapshot> snapshots, Path directory)
+            throws IOException, InterruptedException {
+        Map<String, String> reversed =
+                Map.of(
+                        "RESTIC_FROM_REPOSITORY",
+                                Objects.requireNonNull(environment.get("RESTIC_REPOSITORY")),
+                        "RESTIC_FROM_PASSWORD",
+                                Objects.requireNonNull(environment.get("RESTIC_PASSWORD")),
+                        "RESTIC_REPOSITORY", directory.toString());
+
+        for (int from = 0; from < snapshots.size(); from += SNAPSHOT_BATCH) {
+            List<String> command = command("copy", "--no-lock");
+            snapshots.stream()
+                    .skip(from)
+                    .limit(SNAPSHOT_BATCH)
+                    .forEach(each -> command.add(each.id()));
+            pipe(List.of("true"), command, reversed);
+        }
+    }
+
     /** Returns the locks. Fails if one is released meanwhile. */
     public List<RepositoryLock> locks() throws IOException, InterruptedException {
         List<RepositoryLock> locks = new ArrayList<>();
@@ -501,13 +541,13 @@ public final class Restic implements AutoCloseable {
 
     /** Removes snapshots, and then the data that only they use. */
     public void remove(List<Snapshot> snapshots) throws IOException, InterruptedException {
-        for (int from = 0; from < snapshots.size(); from += FORGET_BATCH) {
+        for (int from = 0; from < snapshots.size(); from += SNAPSHOT_BATCH) {
             List<String> command = command("forget");
             snapshots.stream()
                     .skip(from)
-                    .limit(FORGET_BATCH)
+                    .limit(SNAPSHOT_BATCH)
                     .forEach(each -> command.add(each.id()));
-            if (from + FORGET_BATCH >= snapshots.size()) {
+            if (from + SNAPSHOT_BATCH >= snapshots.size()) {
                 // Logs are not archived meanwhile, so the amount of data that is rewritten is
                 // bounded.
                 command.addAll(List.of("--prune", "--max-repack-size=2G"));
@@ -533,6 +573,7 @@ public final class Restic implements AutoCloseable {
                         Stream.of(
                                 "env",
                                 "--unset=RESTIC_PASSWORD",
+                                "--unset=RESTIC_REPOSITORY",
                                 "--unset=AWS_ACCESS_KEY_ID",
                                 "--unset=AWS_SECRET_ACCESS_KEY"),
                         command.stream())
@@ -610,10 +651,15 @@ public final class Restic implements AutoCloseable {
         return Stream.of(result.output().strip().split(" ")).map(Integer::valueOf).toList();
     }
 
-    /** Returns an exception with a program's last errors, without the stack traces of Go. */
+    /**
+     * Returns an exception with a program's last errors, without logins and the stack traces of Go.
+     */
     private static IOException failure(String name, int status, String errors) {
         return SystemPrograms.failure(
-                name, status, errors.replaceAll("(?m)^(\\t.*|[\\w./]+\\.[\\w.()*]+)$", ""));
+                name,
+                status,
+                errors.replaceAll("(?m)^(\\t.*|[\\w./]+\\.[\\w.()*]+)$", "")
+                        .replaceAll("://[^/\\s]*@", "://"));
     }
 
     private void requireSuccess(List<Integer> statuses, List<String> first, List<String> second)
