@@ -285,4 +285,9 @@ final class AddressAgent implements ResourceAgent {
     public boolean leavesProcesses() {
         return false;
     }
+
+    @Override
+    public boolean stopsWithStartParameters() {
+        return true;
+    }
 }

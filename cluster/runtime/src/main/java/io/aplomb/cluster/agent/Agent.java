@@ -33,4 +33,9 @@ interface Agent {
     default boolean leavesProcesses() {
         return true;
     }
+
+    /** See {@link ResourceAgent#stopsWithStartParameters}. */
+    default boolean stopsWithStartParameters() {
+        return false;
+    }
 }

@@ -492,7 +492,7 @@ public final class Executor implements Closeable {
             }
             heldResources.before(agent, call);
             processes.before(call);
-            return agent.perform(call, interruption);
+            return agent.perform(heldResources.adjusted(agent, call), interruption);
         } catch (InterruptedException ended) {
             return AgentResult.failed("the operation was aborted");
         } catch (RuntimeException | Error defect) {

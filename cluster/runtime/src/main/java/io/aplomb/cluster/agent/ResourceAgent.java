@@ -71,6 +71,14 @@ public interface ResourceAgent {
     }
 
     /**
+     * Returns whether a stop gets the parameters with which the resource has started, even if the
+     * configuration has changed since. An agent needs that if it finds the resource by them.
+     */
+    default boolean stopsWithStartParameters() {
+        return false;
+    }
+
+    /**
      * Returns the parameters that may refer to secrets. The agent passes them through {@link
      * AgentContext#reveal}, and keeps the result out of logs and process arguments. A reference in
      * any other parameter prevents the start.

@@ -105,4 +105,9 @@ record ResourceAgentAdapter(
     public boolean leavesProcesses() {
         return agent.leavesProcesses();
     }
+
+    @Override
+    public boolean stopsWithStartParameters() {
+        return agent.stopsWithStartParameters();
+    }
 }

@@ -92,6 +92,22 @@ class AddressAgentTest {
     }
 
     @Test
+    void stop_afterAChangeOfTheAddress_removesTheFormerOne(@TempDir Path home) throws Exception {
+        try (NetworkThread machine = machine();
+                ExecutorFixture fixture =
+                        machine.run(() -> new ExecutorFixture(home, home.resolve("ocf")))) {
+            assertThat(fixture.run("vip", NAME, "start", Map.of("ip", "192.0.2.80")).succeeded())
+                    .isTrue();
+            assertThat(machine.ip("address show")).contains("192.0.2.80");
+
+            assertThat(fixture.run("vip", NAME, "stop", Map.of("ip", "192.0.2.81")).succeeded())
+                    .isTrue();
+
+            assertThat(machine.ip("address show")).doesNotContain("192.0.2.80");
+        }
+    }
+
+    @Test
     void address_honoursItsParameters() throws Exception {
         try (NetworkThread machine = machine()) {
             Map<String, String> vip =
