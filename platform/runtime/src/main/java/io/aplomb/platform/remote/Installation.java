@@ -38,8 +38,9 @@ public record Installation(RemoteMachine machine) {
     /** A new machine may be installing its updates, and then holds the lock of dpkg. */
     private static final String APT =
             ("export DEBIAN_FRONTEND=noninteractive; if [ -e %1$s ]; then dpkg --configure -a || true; fi;"
-                            + " touch %1$s; apt-get -q update; apt-get -q -y -o DPkg::Lock::Timeout=600"
-                            + " --fix-broken --no-remove --no-install-recommends install \"$@\"; rm %1$s")
+                            + " mkdir -p %1$s; for each; do touch %1$s/$each; done; sync -f %1$s;"
+                            + " apt-get -q update; apt-get -q -y -o DPkg::Lock::Timeout=600"
+                            + " --fix-broken --no-remove --no-install-recommends install \"$@\"; rm -r %1$s")
                     .formatted(RemoteMachine.INSTALLING);
 
     /** Returns what it does, or nothing if the machine has everything. */

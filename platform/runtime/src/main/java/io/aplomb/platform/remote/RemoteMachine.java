@@ -14,7 +14,10 @@ import java.util.Set;
  * @param requirements those of the machine that a package can meet
  */
 public record RemoteMachine(Ssh ssh, Set<String> facts, List<Requirement> requirements) {
-    /** The file that exists while packages are installed, and after an interruption of that. */
+    /**
+     * The directory that exists while packages are installed, and after an interruption of that. It
+     * has an empty file for each package.
+     */
     static final String INSTALLING = "/var/lib/aplomb-installing";
 
     /** The directories in which Debian's packages create an empty database. */
@@ -53,6 +56,7 @@ public record RemoteMachine(Ssh ssh, Set<String> facts, List<Requirement> requir
         List<String> signs = new ArrayList<>(DATA_DIRECTORIES);
         signs.addAll(List.of(APLOMB, APT, SYSTEMD, SOCKET, MEMBERSHIP, INSTALLING));
         own.forEach(each -> signs.addAll(each.anyOf()));
+        own.forEach(each -> signs.add(unfinishedSign(each)));
         String output = ssh.output(Ssh.script(SCRIPT, signs), Ssh.Input.NONE);
         RemoteMachine found = new RemoteMachine(ssh, Set.copyOf(output.lines().toList()), own);
         if (!found.value(NAME).equals(ssh.machine())) {
@@ -86,10 +90,20 @@ public record RemoteMachine(Ssh ssh, Set<String> facts, List<Requirement> requir
         return value(ARCHITECTURE);
     }
 
-    /** Returns the packages that it needs and lacks. */
+    private static String unfinishedSign(Requirement requirement) {
+        return INSTALLING + "/" + requirement.debianPackage().orElseThrow();
+    }
+
+    /**
+     * Returns the packages that it needs and lacks. After an interruption, a program can be there
+     * without its package, because it comes from one of that package's dependencies.
+     */
     List<String> missingPackages() {
         return requirements.stream()
-                .filter(each -> each.anyOf().stream().noneMatch(this::has))
+                .filter(
+                        each ->
+                                has(unfinishedSign(each))
+                                        || each.anyOf().stream().noneMatch(this::has))
                 .flatMap(each -> each.debianPackage().stream())
                 .distinct()
                 .toList();

@@ -148,6 +148,21 @@ class RemoteCommandsTest {
     }
 
     @Test
+    void apply_afterAnInterruptedInstallation_installsAPackageWhoseProgramExists()
+            throws IOException {
+        String interrupted = "has python3\nhas /var/lib/aplomb-installing\n" + RUNNING;
+        Files.writeString(directory.resolve("n1"), "name n1\n" + interrupted);
+        Files.writeString(
+                directory.resolve("192.0.2.12"),
+                "name n2\nhas /var/lib/aplomb-installing/python3\n" + interrupted);
+
+        assertThat(run("apply", file.toString())).isOne();
+
+        assertThat(printed())
+                .contains("finish the installation of packages on n1", "install python3 on n2");
+    }
+
+    @Test
     void app_usesTheNextMachine_andSendsThePageAsInput() throws IOException {
         Files.writeString(directory.resolve("192.0.2.12"), "name n2\n" + RUNNING);
         Path page = Files.writeString(directory.resolve("page"), "<p>Soon");
