@@ -8,7 +8,11 @@ import io.aplomb.platform.drill.Page;
 import io.aplomb.platform.drill.Report;
 import io.aplomb.platform.model.Entry;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.net.Socket;
+import java.nio.channels.DatagramChannel;
 import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Optional;
@@ -94,14 +98,42 @@ public final class RequestLoad implements AutoCloseable {
         String address = page.url().getHost();
         for (String next : page.others()) {
             try {
-                Socket socket = Endpoint.of(address, port, ATTEMPT_MS).connect();
+                Socket socket = endpoint(address, port, ATTEMPT_MS).connect();
                 socket.setSoTimeout(TIMEOUT_MS);
                 return socket;
             } catch (IOException unreachable) {
                 address = next;
             }
         }
-        return Endpoint.of(address, port, TIMEOUT_MS).connect();
+        return endpoint(address, port, TIMEOUT_MS).connect();
+    }
+
+    /**
+     * If this machine has the server's address, the kernel can choose it as the source too. The
+     * connection could then send nothing once the address has moved, so it gets another source.
+     */
+    private static Endpoint endpoint(String address, int port, int timeoutMs) throws IOException {
+        InetAddress server = InetAddress.getByName(address);
+        Optional<InetSocketAddress> source =
+                NetworkInterface.getByInetAddress(server) == null
+                        ? Optional.empty()
+                        : sourceOfNeighbor(server, port);
+        return new Endpoint(new InetSocketAddress(server, port), source.orElse(null), timeoutMs);
+    }
+
+    /**
+     * Returns the source of the route to the address next to this one, or empty if there is no such
+     * route. Connecting a UDP socket sends nothing.
+     */
+    private static Optional<InetSocketAddress> sourceOfNeighbor(InetAddress address, int port) {
+        byte[] neighbor = address.getAddress();
+        neighbor[neighbor.length - 1] ^= 1;
+        try (DatagramChannel channel = DatagramChannel.open()) {
+            channel.connect(new InetSocketAddress(InetAddress.getByAddress(neighbor), port));
+            return Optional.of(new InetSocketAddress(channel.socket().getLocalAddress(), 0));
+        } catch (IOException _) {
+            return Optional.empty();
+        }
     }
 
     /**
