@@ -13,6 +13,7 @@ applications:
     jobs:
       cron: {schedule: "*/5 * * * *", command: php public/wp-cron.php}
     environment:
+      WORDPRESS_CRON: job
       WORDPRESS_KEY: "{secret:wordpress-key}"
 database: {engine: mariadb, on: [node1, node2]}
 files: {on: [node1, node2], disk: /srv/bricks, mount: /srv/shared}

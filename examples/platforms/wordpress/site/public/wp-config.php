@@ -14,7 +14,7 @@ foreach (['AUTH', 'SECURE_AUTH', 'LOGGED_IN', 'NONCE'] as $use) {
 
 // Plugins and themes belong in the release: WordPress would install them on one machine only.
 define('DISALLOW_FILE_MODS', true);
-// The platform's job runs the scheduled tasks.
-define('DISABLE_WP_CRON', true);
+// A job of the platform can run the scheduled tasks, in place of the visitors' requests.
+define('DISABLE_WP_CRON', getenv('WORDPRESS_CRON') === 'job');
 
 require_once ABSPATH . 'wp-settings.php';

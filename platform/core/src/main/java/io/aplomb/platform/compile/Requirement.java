@@ -44,6 +44,9 @@ public record Requirement(
         for (Application each : platform.applications()) {
             all.account(each.on(), each.account());
             all.program(each.on(), each.program());
+            if (each.program() instanceof Program.Php) {
+                platform.database().ifPresent(it -> all.phpDriver(each.on(), it.engine()));
+            }
             if (!each.deployment().limits().equals(Deployment.Limits.NONE)) {
                 all.add(
                         each.on(),
@@ -131,6 +134,16 @@ public record Requirement(
                                         .formatted(it.name()),
                                 it.name().replaceFirst("ocf:(.*):", "/usr/lib/ocf/resource.d/$1/"));
             }
+        }
+
+        void phpDriver(List<String> on, Engine engine) {
+            boolean postgresql = engine == Engine.POSTGRESQL;
+            String module = postgresql ? "pgsql.so" : "mysqli.so";
+            install(
+                    on,
+                    postgresql ? "php-pgsql" : "php-mysql",
+                    "/usr/lib/php/*/" + module,
+                    "/usr/lib64/php/modules/" + module);
         }
 
         void account(List<String> on, Account account) {

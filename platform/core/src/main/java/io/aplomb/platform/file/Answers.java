@@ -11,15 +11,20 @@ import java.util.Optional;
  * @param machines the addresses by machine; of exactly three, the last is the witness
  * @param application the lines of YAML that say how the application runs
  * @param engine the database's engine, or empty for no database
+ * @param sharedFiles whether the root disks of the first machines hold shared files
  */
 public record Answers(
         String name,
         Map<String, String> machines,
         String entryAddress,
         List<String> application,
-        Optional<String> engine) {
+        Optional<String> engine,
+        boolean sharedFiles) {
     /** The answer in place of an address, if another balancer or the DNS leads to the machines. */
     public static final String EXTERNAL = "external";
+
+    /** The number of machines that shared files need, and the most that store them. */
+    public static final int FILE_SERVERS = 3;
 
     /** Returns the platform file. It may have errors, which {@link PlatformReader} finds. */
     public String file() {
@@ -42,6 +47,11 @@ public record Answers(
         application.forEach(line -> lines.add("    " + line));
         engine.ifPresent(
                 label -> lines.add("database: {engine: %s, on: %s}".formatted(label, nodes)));
+        if (sharedFiles) {
+            lines.add(
+                    "files: {on: %s, disk: /srv/bricks, root-disk: true, mount: /srv/shared}"
+                            .formatted(nodes.stream().limit(FILE_SERVERS).toList()));
+        }
         return String.join("\n", lines) + "\n";
     }
 

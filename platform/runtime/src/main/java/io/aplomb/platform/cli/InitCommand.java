@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -28,6 +29,10 @@ final class InitCommand {
     private static final int MAX_ATTEMPTS = 5;
 
     private static final String MACHINE = "[^\\s=,]+=[0-9A-Fa-f:.]+";
+    private static final String VARIABLE = "[A-Za-z]\\w*(=\\S*)?";
+    private static final String NONE = "none";
+    private static final String DIRECTORY_QUESTION =
+            "Its directory on this machine, to copy to the others";
 
     private final BufferedReader in;
     private final PrintStream out;
@@ -97,37 +102,102 @@ final class InitCommand {
                         "The database: postgresql, mariadb, galera or none",
                         "postgresql",
                         "postgresql|mariadb|galera|none");
+        boolean sharedFiles =
+                machines.size() >= Answers.FILE_SERVERS
+                        && ask(
+                                        "Shared files, such as uploads, on the machines' root disks: yes or no",
+                                        "no",
+                                        "yes|no")
+                                .equals("yes");
         return new Answers(
                 name,
                 machines,
                 address,
                 application,
-                Optional.of(engine).filter(each -> !each.equals("none")));
+                Optional.of(engine).filter(each -> !each.equals(NONE)),
+                sharedFiles);
     }
 
     private List<String> askApplication() throws IOException {
         List<String> lines = new ArrayList<>();
-        switch (ask(
-                "How the application runs: command, tomcat or service",
-                "command",
-                "command|tomcat|service")) {
+        String kind =
+                ask(
+                        "How the application runs: command, php, image, tomcat or service",
+                        "command",
+                        "command|php|image|tomcat|service");
+        switch (kind) {
             case "tomcat" -> {
                 lines.add("tomcat:");
                 lines.add("  war: " + text("Its web archive on this machine", ""));
                 lines.add("  home: " + text("Tomcat's directory on the machines", "/opt/tomcat"));
             }
             case "service" -> lines.add("service: " + text("The name of its systemd unit", ""));
+            case "image" -> {
+                lines.add(
+                        "image: "
+                                + text(
+                                        "Its image, as an archive or REGISTRY/NAME@sha256:DIGEST",
+                                        ""));
+                lines.addAll(askRelease());
+            }
+            case "php" -> {
+                String files = text(DIRECTORY_QUESTION, "");
+                lines.add("php: " + text("Its document root, in that directory", "public"));
+                lines.add("files: " + files);
+                lines.addAll(askBuild());
+                lines.addAll(askRelease());
+            }
             default -> {
                 lines.add("command: " + text("Its command line", ""));
-                String files = text("Its directory on this machine, to copy to the others", "none");
-                if (!files.equals("none")) {
-                    lines.add("files: " + files);
+                if (lines.addAll(optionalKey("files", DIRECTORY_QUESTION))) {
+                    lines.addAll(askBuild());
                 }
+                lines.addAll(askRelease());
             }
+        }
+        if (!kind.equals("service")) {
+            lines.addAll(askEnvironment());
         }
         lines.add("port: " + ask("Its port", "8080", "[0-9]{1,5}"));
         lines.add("health: " + ask("The page that shows whether it works", "/", "/[\\w.~/-]*"));
         return lines;
+    }
+
+    private List<String> askBuild() throws IOException {
+        return optionalKey("build", "Its build command, which prepares the copy on each machine");
+    }
+
+    private List<String> askRelease() throws IOException {
+        return optionalKey("release", "Its release command, such as a migration");
+    }
+
+    /** A secret is named after its variable, and {@code apply} asks for its value. */
+    private List<String> askEnvironment() throws IOException {
+        String listed =
+                ask(
+                        "Its variables, as NAME=VALUE ..., or NAME alone for a secret",
+                        NONE,
+                        "%1$s(\\s+%1$s)*".formatted(VARIABLE));
+        if (listed.equals(NONE)) {
+            return List.of();
+        }
+        List<String> lines = new ArrayList<>(List.of("environment:"));
+        for (String each : listed.split("\\s+", -1)) {
+            String[] parts = each.split("=", 2);
+            String value =
+                    parts.length == 2
+                            ? parts[1]
+                            : "{secret:%s}"
+                                    .formatted(each.toLowerCase(Locale.ROOT).replace('_', '-'));
+            lines.add("  %s: %s".formatted(parts[0], Answers.quoted(value)));
+        }
+        return lines;
+    }
+
+    /** Returns the line of a key, or no line if the answer is "none". */
+    private List<String> optionalKey(String key, String question) throws IOException {
+        String answer = text(question, NONE);
+        return answer.equals(NONE) ? List.of() : List.of(key + ": " + answer);
     }
 
     private String text(String question, String defaultAnswer) throws IOException {

@@ -151,8 +151,8 @@ class ExamplesTest {
         List<String> english = blocks("docs/getting-started/platform.md");
 
         assertThat(english).contains(Files.readString(EXAMPLES.resolve("portal/platform.yaml")));
-        assertThat(english).contains(Files.readString(EXAMPLES.resolve("wagtail/first.yaml")));
-        for (String name : List.of("wagtail", "wordpress")) {
+        assertThat(english).contains(Files.readString(EXAMPLES.resolve("wordpress/first.yaml")));
+        for (String name : APPLICATIONS) {
             assertThat(blocks("docs/guides/applications.md"))
                     .contains(Files.readString(EXAMPLES.resolve(name + "/platform.yaml")));
         }

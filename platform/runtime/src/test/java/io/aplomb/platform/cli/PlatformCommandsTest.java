@@ -2,11 +2,13 @@ package io.aplomb.platform.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.ProjectDirectory;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,7 +59,7 @@ class PlatformCommandsTest {
     @Test
     void init_asksUntilTheAnswersAreValid_andPlanReadsItsFile() throws IOException {
         String answers =
-                "Shop!\nshop\na=192.0.2.1 b=192.0.2.2, c=192.0.2.3\n192.0.2.100\n\nserver --motd 'a: b'\n\n\n/health\n\n";
+                "Shop!\nshop\na=192.0.2.1 b=192.0.2.2, c=192.0.2.3\n192.0.2.100\n\nserver --motd 'a: b'\n\n\n\n\n/health\n\n\n";
 
         assertThat(run(answers, "init")).as(printed()).isZero();
 
@@ -85,6 +87,67 @@ class PlatformCommandsTest {
                         "moves by ARP",
                         "start web-b-8080",
                         "it needs the program useradd, the program server, the package postgresql");
+    }
+
+    @Test
+    void init_withTheAnswersOfTheGuide_writesItsFile() throws IOException {
+        Path root = ProjectDirectory.root();
+        Files.createDirectory(directory.resolve("site"));
+        List<String> dialogue =
+                Files.readAllLines(root.resolve("docs/getting-started/platform.md")).stream()
+                        .dropWhile(line -> !line.equals("laptop$ aplomb init"))
+                        .skip(1)
+                        .takeWhile(line -> !line.equals("```"))
+                        .toList();
+        StringBuilder answers = new StringBuilder();
+        StringBuilder questions = new StringBuilder();
+        for (String line : dialogue) {
+            int colon = (line + " ").lastIndexOf(": ");
+            questions.append(line, 0, colon).append(": ");
+            answers.append(line.substring(colon + 1)).append('\n');
+        }
+
+        assertThat(run(answers.toString(), "init")).as(printed()).isZero();
+
+        assertThat(printed()).startsWith(questions + "Wrote");
+        assertThat(file())
+                .hasSameTextualContentAs(root.resolve("examples/platforms/wordpress/first.yaml"));
+    }
+
+    @Test
+    void init_forAnImageOnFiveMachines_writesItsVariablesAndThreeFileServers() throws IOException {
+        Files.createFile(directory.resolve("shop.tar"));
+        String answers =
+                """
+                shop
+                a=192.0.2.1 b=192.0.2.2 c=192.0.2.3 d=192.0.2.4 e=192.0.2.5
+                external
+                image
+                shop.tar
+                shop migrate
+                URL=http://shop.example/?a=b EMPTY= API_KEY
+
+
+                none
+                yes
+                """;
+
+        assertThat(run(answers, "init")).as(printed()).isZero();
+
+        assertThat(file())
+                .content()
+                .endsWith(
+                        """
+                            image: shop.tar
+                            release: shop migrate
+                            environment:
+                              URL: 'http://shop.example/?a=b'
+                              EMPTY: ''
+                              API_KEY: '{secret:api-key}'
+                            port: 8080
+                            health: /
+                        files: {on: [a, b, c], disk: /srv/bricks, root-disk: true, mount: /srv/shared}
+                        """);
     }
 
     @Test
