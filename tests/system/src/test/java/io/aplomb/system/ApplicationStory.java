@@ -2,7 +2,7 @@ package io.aplomb.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The steps that the soak tests of the example applications share, in the lab "trial". */
+/** The steps that the tests of the example applications share, in the lab "trial". */
 record ApplicationStory(PlatformLab lab) {
     static final String SITE = "http://192.0.2.100";
     static final String APP = "aplomb lab exec node2 aplomb app ";
@@ -17,7 +17,7 @@ record ApplicationStory(PlatformLab lab) {
     String curl(String options, String path) throws Exception {
         lab.must(
                 "aplomb lab exec client curl -fsSi %s '%s%s' >page".formatted(options, SITE, path));
-        return lab.must("head -c 4000 page");
+        return lab.read("page");
     }
 
     String get(String path) throws Exception {

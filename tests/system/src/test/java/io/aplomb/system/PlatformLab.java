@@ -37,6 +37,11 @@ final class PlatformLab {
         must("cp -r '%s/%s' '%s'".formatted(ProjectDirectory.root(), source, target));
     }
 
+    /** Returns the text of a file in the directory, without printing it. */
+    String read(String file) throws Exception {
+        return Files.readString(directory.resolve(file));
+    }
+
     void printLogsAndRemove() throws Exception {
         run(
                 """
@@ -85,6 +90,7 @@ final class PlatformLab {
     <T> T underLoad(String url, Callable<T> work) throws Exception {
         Path output = Files.createTempFile(directory, "load", ".txt");
         T result = beside("get.py " + url, output, work);
+        System.out.print(Files.readString(output));
         assertThat(output).content().startsWith("requests:");
         return result;
     }
@@ -133,7 +139,7 @@ final class PlatformLab {
 
     /** Returns the trials in drill.json. */
     List<JsonObject> trials() throws Exception {
-        return JsonParser.parseString(Files.readString(directory.resolve("drill.json")))
+        return JsonParser.parseString(read("drill.json"))
                 .getAsJsonObject()
                 .getAsJsonArray("trials")
                 .asList()

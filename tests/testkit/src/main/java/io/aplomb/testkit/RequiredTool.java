@@ -50,6 +50,18 @@ public final class RequiredTool {
                 : missing(program + " is not there; ./mvnw verify makes it", System.getenv());
     }
 
+    /**
+     * Returns a file or directory of a package that has no program.
+     *
+     * @throws TestAbortedException if it is missing, which JUnit reports as skipped
+     * @throws AssertionError if it is missing in CI
+     */
+    public static Path installed(Path path) {
+        return Files.exists(path)
+                ? path
+                : missing(path + " is missing; .ci/setup installs it", System.getenv());
+    }
+
     /** Returns a program that {@code .ci/setup} unpacks without installing it. */
     static Path unpacked(Path program) {
         return Files.isExecutable(program)

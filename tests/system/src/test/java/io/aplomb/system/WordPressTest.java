@@ -1,0 +1,38 @@
+package io.aplomb.system;
+
+import static io.aplomb.system.ApplicationStory.SITE;
+import static io.aplomb.system.WordPressSite.PAGE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** Deploys and updates Debian's WordPress, from the example's file. */
+@RunsClusters
+@Isolated("its three machines need both processors")
+@Timeout(1200)
+class WordPressTest {
+    @TempDir private Path directory;
+
+    @Test
+    void wordPress_withASecondAndABrokenRelease_failsNoRequest() throws Exception {
+        PlatformLab lab = new PlatformLab(directory);
+        WordPressSite site = new WordPressSite(lab, directory);
+        try {
+            site.install();
+            String upload = site.upload();
+            lab.underLoad(
+                    SITE + PAGE,
+                    () -> {
+                        site.releaseAgain();
+                        return site.releaseBroken();
+                    });
+            assertThat(new ApplicationStory(lab).get(upload)).contains("an upload");
+        } finally {
+            lab.printLogsAndRemove();
+        }
+    }
+}
