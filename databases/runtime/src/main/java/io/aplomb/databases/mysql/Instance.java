@@ -44,6 +44,9 @@ final class Instance {
     private static final int MAX_LOG_FILE_MIB = 64;
     private static final int LOG_FILES = 4;
 
+    /** Some versions of Debian's package enable this unit, which takes the server's port. */
+    private static final String SOCKET_UNIT = "mariadb.socket";
+
     private final Environment environment;
     private final Installation installation;
     private final Dialect dialect;
@@ -298,15 +301,22 @@ final class Instance {
         }
     }
 
-    /** Keeps systemd from starting the package's service at the next boot. */
+    /**
+     * Keeps systemd from starting the package's service, at the next boot or at a connection to its
+     * socket.
+     */
     private void disableService() throws IOException, InterruptedException {
         if (installation.isSystemService()
                 && installation.account().switched()
                 && Files.isDirectory(Path.of("/run/systemd/system"))) {
-            for (String unit : List.of("mariadb.service", "mysql.service", "mysqld.service")) {
+            for (String unit :
+                    List.of(SOCKET_UNIT, "mariadb.service", "mysql.service", "mysqld.service")) {
                 if (systemctl("is-enabled", unit) && !systemctl("disable", unit)) {
                     throw new IOException("cannot disable " + unit);
                 }
+            }
+            if (systemctl("is-active", SOCKET_UNIT) && !systemctl("stop", SOCKET_UNIT)) {
+                throw new IOException("cannot stop " + SOCKET_UNIT);
             }
         }
     }
