@@ -39,7 +39,8 @@ import org.junit.jupiter.api.io.TempDir;
 class PostgresqlSoak {
     private static final int PORT = 5432;
     private static final String DATA = "/srv/disk/postgresql/data";
-    private static final String PROGRAMS = "PATH=$PATH:$(echo /usr/lib/postgresql/*/bin); cd /; ";
+    private static final String PROGRAMS =
+            "export PGHOST=/run/postgresql PATH=$(echo /usr/lib/postgresql/*/bin):$PATH; cd /; ";
 
     private DatabaseLab lab;
 
@@ -56,6 +57,7 @@ class PostgresqlSoak {
                     pids.isEmpty()
                             ? "initdb -k -D $0 && echo 'host replication all all trust' >>$0/pg_hba.conf"
                                     + " && printf '%s\\n' \"listen_addresses = '*'\" 'wal_level = logical'"
+                                    + " \"unix_socket_directories = '$PGHOST'\""
                                     + " 'max_prepared_transactions = 5' >>$0/postgresql.conf"
                             : "pg_basebackup -h db1 -R -c fast -D $0");
             asPostgres(server, "pg_ctl -D $0 -l $0.log -w start");
