@@ -25,7 +25,7 @@ public final class CommandLines {
         return switch (step) {
             case Step.Change it -> it.change().commands();
             case Step.Link it -> List.of(arguments("site link " + it.address()));
-            case Step.Unlink _ -> line("site unlink");
+            case Step.Unlink it -> it.peer().isPresent() ? line("site unlink") : List.of();
             case Step.Perform it -> of(it.operation());
             case Step.Forget it -> List.of(arguments(removal(it.operation())));
             default -> List.of();

@@ -75,8 +75,18 @@ public sealed interface Step {
         }
     }
 
-    /** Ends the link to the other site, if there is one, and removes it from the journal. */
-    record Unlink(String description) implements Step {}
+    /**
+     * Ends the link to the other site, and removes it from the journal.
+     *
+     * @param peer that site; empty if no link was observed, in which case it ends none
+     */
+    record Unlink(Optional<String> peer) implements Step {
+        @Override
+        public String description() {
+            return peer.map(name -> "unlink the site " + name)
+                    .orElse("forget what was shared with the former site");
+        }
+    }
 
     /** Carries out an operation, and records that in the journal. */
     record Perform(Operation operation) implements Step {

@@ -18,7 +18,7 @@ record UnlinkSteps(Draft draft) {
         Optional<String> peer =
                 draft.observed.cluster().map(ClusterOverview::site).map(SiteStatus::peer);
         if (peer.isEmpty()) {
-            return Optional.of(new Step.Unlink("forget what was shared with the former site"));
+            return Optional.of(new Step.Unlink(peer));
         }
         return peer.filter(_ -> draft.desired.platform().link().isEmpty()).map(this::unlink);
     }
@@ -34,6 +34,6 @@ record UnlinkSteps(Draft draft) {
                         "site:" + peer,
                         "the site %s gets no more changes, and can no longer take over"
                                 .formatted(peer)));
-        return new Step.Unlink("unlink the site " + peer);
+        return new Step.Unlink(Optional.of(peer));
     }
 }

@@ -47,10 +47,7 @@ record StepRunner(
             case Step.Change it -> cluster.change(it.change());
             case Step.Link it ->
                     AdminCalls.withoutConflict(cluster.sites().ensureLink(it.address().toString()));
-            case Step.Unlink _ -> {
-                cluster.sites().unlink();
-                cluster.local().record(Journal::withoutSite);
-            }
+            case Step.Unlink it -> unlink(it);
             case Step.Perform it -> operations.perform(it.operation());
             case Step.Forget it -> operations.forget(it.operation());
             case Step.GenerateSecret it ->
@@ -81,6 +78,17 @@ record StepRunner(
             case Step.Replace it -> instances.replace(it.instance());
             case Step.Retire it -> instances.retire(it.instance());
         }
+    }
+
+    /** The status of a link is missing while the daemon that reports it starts. */
+    private void unlink(Step.Unlink step) throws CommandFailure, IOException, InterruptedException {
+        if (step.peer().isPresent()) {
+            cluster.sites().unlink();
+        } else if (cluster.sites().isLinked()) {
+            throw new IOException(
+                    "nothing was changed, because the status of the site is not known yet; try again");
+        }
+        cluster.local().record(Journal::withoutSite);
     }
 
     /**

@@ -86,6 +86,9 @@ final class FakeCluster implements Cluster {
     /** The change after which the command dies, as an index into {@link #log}. */
     int killedAfter = -1;
 
+    /** Whether the snapshot has the status of a link. */
+    boolean reportsSite = true;
+
     /** The beginning of the changes that are refused. */
     String refused = "nothing";
 
@@ -281,7 +284,7 @@ final class FakeCluster implements Cluster {
                         .withDatabases(data.databases())
                         .withVolumes(data.volumes())
                         .withSite(
-                                !data.peer.isEmpty()
+                                !data.peer.isEmpty() && reportsSite
                                         ? new SiteStatus(
                                                 name,
                                                 SiteStatus.SiteStep.UNREPORTED,

@@ -494,6 +494,11 @@ final class FakeData {
         }
 
         @Override
+        public boolean isLinked() {
+            return !peer.isEmpty();
+        }
+
+        @Override
         public void unlink() throws IOException {
             if (peer.isEmpty()) {
                 return;

@@ -68,6 +68,16 @@ class SiteRemovalTest {
     }
 
     @Test
+    void linkWhoseStatusIsMissing_stays() throws Exception {
+        platform.cluster.reportsSite = false;
+        assertThatThrownBy(() -> platform.apply(LINKED)).hasMessageContaining("not known yet");
+        assertThat(platform.cluster.log).isEmpty();
+
+        platform.cluster.reportsSite = true;
+        platform.assertConverged(LINKED);
+    }
+
+    @Test
     void linkThatWasMadeByHand_stays(@TempDir Path other) throws Exception {
         FakePlatform single = new FakePlatform(other);
         single.cluster.data.peer = "198.51.100.1";

@@ -82,9 +82,14 @@ record LocalSiteAdmin(SiteCall call) implements SiteAdmin {
     }
 
     @Override
-    public void unlink() throws CommandFailure, IOException, InterruptedException {
+    public boolean isLinked() throws CommandFailure, IOException, InterruptedException {
         call.tool().cluster().committedState(); // lets this node catch up
-        if (call.store().find().isEmpty()) {
+        return call.store().find().isPresent();
+    }
+
+    @Override
+    public void unlink() throws CommandFailure, IOException, InterruptedException {
+        if (!isLinked()) {
             return;
         }
         Pairing site = call.pairing();

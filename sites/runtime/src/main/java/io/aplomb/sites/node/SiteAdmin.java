@@ -23,6 +23,9 @@ public interface SiteAdmin {
      */
     Outcome ensureLink(String address) throws CommandFailure, IOException, InterruptedException;
 
+    /** Returns whether the committed state has a link. */
+    boolean isLinked() throws CommandFailure, IOException, InterruptedException;
+
     /**
      * Makes an item follow the ticket, and at a standby site waits for its copy. A copy on other
      * nodes is a conflict.
