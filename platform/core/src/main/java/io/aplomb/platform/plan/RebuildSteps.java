@@ -120,7 +120,12 @@ record RebuildSteps(Draft draft) {
                                 draft.obstacles.add(
                                         "%s has data, and a rebuild replaces none; stop its server, and move it away"
                                                 .formatted(each)));
-        Rebuild.restored(journal).stream()
+        // A set that exists has its data, even if its replicas are still being cloned.
+        journal.entries().values().stream()
+                .filter(each -> each.done() || observed.database().isPresent())
+                .map(Journal.Entry::operation)
+                .filter(Operation.Restore.class::isInstance)
+                .map(Operation.Restore.class::cast)
                 .filter(
                         each ->
                                 each.targetMs() != rebuild.targetMs()

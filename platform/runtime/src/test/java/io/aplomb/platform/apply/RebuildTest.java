@@ -195,6 +195,14 @@ class RebuildTest {
     }
 
     @Test
+    void rebuildWhoseReplicasAreStillCloned_isNotContinuedToAnotherTime() throws Exception {
+        killRebuildAfter("db setup database");
+
+        assertThatThrownBy(() -> applier(FILE).rebuild(backups(BACKUP_MS, "")))
+                .hasMessageContaining("repeat the rebuild without --time");
+    }
+
+    @Test
     void completeRebuild_changesNothingWhenItIsRepeated() throws Exception {
         rebuild(FILE);
 
