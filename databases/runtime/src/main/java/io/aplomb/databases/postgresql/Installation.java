@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -54,18 +56,40 @@ record Installation(Account account, Path programs, int version, Path data, Path
                         .filter(each -> Files.isExecutable(each.resolve("postgres")))
                         .toList();
         String wanted = settings.text(Option.MAJOR_VERSION);
+        List<Installation> matching = new ArrayList<>();
         for (Path programs : directories) {
             Installation found = in(environment, programs);
             if (wanted.isEmpty()
                     ? directories.size() == 1 || found.hasData(environment.identity())
                     : wanted.equals(Integer.toString(found.version))) {
-                return found.supported();
+                matching.add(found);
             }
+        }
+        if (!matching.isEmpty()) {
+            return (wanted.isEmpty() ? used(matching) : matching.getFirst()).supported();
         }
         if (directories.isEmpty() || !wanted.isEmpty()) {
             throw notInstalled(chosen, wanted);
         }
         return in(environment, directories.getFirst()).supported();
+    }
+
+    /** Returns the one with an application's data, since each package creates an empty cluster. */
+    private static Installation used(List<Installation> all) throws IOException {
+        if (all.size() == 1) {
+            return all.getFirst();
+        }
+        Map<Path, Installation> used = new LinkedHashMap<>();
+        for (Installation each : all) {
+            if (new DataDirectory(each).hasUserData()) {
+                used.putIfAbsent(each.data, each);
+            }
+        }
+        if (used.size() > 1) {
+            throw new IOException(
+                    "%s all have data; specify data-directory".formatted(used.keySet()));
+        }
+        return used.values().stream().findFirst().orElse(all.getFirst());
     }
 
     private static Installation in(Environment environment, Path programs)
