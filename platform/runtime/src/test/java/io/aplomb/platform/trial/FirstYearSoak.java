@@ -302,7 +302,7 @@ class FirstYearSoak {
                     lab.must(
                             lab.on(
                                     "node2",
-                                    "mkdir /srv/lost; mv /srv/files /srv/database /srv/lost; kill -9 $(pgrep -x 'postgres|mariadbd')"));
+                                    "mkdir /srv/lost; mv /srv/files /srv/database /srv/lost; kill -9 $(pgrep -x 'postgres|mariadbd') || true"));
                     lab.must(lab.on("node1", "aplomb machine replace node2"));
                 });
         assertComplete("node2");
