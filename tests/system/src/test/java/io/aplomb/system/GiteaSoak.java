@@ -41,6 +41,8 @@ class GiteaSoak {
             lab.must(MAKE_IMAGE);
             story.up();
             push();
+            // This page needs the database, and costs little enough for two processors.
+            lab.drill("--page /api/healthz");
             lab.underLoad(
                     SITE + "/ada",
                     () -> {
@@ -50,7 +52,6 @@ class GiteaSoak {
                         assertThat(story.applyBroken()).contains("unknown").doesNotContain("drain");
                         return story.rollBack("git", "/", "Second release");
                     });
-            lab.drill("");
             assertThat(story.get("/ada/notes/raw/branch/main/note.txt")).contains("a note");
         } finally {
             lab.printLogsAndRemove();
