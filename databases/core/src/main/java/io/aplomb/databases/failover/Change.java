@@ -105,6 +105,9 @@ public sealed interface Change {
     /** Changes an option. */
     record SetOption(Option option, String value) implements Change {}
 
+    /** A server of this major version has the set's data. It never replaces a recorded version. */
+    record FoundVersion(String version) implements Change {}
+
     /** Replaces the {@linkplain io.aplomb.databases.model.Settings#parameters parameters}. */
     record SetParameters(Map<String, String> parameters) implements Change {}
 

@@ -73,6 +73,7 @@ public final class Transitions {
             case Change.Request it -> Requests.work(set, it, facts);
             case Change.Completed it -> set.withMember(it.node(), each -> completed(each, it));
             case Change.SetOption it -> set.with(set.settings().with(it.option(), it.value()));
+            case Change.FoundVersion it -> set.with(set.settings().withFoundVersion(it.version()));
             case Change.SetParameters it ->
                     set.with(set.settings().withParameters(it.parameters()));
             case Change.OfSite it -> SiteTransitions.changed(set, it, nowMs);

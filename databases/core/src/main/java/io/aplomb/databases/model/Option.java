@@ -23,7 +23,7 @@ public enum Option implements Setting {
     MAJOR_VERSION(
             "",
             ValueSyntax.ONE_TO_99,
-            "PostgreSQL's version, if several are installed; by default that of the data"),
+            "PostgreSQL's version, if several are installed; by default that of the primary"),
     CONFIGURATION_FILE("", ValueSyntax.PATH_TEMPLATE, "the server's own configuration file"),
     DATABASE("", ValueSyntax.SQL_NAME, "a database to create for the application"),
     USER(

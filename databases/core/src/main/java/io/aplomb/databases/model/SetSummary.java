@@ -24,7 +24,12 @@ public record SetSummary(
         Optional<Position> end) {
 
     private static final List<Option> SHARED =
-            List.of(Option.PORT, Option.DATABASE, Option.USER, Option.MAX_RETAINED_LOG);
+            List.of(
+                    Option.PORT,
+                    Option.MAJOR_VERSION,
+                    Option.DATABASE,
+                    Option.USER,
+                    Option.MAX_RETAINED_LOG);
 
     /**
      * Copies the maps. They come from another site and reach the server's files, so they are

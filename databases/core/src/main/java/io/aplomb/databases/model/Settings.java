@@ -155,6 +155,16 @@ public record Settings(
         return new Settings(name, engine, changed, remoteServers);
     }
 
+    /** Returns whether the engine has a major version to record, and none is recorded yet. */
+    public boolean lacksVersion() {
+        return Option.MAJOR_VERSION.appliesTo(engine) && text(Option.MAJOR_VERSION).isEmpty();
+    }
+
+    /** Returns a copy with the major version that a server runs, if it {@link #lacksVersion}. */
+    public Settings withFoundVersion(String version) {
+        return lacksVersion() ? with(Option.MAJOR_VERSION, version) : this;
+    }
+
     /** Returns a copy that selects the programs of a version. */
     public Settings withVersion(OtherVersion selected) {
         Map<String, String> changed = new TreeMap<>(options);

@@ -13,6 +13,7 @@ import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.ReplicaSetCodec;
+import io.aplomb.databases.model.SetSummary;
 import io.aplomb.databases.model.Settings;
 import io.aplomb.databases.model.Voters;
 import java.util.HashMap;
@@ -136,5 +137,29 @@ class UpgradeTransitionsTest {
                 .hasMessageContaining("no former version");
         apply(new Change.ForgetVersion());
         assertThat(set.settings().otherVersion()).isEmpty();
+    }
+
+    @Test
+    void foundVersion_isRecorded_andReachesTheOtherSite() throws Exception {
+        apply(new Change.FoundVersion("15"));
+
+        assertThat(set.settings().lacksVersion()).isFalse();
+        assertThat(SetSummary.of(set, Map.of()).options()).containsEntry("major-version", "15");
+    }
+
+    @Test
+    void foundVersion_thatArrivesAfterAnUpgrade_changesNothing() throws Exception {
+        upgrade();
+
+        apply(new Change.FoundVersion("15"));
+
+        assertThat(set.settings().text(Option.MAJOR_VERSION)).isEqualTo("18");
+    }
+
+    @Test
+    void foundVersion_ofAnotherEngine_isNotRecorded() {
+        Settings settings = new Settings("db", Engine.MARIADB, Map.of());
+
+        assertThat(settings.withFoundVersion("10.11")).isEqualTo(settings);
     }
 }

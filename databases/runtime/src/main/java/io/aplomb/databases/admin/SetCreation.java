@@ -47,8 +47,10 @@ final class SetCreation {
     private final boolean replace;
 
     private final ClusterState cluster;
-    private final Settings settings;
     private final List<String> nodes;
+
+    /** The requested settings, to which the inspection adds the primary's major version. */
+    private Settings settings;
 
     SetCreation(LocalDatabaseAdmin admin, ReplicaSetSpec spec, boolean replace)
             throws CommandFailure, InterruptedException {
@@ -225,9 +227,16 @@ final class SetCreation {
             throws CommandFailure {
         List<String> errors = new ArrayList<>(conflicts());
         Map<String, Inspection> found = new LinkedHashMap<>();
-        for (String node : nodes) {
+        List<String> primaryFirst = new ArrayList<>(nodes);
+        primaryFirst.remove(primary);
+        primaryFirst.addFirst(primary);
+        for (String node : primaryFirst) {
             try {
                 Inspection inspection = admin.peers().inspect(node, planned(request, primary));
+                if (node.equals(primary)) {
+                    // A node without data would take the newest version that it has.
+                    settings = settings.withFoundVersion(inspection.version());
+                }
                 found.put(node, inspection);
                 if (replacesResource() && inspection.role() != Inspection.Role.STOPPED) {
                     errors.add(node + ": --replace needs the server to be stopped");

@@ -168,6 +168,11 @@ final class Worker {
                 copyData(set);
                 return true;
             }
+            Optional<String> version = server.majorVersion();
+            if (set.settings().lacksVersion() && version.isPresent() && isSteady(observed)) {
+                // An earlier build has created the set, or its original at the other site.
+                return store.commit(new Change.FoundVersion(version.get()));
+            }
             admitServers(set, observed);
             boolean stalled = stalledAtStep == steps.get();
             return perform(planner.next(set, observed, stalled, SystemClock.nowMs()), set);

@@ -56,22 +56,38 @@ record Installation(Account account, Path programs, int version, Path data, Path
                         .filter(each -> Files.isExecutable(each.resolve("postgres")))
                         .toList();
         String wanted = settings.text(Option.MAJOR_VERSION);
-        List<Installation> matching = new ArrayList<>();
+        List<Installation> installed = new ArrayList<>();
         for (Path programs : directories) {
-            Installation found = in(environment, programs);
-            if (wanted.isEmpty()
-                    ? directories.size() == 1 || found.hasData(environment.identity())
-                    : wanted.equals(Integer.toString(found.version))) {
-                matching.add(found);
+            installed.add(in(environment, programs));
+        }
+        return choose(installed, wanted, environment.identity())
+                .orElseThrow(() -> notInstalled(chosen, wanted))
+                .supported();
+    }
+
+    /**
+     * Chooses among the installed versions, of which the newest comes first.
+     *
+     * @param wanted the version that the set has recorded; may be empty
+     * @param identity the identifier of the set's data; empty before the setup
+     */
+    static Optional<Installation> choose(
+            List<Installation> installed, String wanted, String identity) throws IOException {
+        if (!wanted.isEmpty() || installed.size() < 2) {
+            return installed.stream()
+                    .filter(
+                            each ->
+                                    wanted.isEmpty()
+                                            || wanted.equals(Integer.toString(each.version)))
+                    .findFirst();
+        }
+        List<Installation> withData = new ArrayList<>();
+        for (Installation each : installed) {
+            if (each.hasData(identity)) {
+                withData.add(each);
             }
         }
-        if (!matching.isEmpty()) {
-            return (wanted.isEmpty() ? used(matching) : matching.getFirst()).supported();
-        }
-        if (directories.isEmpty() || !wanted.isEmpty()) {
-            throw notInstalled(chosen, wanted);
-        }
-        return in(environment, directories.getFirst()).supported();
+        return Optional.of(withData.isEmpty() ? installed.getFirst() : used(withData));
     }
 
     /** Returns the one with an application's data, since each package creates an empty cluster. */

@@ -113,6 +113,11 @@ public final class PostgresqlServer implements DatabaseServer {
     }
 
     @Override
+    public Optional<String> majorVersion() {
+        return Optional.of(Integer.toString(instance.installation().version()));
+    }
+
+    @Override
     public String initialize() throws IOException, InterruptedException {
         return new Initializer(environment, instance).initialize();
     }

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The local server of one replica set, as an engine drives it.
@@ -132,6 +133,11 @@ public interface DatabaseServer extends AutoCloseable {
     /** Returns whether a parameter takes effect only with a restart. Thread-safe. */
     default boolean needsRestart() throws IOException {
         return false;
+    }
+
+    /** Returns the major version, if the set records it for this engine. It does not block. */
+    default Optional<String> majorVersion() {
+        return Optional.empty();
     }
 
     /** Returns the means to upgrade the server, or fails if its engine needs none. Thread-safe. */
