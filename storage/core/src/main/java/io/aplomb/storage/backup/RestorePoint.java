@@ -7,6 +7,7 @@ import java.util.OptionalLong;
 /**
  * The latest state of a source that a repository has, up to some time. Immutable.
  *
+ * @param job the job, whose definition has the database's version at the time of the backup
  * @param log the log to apply to the backup, which may be empty
  * @param stopMs the time at which the log is left, or 0 for its end
  */
@@ -20,7 +21,15 @@ public record RestorePoint(Job job, Backup backup, LogChain log, long stopMs) {
      */
     public static Optional<RestorePoint> of(Job job, List<Snapshot> all, OptionalLong targetMs) {
         return job.baseFor(targetMs.orElse(Long.MAX_VALUE))
-                .map(backup -> of(job, backup, all, targetMs));
+                .map(backup -> of(asOf(job, backup, all), backup, all, targetMs));
+    }
+
+    private static Job asOf(Job job, Backup backup, List<Snapshot> all) {
+        return all.stream()
+                .filter(each -> each.is(Snapshot.Kind.BASE) && each.isPartOf(backup))
+                .findFirst()
+                .map(base -> job.withDefinition(base.withOwnPrograms(job.definition())))
+                .orElse(job);
     }
 
     private static RestorePoint of(

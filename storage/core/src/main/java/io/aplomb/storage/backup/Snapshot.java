@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A snapshot in a restic repository. Immutable.
@@ -24,6 +26,11 @@ public record Snapshot(String id, long timeMs, Map<String, String> tags, List<St
     static final String UNTIL = "until";
     static final String ORIGIN = "origin";
     static final String POSITION = "position";
+    static final String PROGRAMS = "programs";
+
+    /** The entries of a {@link Job#definition} that select the programs which can read its data. */
+    private static final Pattern PROGRAM_OPTION =
+            Pattern.compile("--(major-version|program-directory)=.+");
 
     /** The content of a snapshot. */
     public enum Kind {
@@ -58,6 +65,34 @@ public record Snapshot(String id, long timeMs, Map<String, String> tags, List<St
                 destination.owner(),
                 KIND,
                 kind.label());
+    }
+
+    /**
+     * Returns the tags for the copy of a source. They keep the version of a database, which an
+     * upgrade changes in the job.
+     *
+     * @param definition the present {@link Job#definition}
+     */
+    public static Map<String, String> baseTags(
+            Job job, Destination destination, List<String> definition) {
+        Map<String, String> tags = new TreeMap<>(tags(job, destination, Kind.BASE));
+        List<String> programs =
+                definition.stream().filter(PROGRAM_OPTION.asMatchPredicate()).toList();
+        if (!programs.isEmpty()) {
+            tags.put(PROGRAMS, String.join("\n", programs));
+        }
+        return tags;
+    }
+
+    /** Returns a {@link Job#definition} with the programs of this copy, if its tags name them. */
+    List<String> withOwnPrograms(List<String> definition) {
+        List<String> own = tag(PROGRAMS).lines().filter(PROGRAM_OPTION.asMatchPredicate()).toList();
+        return own.isEmpty()
+                ? definition
+                : Stream.concat(
+                                definition.stream().filter(PROGRAM_OPTION.asMatchPredicate().negate()),
+                                own.stream())
+                        .toList();
     }
 
     /** Returns the tags for the description of a job in a repository that no cluster writes to. */

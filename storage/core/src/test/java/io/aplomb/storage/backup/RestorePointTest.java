@@ -111,4 +111,29 @@ class RestorePointTest {
         assertThat(own.takenOver("vault", List.of(), 600)).isEqualTo(own);
         assertThat(catalog.takenOver("vault", List.of(), 500)).isEqualTo(Catalog.EMPTY);
     }
+
+    private static List<String> definitionAfterAnUpgrade(List<String> atTheBackup) {
+        Job upgraded =
+                JOB.withDefinition(
+                        List.of("--port=1", "--major-version=18", "--program-directory=/new"));
+        Snapshot base =
+                new Snapshot("base0", 100, Snapshot.baseTags(JOB, VAULT, atTheBackup), List.of());
+        return RestorePoint.of(upgraded, List.of(base), OptionalLong.of(250))
+                .orElseThrow()
+                .job()
+                .definition();
+    }
+
+    @Test
+    void backupBeforeAnUpgrade_isRestoredWithItsOwnPrograms() {
+        assertThat(definitionAfterAnUpgrade(List.of("--port=1", "--major-version=15")))
+                .containsExactly("--port=1", "--major-version=15");
+        assertThat(definitionAfterAnUpgrade(List.of("--major-version=15", "--program-directory=/old")))
+                .containsExactly("--port=1", "--major-version=15", "--program-directory=/old");
+    }
+
+    @Test
+    void backupThatNamesNoPrograms_isRestoredWithThoseOfTheJob() {
+        assertThat(definitionAfterAnUpgrade(List.of("--port=1"))).contains("--major-version=18");
+    }
 }

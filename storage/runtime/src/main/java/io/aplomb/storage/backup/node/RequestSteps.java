@@ -104,7 +104,8 @@ record RequestSteps(NodeContext local, Runs runs, Task task) {
         Job job = context.job();
         long startedAtMs = System.currentTimeMillis();
         task.step("storing " + job.settings().source().label(), context.restic()::progress);
-        Copy copy = store(context, job);
+        List<String> definition = definition(job);
+        Copy copy = store(context, job, Snapshot.baseTags(job, context.destination(), definition));
         Restic.Stored stored = copy.stored();
         Backup backup =
                 new Backup(
@@ -119,13 +120,6 @@ record RequestSteps(NodeContext local, Runs runs, Task task) {
                                 copy.supplement(), stored.vanishedFiles(), copy.position()),
                         false,
                         Backup.Trial.NONE);
-        List<String> definition =
-                job.settings().source() instanceof Source.Database(String set)
-                        ? local.databases()
-                                .find(set)
-                                .map(DatabaseCatalog.Description::definition)
-                                .orElse(job.definition())
-                        : List.of();
         context.commit(known -> known.withBackup(backup, definition));
         tryToArchive(job);
         // The new backup may have stored the lost data of older ones again.
@@ -138,6 +132,16 @@ record RequestSteps(NodeContext local, Runs runs, Task task) {
                 ? result
                 : "%s; %d file(s) vanished while the directory was read"
                         .formatted(result, stored.vanishedFiles());
+    }
+
+    /** Returns the present {@link Job#definition} of a job's source. */
+    private List<String> definition(Job job) {
+        return job.settings().source() instanceof Source.Database(String set)
+                ? local.databases()
+                        .find(set)
+                        .map(DatabaseCatalog.Description::definition)
+                        .orElse(job.definition())
+                : List.of();
     }
 
     /**
@@ -176,8 +180,7 @@ record RequestSteps(NodeContext local, Runs runs, Task task) {
     /** A stored copy of a source, with the texts of its {@link Backup.Details}. */
     private record Copy(Restic.Stored stored, String supplement, String position) {}
 
-    private Copy store(RunContext context, Job job) throws IOException, InterruptedException {
-        Map<String, String> tags = context.tags(Snapshot.Kind.BASE);
+    private Copy store(RunContext context, Job job, Map<String, String> tags) throws IOException, InterruptedException {
         return switch (job.settings().source()) {
             case Source.Cluster _ ->
                     new Copy(
