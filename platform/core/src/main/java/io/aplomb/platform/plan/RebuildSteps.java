@@ -67,7 +67,7 @@ record RebuildSteps(Draft draft) {
             values.remove("");
             values.forEach(this::store);
             secrets.addAll(values.keySet());
-            draft.changes.add(new Step.Import(destination));
+            draft.changes.add(new Step.Import(destination, rebuild.targetMs()));
         }
         restore(point(DataOperations.STATE_JOB).orElseThrow(), List.of());
         for (String machine : platform().entry().balancers()) {

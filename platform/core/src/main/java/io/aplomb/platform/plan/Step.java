@@ -143,8 +143,12 @@ public sealed interface Step {
         }
     }
 
-    /** Adds the repository of a lost platform to the cluster, which only reads it. */
-    record Import(DestinationSpec spec) implements Step {
+    /**
+     * Adds the repository of a lost platform to the cluster, which only reads it.
+     *
+     * @param targetMs the {@link Rebuild#targetMs}
+     */
+    record Import(DestinationSpec spec, long targetMs) implements Step {
         @Override
         public String description() {
             return "read the backups in " + spec.access().location();

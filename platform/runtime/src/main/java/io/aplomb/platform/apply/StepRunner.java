@@ -66,7 +66,7 @@ record StepRunner(
             case Step.InstallCertificate it ->
                     cluster.machine(it.machine())
                             .createSecretFile(it.path(), it.text(), it.readers());
-            case Step.Import it -> cluster.backups().importDestination(it.spec());
+            case Step.Import it -> cluster.backups().importDestination(it.spec(), it.targetMs());
             case Step.RunBuild it ->
                     new TaskRunner(cluster, progress).build(it.machine(), it.build());
             case Step.CompareErrors it -> new ErrorCheck(cluster, it).run();

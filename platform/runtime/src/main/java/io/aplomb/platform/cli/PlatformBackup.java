@@ -54,7 +54,7 @@ public final class PlatformBackup implements AutoCloseable {
         this.work = work;
         this.repository = repository;
         this.targetMs = targetMs;
-        this.contents = RepositoryContents.read(open(repository), repository.name());
+        this.contents = RepositoryContents.read(open(repository), repository.name(), targetMs);
         Path bundle = work.path().resolve("bundle");
         Backup state = point(DataOperations.STATE_JOB).backup();
         if (!contents.extractIncluded(state, bundle)) {

@@ -391,7 +391,7 @@ final class FakeData {
         }
 
         @Override
-        public void importDestination(DestinationSpec spec) throws IOException {
+        public void importDestination(DestinationSpec spec, long targetMs) throws IOException {
             assertThat(cluster.secrets).contains(Destination.keySecret(spec.name()));
             cluster.change(
                     "backup import " + spec.name(),

@@ -74,6 +74,24 @@ public record Catalog(List<Destination> destinations, List<Job> jobs, List<Run> 
                 runs);
     }
 
+    /** Adds to the imported jobs the backups that another reading of their repository has found. */
+    public Catalog withImportedBackups(List<Job> found) {
+        Catalog result = this;
+        for (Job each : found) {
+            result =
+                    result.withJob(
+                            each.name(),
+                            known ->
+                                    known.settings().imported()
+                                                    && known.settings()
+                                                            .id()
+                                                            .equals(each.settings().id())
+                                            ? known.withEarlier(each.backups())
+                                            : known);
+        }
+        return result;
+    }
+
     /** Makes the next copy of a database's log begin a new series. */
     public Catalog restartArchives(Source source) {
         return new Catalog(

@@ -1,5 +1,6 @@
 package io.aplomb.storage.backup;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -134,6 +135,17 @@ public record Job(
     public Job withOnly(Backup backup, UnaryOperator<String> copies) {
         return new Job(
                 settings, definition, List.of(backup.copied(copies)), attempts, archive, alerts);
+    }
+
+    /** Returns a copy that also has those of some backups which it does not list. */
+    public Job withEarlier(List<Backup> others) {
+        List<Backup> all =
+                Stream.concat(
+                                backups.stream(),
+                                others.stream().filter(each -> find(each.snapshot()).isEmpty()))
+                        .sorted(Comparator.comparingLong(Backup::startedAtMs))
+                        .toList();
+        return new Job(settings, definition, all, attempts, archive, alerts);
     }
 
     /** Returns a copy with a backup whose programs have all succeeded. It is not verified yet. */

@@ -90,7 +90,8 @@ public record Snapshot(String id, long timeMs, Map<String, String> tags, List<St
         return own.isEmpty()
                 ? definition
                 : Stream.concat(
-                                definition.stream().filter(PROGRAM_OPTION.asMatchPredicate().negate()),
+                                definition.stream()
+                                        .filter(PROGRAM_OPTION.asMatchPredicate().negate()),
                                 own.stream())
                         .toList();
     }

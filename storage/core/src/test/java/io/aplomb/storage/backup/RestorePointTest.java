@@ -128,12 +128,24 @@ class RestorePointTest {
     void backupBeforeAnUpgrade_isRestoredWithItsOwnPrograms() {
         assertThat(definitionAfterAnUpgrade(List.of("--port=1", "--major-version=15")))
                 .containsExactly("--port=1", "--major-version=15");
-        assertThat(definitionAfterAnUpgrade(List.of("--major-version=15", "--program-directory=/old")))
+        assertThat(
+                        definitionAfterAnUpgrade(
+                                List.of("--major-version=15", "--program-directory=/old")))
                 .containsExactly("--port=1", "--major-version=15", "--program-directory=/old");
     }
 
     @Test
     void backupThatNamesNoPrograms_isRestoredWithThoseOfTheJob() {
         assertThat(definitionAfterAnUpgrade(List.of("--port=1"))).contains("--major-version=18");
+    }
+
+    @Test
+    void backupsOfAnotherReading_reachOnlyTheSameJob_whileItIsImported() {
+        Job empty = Job.create(JOB.settings());
+        Catalog imported = Catalog.EMPTY.add(VAULT).add(empty);
+        Catalog own = imported.withJob("main", job -> job.configured(Map.of(), 0));
+
+        assertThat(imported.withImportedBackups(List.of(JOB, JOB)).jobs()).containsExactly(JOB);
+        assertThat(own.withImportedBackups(List.of(JOB))).isEqualTo(own);
     }
 }

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
@@ -89,7 +90,8 @@ final class DestinationCommands {
         importRepository(
                 call,
                 repository,
-                repository.credentials().isEmpty() ? "" : Destination.credentialsSecret(name));
+                repository.credentials().isEmpty() ? "" : Destination.credentialsSecret(name),
+                OptionalLong.empty());
         return ReportCommands.print(call, call.catalog().jobsOf(name));
     }
 
@@ -97,14 +99,16 @@ final class DestinationCommands {
      * Adds a repository as a destination, with its jobs.
      *
      * @param credentials the secret that gets its credentials; empty if it has none
+     * @param targetMs a time whose backups the jobs must list; empty for the latest state
      */
-    static void importRepository(BackupCall call, Repository repository, String credentials)
+    static void importRepository(
+            BackupCall call, Repository repository, String credentials, OptionalLong targetMs)
             throws CommandFailure, IOException, InterruptedException {
         String name = repository.name();
         List<Job> jobs;
         String knownHosts;
         try (Restic restic = call.local().open(repository)) {
-            jobs = RepositoryContents.read(restic, name).jobs();
+            jobs = RepositoryContents.read(restic, name, targetMs).jobs();
             knownHosts = restic.knownHosts();
         }
         for (Job job : jobs) {
@@ -131,6 +135,17 @@ final class DestinationCommands {
                     }
                     return result;
                 });
+    }
+
+    /** Gives the imported jobs of a destination the backups that another time needs. */
+    static void importBackups(BackupCall call, Destination destination, OptionalLong targetMs)
+            throws CommandFailure, IOException, InterruptedException {
+        List<Job> found;
+        try (Restic restic =
+                call.local().open(Repository.of(destination, call.local().secrets()))) {
+            found = RepositoryContents.read(restic, destination.name(), targetMs).jobs();
+        }
+        call.commit(catalog -> catalog.withImportedBackups(found));
     }
 
     private static Repository readKey(BackupCall call) throws CommandFailure, IOException {

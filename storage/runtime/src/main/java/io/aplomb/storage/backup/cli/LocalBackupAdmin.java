@@ -29,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 
 /**
@@ -266,15 +267,20 @@ record LocalBackupAdmin(BackupCall call) implements BackupAdmin {
     }
 
     @Override
-    public void importDestination(DestinationSpec spec)
+    public void importDestination(DestinationSpec spec, long targetMs)
             throws CommandFailure, IOException, InterruptedException {
-        if (call.catalog().destination(spec.name()).isEmpty()) {
+        OptionalLong target = targetMs == 0 ? OptionalLong.empty() : OptionalLong.of(targetMs);
+        Optional<Destination> known = call.catalog().destination(spec.name());
+        if (known.isEmpty()) {
             Destination destination = DestinationCommands.attached(spec.name(), spec.access());
             requireReachable(destination);
             DestinationCommands.importRepository(
                     call,
                     Repository.of(destination, call.local().secrets()),
-                    spec.access().credentialsSecret());
+                    spec.access().credentialsSecret(),
+                    target);
+        } else if (target.isPresent()) {
+            DestinationCommands.importBackups(call, known.get(), target);
         }
     }
 

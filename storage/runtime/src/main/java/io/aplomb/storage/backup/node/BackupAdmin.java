@@ -46,8 +46,11 @@ public interface BackupAdmin {
     /**
      * Adds the repository of another cluster and its jobs, unless the destination exists. The
      * {@linkplain Destination#keySecret key} and the credentials must be secrets already.
+     *
+     * @param targetMs a time whose backups the imported jobs must list, even if they have expired;
+     *     0 for the latest state
      */
-    void importDestination(DestinationSpec spec)
+    void importDestination(DestinationSpec spec, long targetMs)
             throws CommandFailure, IOException, InterruptedException;
 
     /**

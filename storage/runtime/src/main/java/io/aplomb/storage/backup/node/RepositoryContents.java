@@ -24,16 +24,21 @@ import java.util.function.Consumer;
  * The backups in a repository, as a reader without their cluster finds them. It never writes to the
  * repository. Not thread-safe.
  *
+ * <p>Whoever can add a snapshot chooses its time and its tags, so nothing in a repository tells an
+ * intruder's snapshots from the cluster's. Only the times of the files on its server do.
+ *
  * @param snapshots all snapshots of the repository
- * @param jobs the newest description of each job. An earlier job of the same name has a suffix.
+ * @param jobs the newest description of each job, with the backups that only older ones list if the
+ *     target needs them. An earlier job of the same name has a suffix.
  */
 public record RepositoryContents(Restic restic, List<Snapshot> snapshots, List<Job> jobs) {
     /**
      * Lists a repository.
      *
      * @param destination the name by which the jobs refer to it
+     * @param targetMs the time to be restored; empty for the latest state
      */
-    public static RepositoryContents read(Restic restic, String destination)
+    public static RepositoryContents read(Restic restic, String destination, OptionalLong targetMs)
             throws IOException, InterruptedException {
         List<Snapshot> snapshots = restic.snapshots();
         Map<String, Job> byId = new LinkedHashMap<>();
@@ -51,7 +56,42 @@ public record RepositoryContents(Restic restic, List<Snapshot> snapshots, List<J
                         .ifPresent(job -> byId.put(each.tag(Snapshot.JOB), job));
             }
         }
-        return new RepositoryContents(restic, snapshots, List.copyOf(byId.values()));
+        List<Job> jobs = new ArrayList<>();
+        for (Job job : byId.values()) {
+            jobs.add(completed(restic, snapshots, job, targetMs.orElse(Long.MAX_VALUE)));
+        }
+        return new RepositoryContents(restic, snapshots, List.copyOf(jobs));
+    }
+
+    /**
+     * Adds the backups of a job's older descriptions, of which an append-only repository has one
+     * for each backup ever made. Each costs a run of restic, so the search begins with the first
+     * description after the target, and ends as soon as none can list a better backup.
+     */
+    private static Job completed(Restic restic, List<Snapshot> all, Job newest, long targetMs)
+            throws IOException, InterruptedException {
+        List<Snapshot> own =
+                Snapshot.descriptions(all).stream()
+                        .filter(each -> each.tag(Snapshot.JOB).equals(newest.settings().id()))
+                        .toList();
+        long later = own.stream().filter(each -> each.timeMs() > targetMs).count();
+        Job job = newest;
+        for (Snapshot each : own.stream().skip(Math.max(1, later - 1)).toList()) {
+            if (job.baseFor(targetMs).filter(it -> it.finishedAtMs() > each.timeMs()).isPresent()) {
+                break;
+            }
+            List<Backup> listed =
+                    CatalogCodec.parseDescription(restic.readText(each.id()))
+                            .map(Job::backups)
+                            .orElse(List.of());
+            job = job.withEarlier(listed.stream().filter(it -> isStored(it, all)).toList());
+        }
+        return job;
+    }
+
+    private static boolean isStored(Backup backup, List<Snapshot> all) {
+        return all.stream().filter(each -> each.isPartOf(backup)).count()
+                == (backup.details().supplement().isEmpty() ? 1 : 2);
     }
 
     /** Returns the latest state of a job's source up to a time, if it has one. */
@@ -94,13 +134,13 @@ public record RepositoryContents(Restic restic, List<Snapshot> snapshots, List<J
         copy.create();
         for (RestorePoint point : points) {
             Backup backup = point.backup();
-            List<Snapshot> needed =
-                    new ArrayList<>(
-                            snapshots.stream().filter(each -> each.isPartOf(backup)).toList());
-            if (needed.size() != (backup.details().supplement().isEmpty() ? 1 : 2)) {
+            if (!isStored(backup, snapshots)) {
                 throw new IOException(
                         "the repository lacks a snapshot of backup " + backup.snapshot());
             }
+            List<Snapshot> needed =
+                    new ArrayList<>(
+                            snapshots.stream().filter(each -> each.isPartOf(backup)).toList());
             needed.addAll(point.log().snapshots());
             progress.accept(
                     "%s: backup %s, %s in %d snapshot(s)"

@@ -180,7 +180,8 @@ record RequestSteps(NodeContext local, Runs runs, Task task) {
     /** A stored copy of a source, with the texts of its {@link Backup.Details}. */
     private record Copy(Restic.Stored stored, String supplement, String position) {}
 
-    private Copy store(RunContext context, Job job, Map<String, String> tags) throws IOException, InterruptedException {
+    private Copy store(RunContext context, Job job, Map<String, String> tags)
+            throws IOException, InterruptedException {
         return switch (job.settings().source()) {
             case Source.Cluster _ ->
                     new Copy(
