@@ -44,6 +44,16 @@ public final class ThreadCredentials {
         call("setresuid", SYS_SETRESUID, UNCHANGED, Integer.toUnsignedLong(uid));
     }
 
+    /**
+     * Gives the calling thread root's effective user ID and capabilities again. A thread must do
+     * this before it ends. It outlives {@link Thread#join} for a moment, and the C library aborts
+     * the process if a change of the user or the groups succeeds in some threads and fails in others
+     * (nptl(7)).
+     */
+    public static void resumeRoot() throws SystemCallException {
+        call("setresuid", SYS_SETRESUID, UNCHANGED, 0);
+    }
+
     private static void call(String name, long number, long first, long second)
             throws SystemCallException {
         Libc.call(

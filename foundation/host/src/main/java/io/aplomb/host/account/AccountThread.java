@@ -44,7 +44,11 @@ final class AccountThread<T> {
         try {
             NO_THREADS.set(true);
             ThreadCredentials.assume(account.uid(), account.gid(), account.groups());
-            result = task.run();
+            try {
+                result = task.run();
+            } finally {
+                ThreadCredentials.resumeRoot();
+            }
         } catch (IOException | RuntimeException | Error thrown) {
             failure = thrown;
         }

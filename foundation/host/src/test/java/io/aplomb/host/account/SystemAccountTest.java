@@ -4,19 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.linux.Descriptors;
+import io.aplomb.linux.Processes;
+import io.aplomb.testkit.ChildJvm;
 import io.aplomb.testkit.SystemTest;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @SystemTest
-@Timeout(60)
+@Timeout(180)
 class SystemAccountTest {
     @TempDir Path top;
     private SystemAccount nobody;
@@ -41,6 +45,33 @@ class SystemAccountTest {
         assertThatThrownBy(() -> nobody.run(() -> Files.writeString(link, "changed")))
                 .isInstanceOf(AccessDeniedException.class);
         assertThat(link).hasContent("secret");
+    }
+
+    /** Changes the groups of all threads, as a data plane does after it has created its files. */
+    static final class GroupChanges {
+        private static final int ROUNDS = 500;
+
+        private GroupChanges() {}
+
+        static void main() throws IOException {
+            SystemAccount account = SystemAccount.named("nobody");
+            for (int round = 0; round < ROUNDS; round++) {
+                account.run(() -> {});
+                Processes.setgid(0);
+            }
+        }
+    }
+
+    @Test
+    void run_followedByAChangeOfTheGroups_doesNotAbortTheProcess() throws Exception {
+        List<String> command =
+                ChildJvm.command(
+                        "-cp", System.getProperty("java.class.path"), GroupChanges.class.getName());
+        Process child = new ProcessBuilder(command).redirectErrorStream(true).start();
+
+        String output = new String(child.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        assertThat(child.waitFor()).as(output).isZero();
     }
 
     @Test
