@@ -47,6 +47,12 @@ public final class SystemCallException extends IOException {
     /** The descriptor is not a socket. */
     public static final int ENOTSOCK = 88;
 
+    /** The other end no longer reads. */
+    public static final int EPIPE = 32;
+
+    /** The other end has closed the connection, and left data unread. */
+    public static final int ECONNRESET = 104;
+
     private final String call;
     private final int errno;
 

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -50,6 +51,7 @@ final class WorkerProcess implements RpcClient {
     private final ProcessDescriptor process;
     private final Poller wakeUp;
     private final Object routesLock = new Object();
+    private final CompletableFuture<Integer> exitStatus = new CompletableFuture<>();
     private RouteTable sent = RouteTable.EMPTY;
     private boolean released;
 
@@ -150,6 +152,23 @@ final class WorkerProcess implements RpcClient {
         if (status != 0) {
             LOG.warn("data plane {} has exited with status {}", identity.pid(), status);
         }
+        exitStatus.complete(status);
+    }
+
+    /**
+     * Adds the state of a process that this supervisor has started to the failure of a call. A
+     * process closes its connections before its status is available, so this waits briefly.
+     */
+    IOException explain(IOException failure) {
+        Integer status =
+                exitStatus
+                        .copy()
+                        .completeOnTimeout(null, STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                        .join();
+        String state = status == null ? "is still running" : "has exited with status " + status;
+        return new IOException(
+                "%s; data plane %d %s".formatted(failure.getMessage(), identity.pid(), state),
+                failure);
     }
 
     private boolean awaitExit(Supplier<RouteTable> routes) throws IOException {

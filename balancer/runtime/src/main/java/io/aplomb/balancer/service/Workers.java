@@ -14,7 +14,9 @@ import io.aplomb.host.process.TemporaryDirectory;
 import io.aplomb.host.rpc.DescriptorConnection;
 import io.aplomb.host.rpc.Message;
 import io.aplomb.host.rpc.Operation;
+import io.aplomb.linux.SystemCallException;
 import io.aplomb.linux.UnixSockets;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -146,6 +148,8 @@ final class Workers {
             Applied applied = sendStart(worker, deployment, sockets);
             serves = applied.result().applied();
             return applied;
+        } catch (EOFException | SystemCallException lost) {
+            throw worker.explain(lost);
         } finally {
             if (serves) {
                 Optional.ofNullable(serving.getAndSet(worker)).ifPresent(Workers::retire);

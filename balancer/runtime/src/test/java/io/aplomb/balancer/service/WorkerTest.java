@@ -1,6 +1,7 @@
 package io.aplomb.balancer.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.balancer.engine.RouteTable;
 import io.aplomb.host.rpc.DescriptorConnection;
@@ -11,10 +12,13 @@ import io.aplomb.linux.ProcessDescriptor;
 import io.aplomb.linux.Processes;
 import io.aplomb.linux.UnixSockets;
 import io.aplomb.testkit.ChildJvm;
+import io.aplomb.testkit.Ports;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +45,30 @@ class WorkerTest {
             Processes.signal(pid, ChildProcess.SIGKILL);
             Processes.await(pid);
         }
+    }
+
+    @Test
+    void processExits_beforeItHasReplied_startReportsItsStatus(@TempDir Path directory)
+            throws IOException {
+        Path config =
+                Files.writeString(
+                        directory.resolve("haproxy.cfg"),
+                        "listen web\n    bind 127.0.0.1:%d\n".formatted(Ports.free()));
+        Map<String, String> environment =
+                Map.of(
+                        "APLOMB_JAVA_OPTS", "-XX:+NoSuchOption",
+                        "APLOMB_RUN", directory.resolve("run").toString(),
+                        "APLOMB_EVENTS", directory.resolve("events").toString());
+        DataPlane.Settings settings =
+                new DataPlane.Settings(
+                        DataPlane.Kind.HAPROXY,
+                        List.of(config),
+                        directory.resolve("run"),
+                        "nobody",
+                        environment);
+
+        assertThatThrownBy(() -> DataPlane.startOrAdopt(settings))
+                .hasMessageContaining("has exited with status 1");
     }
 
     private static int spawn(Path socket, long masterPid) throws IOException {

@@ -4,6 +4,7 @@ import io.aplomb.linux.DescriptorPassing;
 import io.aplomb.linux.Descriptors;
 import io.aplomb.linux.PlatformThread;
 import io.aplomb.linux.Processes;
+import io.aplomb.linux.SystemCallException;
 import io.aplomb.linux.UnixSockets;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,6 +42,9 @@ public final class DescriptorConnection implements RpcClient, AutoCloseable {
     private static final int CHUNK_BYTES = 32 << 10;
     private static final long ACCEPT_RETRY_NS = 100_000_000;
     private static final int ROOT = 0;
+
+    private static final Set<Integer> PEER_GONE =
+            Set.of(SystemCallException.EPIPE, SystemCallException.ECONNRESET);
 
     private final int socket;
     private final List<Integer> received = new ArrayList<>();
@@ -103,26 +108,31 @@ public final class DescriptorConnection implements RpcClient, AutoCloseable {
         Thread.ofPlatform()
                 .daemon()
                 .name("local-call")
-                .start(
-                        () -> {
-                            try {
-                                for (Frame call = read(limitBytes);
-                                        call != null;
-                                        call = read(limitBytes)) {
-                                    Operations.Reply reply =
-                                            operations.answer(call, takeReceived());
-                                    try {
-                                        write(reply.frame(), reply.descriptors());
-                                    } finally {
-                                        closeAll(reply.descriptors());
-                                    }
-                                }
-                            } catch (IOException gone) {
-                                LOG.debug("a client has disconnected: {}", gone.getMessage());
-                            } finally {
-                                close();
-                            }
-                        });
+                .start(() -> answerCalls(operations, limitBytes));
+    }
+
+    /** Logs a failure before it closes the socket, since the peer may then end this process. */
+    private void answerCalls(Operations operations, int limitBytes) {
+        try {
+            for (Frame call = read(limitBytes); call != null; call = read(limitBytes)) {
+                Operations.Reply reply = operations.answer(call, takeReceived());
+                try {
+                    write(reply.frame(), reply.descriptors());
+                } finally {
+                    closeAll(reply.descriptors());
+                }
+            }
+        } catch (IOException failed) {
+            if (failed instanceof SystemCallException call && PEER_GONE.contains(call.errno())) {
+                LOG.debug("a client has disconnected: {}", failed.getMessage());
+            } else {
+                LOG.warn("closing a local connection: {}", failed.getMessage());
+            }
+        } catch (RuntimeException | Error defect) {
+            LOG.error("closing a local connection", defect);
+        } finally {
+            close();
+        }
     }
 
     @Override

@@ -111,7 +111,7 @@ public final class Operations {
             Thread.currentThread().interrupt();
             throw new CallFailedException(
                     Code.UNAVAILABLE, "the daemon is shutting down", interrupted);
-        } catch (RuntimeException bug) {
+        } catch (RuntimeException | LinkageError | AssertionError bug) {
             LOG.error("the request '{}' failed", call.operation(), bug);
             throw new CallFailedException(Code.FAILED, "internal error: " + bug, bug);
         }

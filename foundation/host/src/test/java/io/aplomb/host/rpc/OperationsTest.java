@@ -67,6 +67,21 @@ class OperationsTest {
     }
 
     @Test
+    void handler_thatThrowsAnError_stillReplies() {
+        Operations operations =
+                new Operations()
+                        .on(
+                                ECHO,
+                                request -> {
+                                    throw new NoClassDefFoundError(request.value());
+                                });
+
+        Operations.Reply reply = operations.answer(Frame.call(ECHO, new Text("Gone")), List.of());
+
+        assertThat(reply.frame().text()).contains("NoClassDefFoundError: Gone");
+    }
+
+    @Test
     void call_thatFailsWithACode_keepsCodeAndMessage() throws IOException {
         Path socket = directory.resolve("socket");
         Operations operations =
