@@ -285,9 +285,4 @@ final class AddressAgent implements ResourceAgent {
     public boolean leavesProcesses() {
         return false;
     }
-
-    @Override
-    public boolean stopsWithStartParameters() {
-        return true;
-    }
 }

@@ -33,9 +33,4 @@ interface Agent {
     default boolean leavesProcesses() {
         return true;
     }
-
-    /** See {@link ResourceAgent#stopsWithStartParameters}. */
-    default boolean stopsWithStartParameters() {
-        return false;
-    }
 }

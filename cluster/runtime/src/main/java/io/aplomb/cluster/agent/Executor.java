@@ -48,6 +48,7 @@ public final class Executor implements Closeable {
     private final Agents agents;
     private final ExecutorListener listener;
     private final HeldResources heldResources;
+    private final StartParameters startParameters = new StartParameters();
     private final MainProcessWatch processes;
     private final AgentOutputHistory outputs = new AgentOutputHistory();
     private final Map<Long, Interruption> interruptions = new ConcurrentHashMap<>();
@@ -126,6 +127,7 @@ public final class Executor implements Closeable {
         saved.ifPresent(
                 state -> {
                     state.held().forEach(this::adoptResource);
+                    startParameters.adopt(state.starts());
                     state.devices().forEach(start -> devices.put(start.resource(), start));
                     updateSchedule(() -> resume(state));
                     LOG.info("adopted the resources {}", held());
@@ -171,11 +173,13 @@ public final class Executor implements Closeable {
     private ExecutorState state() {
         List<ExecutorState.Held> held =
                 heldResources.all().stream().map(HeldResources.HeldResource::saved).toList();
+        List<AgentCall> starts = startParameters.saved();
         lock.lock();
         try {
             return new ExecutorState(
                     schedule.lastCallId(),
                     held,
+                    starts,
                     schedule.recurring(),
                     List.copyOf(devices.values()),
                     List.copyOf(agentProcesses.values()));
@@ -301,8 +305,9 @@ public final class Executor implements Closeable {
     }
 
     private boolean stop(HeldResources.HeldResource held) throws InterruptedException {
-        AgentCall call = held.call().withOperation("stop");
+        AgentCall call = startParameters.adjusted(held.call().withOperation("stop"));
         AgentResult result = performWithTimeout(held.agent(), call);
+        startParameters.after(call, result, false);
         heldResources.after(held.agent(), call, result, false);
         save();
         LOG.info("stop of {} finished: {} {}", call.resource(), result.rc(), result.exitReason());
@@ -457,11 +462,11 @@ public final class Executor implements Closeable {
     }
 
     private void runOperation(long run, OperationRequest request, Interruption interruption) {
-        AgentCall call = AgentCall.of(request);
+        AgentCall call = startParameters.adjusted(AgentCall.of(request));
         long startNs = clock.monotonicNs();
         Agent agent = agents.of(request.agent());
         AgentResult result =
-                trackResult(agent, request, invokeAgent(run, agent, call, interruption));
+                trackResult(agent, request, call, invokeAgent(run, agent, call, interruption));
         outputs.record(
                 new PastRun(
                         request.resource(),
@@ -490,9 +495,10 @@ public final class Executor implements Closeable {
             if (inherited != null) {
                 return inherited.await(interruption);
             }
+            startParameters.before(call);
             heldResources.before(agent, call);
             processes.before(call);
-            return agent.perform(heldResources.adjusted(agent, call), interruption);
+            return agent.perform(call, interruption);
         } catch (InterruptedException ended) {
             return AgentResult.failed("the operation was aborted");
         } catch (RuntimeException | Error defect) {
@@ -506,8 +512,9 @@ public final class Executor implements Closeable {
      * Reports the consequences of a result to the watchdog and returns the result, or a failure if
      * reporting fails.
      */
-    private AgentResult trackResult(Agent agent, OperationRequest request, AgentResult result) {
-        AgentCall call = AgentCall.of(request);
+    private AgentResult trackResult(
+            Agent agent, OperationRequest request, AgentCall call, AgentResult result) {
+        startParameters.after(call, result, request.isProbe());
         if (agent instanceof StonithAgent && result.rc() == Ocf.SUCCESS) {
             switch (request.operation()) {
                 case "start" -> devices.put(request.resource(), request);

@@ -62,23 +62,6 @@ final class HeldResources {
         this.listener = listener;
     }
 
-    /** Returns the call, or the stop that {@link Agent#stopsWithStartParameters} asks for. */
-    synchronized AgentCall adjusted(Agent agent, AgentCall call) {
-        HeldResource entry = held.get(call.resource());
-        if (!call.operation().equals("stop")
-                || !agent.stopsWithStartParameters()
-                || entry == null
-                || !entry.started()) {
-            return call;
-        }
-        return new AgentCall(
-                call.resource(),
-                call.agent(),
-                call.operation(),
-                call.timeoutMs(),
-                entry.call().parameters());
-    }
-
     /** Records the resource as held before an operation that may activate it. */
     void before(Agent agent, AgentCall call) {
         switch (call.operation()) {

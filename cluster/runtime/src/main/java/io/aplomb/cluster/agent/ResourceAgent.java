@@ -22,8 +22,8 @@ public interface ResourceAgent {
     ActionResult start(AgentContext context) throws IOException, InterruptedException;
 
     /**
-     * Stops the resource. A failure causes the node to be fenced, so this must also succeed with
-     * invalid parameters, if nothing runs.
+     * Stops the resource, and gets the parameters with which it has started. A failure causes the
+     * node to be fenced, so this must also succeed with invalid parameters, if nothing runs.
      */
     ActionResult stop(AgentContext context) throws IOException, InterruptedException;
 
@@ -68,14 +68,6 @@ public interface ResourceAgent {
      */
     default boolean leavesProcesses() {
         return true;
-    }
-
-    /**
-     * Returns whether a stop gets the parameters with which the resource has started, even if the
-     * configuration has changed since. An agent needs that if it finds the resource by them.
-     */
-    default boolean stopsWithStartParameters() {
-        return false;
     }
 
     /**

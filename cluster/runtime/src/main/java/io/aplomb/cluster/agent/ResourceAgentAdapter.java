@@ -105,9 +105,4 @@ record ResourceAgentAdapter(
     public boolean leavesProcesses() {
         return agent.leavesProcesses();
     }
-
-    @Override
-    public boolean stopsWithStartParameters() {
-        return agent.stopsWithStartParameters();
-    }
 }

@@ -85,10 +85,22 @@ class FilesystemAgentTest {
     }
 
     @Test
+    void stop_afterAChangeOfTheDirectory_unmountsTheFormerOne() throws Exception {
+        assertThat(run("start").succeeded()).isTrue();
+
+        parameters.put("directory", home.resolve("other").toString());
+        boolean stopped = run("stop").succeeded();
+        parameters.put("directory", mountPoint.toString());
+
+        assertThat(stopped).isTrue();
+        assertThat(Mounts.read().at(mountPoint)).isEmpty();
+    }
+
+    @Test
     void stop_withoutForceUnmount_reportsItsUsers() throws Exception {
+        parameters.put("force_unmount", "false");
         assertThat(run("start").succeeded()).isTrue();
         Process user = new ProcessBuilder("sleep", "1000").directory(mountPoint.toFile()).start();
-        parameters.put("force_unmount", "false");
         OperationResult refused = run("stop");
         assertThat(refused.rc()).isEqualTo(Ocf.GENERIC_ERROR);
         assertThat(refused.exitReason()).endsWith("in use by [" + user.pid() + "]");
