@@ -4,6 +4,8 @@ import io.aplomb.base.hash.Digest;
 import io.aplomb.databases.model.Position;
 import io.aplomb.databases.mysql.DataDirectory.Marker;
 import io.aplomb.databases.mysql.LogScanner.Transaction;
+import io.aplomb.host.process.ProcessRunner;
+import io.aplomb.host.process.SystemPrograms;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -13,10 +15,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** MariaDB 10.11 and later. Thread-safe. */
 record MariadbDialect(Installation installation, DataDirectory data) implements Dialect {
+    private static final int MAX_OUTPUT_BYTES = 1 << 16;
+
     private static final String NONTRANSACTIONAL_TABLES =
             """
             SELECT CONCAT(table_schema, '.', table_name) FROM information_schema.tables
@@ -71,8 +76,20 @@ record MariadbDialect(Installation installation, DataDirectory data) implements 
                         "--skip-test-db",
                         "--skip-name-resolve",
                         "--skip-log-bin",
+                        "--skip-log-error",
                         "--auth-root-socket-user=" + installation.account().name()));
-        installation.account().run(command, Map.of(), "", Instance.LONG_LIMIT);
+        ProcessRunner.Result result =
+                SystemPrograms.runner(installation.account().command(command))
+                        .capture(MAX_OUTPUT_BYTES)
+                        .run(Instance.LONG_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+        if (result.status() != 0) {
+            // The script prints its own errors on standard output, ahead of general advice.
+            String errors =
+                    result.errors().isBlank()
+                            ? result.output().strip().split("\n\n", 2)[0]
+                            : result.errors();
+            throw SystemPrograms.failure("mariadb-install-db", result.status(), errors);
+        }
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.aplomb.databases.mysql;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.databases.failover.Quorum;
 import io.aplomb.databases.failover.Step;
@@ -47,27 +48,7 @@ final class MariadbAdoptionTest {
 
     @Test
     void aSetMadeByHandIsDiagnosedAndAdoptedWithoutAClone() throws Exception {
-        RequiredTool.path("mariadbd");
-        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
-        Settings settings =
-                new Settings("db", Engine.MARIADB, Map.of())
-                        .with(Option.LISTEN, "cluster")
-                        .with(Option.PORT, Integer.toString(port))
-                        .with(Option.CONFIGURATION_FILE, directory + "/{node}.cnf");
-        ReplicaSet created =
-                ReplicaSet.create(
-                        settings,
-                        "n1",
-                        Stream.of("n1", "n2")
-                                .map(
-                                        node ->
-                                                new Member(
-                                                        node,
-                                                        Member.Tags.DEFAULT,
-                                                        Member.Status.UNKNOWN,
-                                                        Member.Request.ADOPT))
-                                .toList());
-        set.set(created);
+        ReplicaSet created = planSet();
         TestNode primary = startByHand("n1", "log_bin = mysql-bin\nbinlog_format = ROW");
         TestNode replica = startByHand("n2", "relay_log = relay-bin\nread_only = ON");
         replicateByHand(primary, replica);
@@ -107,6 +88,51 @@ final class MariadbAdoptionTest {
         assertThat(traps.warnings())
                 .anyMatch(each -> each.contains("two nodes"))
                 .anyMatch(each -> each.contains("name 127.0.7.12"));
+    }
+
+    @Test
+    void aFailureToCreateTheSystemTablesGivesItsReason() throws Exception {
+        planSet();
+        Map<String, String> reasons =
+                Map.of(
+                        "log-error = " + directory.resolve("n1/error.log") + "\nno-such-option = 1",
+                        "unknown variable 'no-such-option=1'",
+                        "basedir = " + directory,
+                        "Could not find");
+        for (Map.Entry<String, String> each : reasons.entrySet()) {
+            TestNode node = configure("n1", each.getKey());
+            Installation installation = Installation.find(node);
+            installation.account().createDirectory(installation.data());
+            Dialect dialect = new Instance(node, installation).dialect();
+
+            assertThatThrownBy(() -> dialect.createSystemTables(installation.data()))
+                    .hasMessageContaining(each.getValue());
+        }
+    }
+
+    private ReplicaSet planSet() throws Exception {
+        RequiredTool.path("mariadbd");
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Settings settings =
+                new Settings("db", Engine.MARIADB, Map.of())
+                        .with(Option.LISTEN, "cluster")
+                        .with(Option.PORT, Integer.toString(port))
+                        .with(Option.CONFIGURATION_FILE, directory + "/{node}.cnf");
+        ReplicaSet created =
+                ReplicaSet.create(
+                        settings,
+                        "n1",
+                        Stream.of("n1", "n2")
+                                .map(
+                                        node ->
+                                                new Member(
+                                                        node,
+                                                        Member.Tags.DEFAULT,
+                                                        Member.Status.UNKNOWN,
+                                                        Member.Request.ADOPT))
+                                .toList());
+        set.set(created);
+        return created;
     }
 
     private TestNode configure(String name, String options) throws Exception {
