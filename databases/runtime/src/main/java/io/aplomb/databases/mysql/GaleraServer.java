@@ -97,6 +97,7 @@ public final class GaleraServer implements DatabaseServer {
                 "CREATE USER IF NOT EXISTS %s IDENTIFIED VIA unix_socket".formatted(user),
                 "GRANT RELOAD, PROCESS, LOCK TABLES, BINLOG MONITOR ON *.* TO " + user);
         MysqlServer.createApplication(instance, session);
+        new SystemTables(instance).recordVersion();
         return GaleraState.of(session).uuid();
     }
 
@@ -338,6 +339,7 @@ public final class GaleraServer implements DatabaseServer {
             stop();
         }
         new GaleraJoiner(instance, process).join(upstream.request());
+        new SystemTables(instance).upgrade();
     }
 
     @Override

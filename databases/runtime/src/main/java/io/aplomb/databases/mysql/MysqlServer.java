@@ -80,6 +80,9 @@ public final class MysqlServer implements DatabaseServer {
 
         createReplicationAccount(session);
         createApplication(instance, session);
+        if (environment.settings().engine() != Engine.MYSQL) {
+            new SystemTables(instance).recordVersion();
+        }
         String identity = UUID.randomUUID().toString();
         data.write(Marker.PRIMARY, "0");
         data.write(Marker.IDENTITY, identity);
@@ -206,7 +209,7 @@ public final class MysqlServer implements DatabaseServer {
     @Override
     public void follow(Step.Follow upstream) throws IOException, InterruptedException {
         new Follower(instance, upstream).run();
-        if (environment.settings().engine() == Engine.MARIADB) {
+        if (environment.settings().engine() != Engine.MYSQL) {
             new SystemTables(instance).upgrade();
         }
         replica.attached();

@@ -15,11 +15,15 @@ record SystemTables(Instance instance) {
     private static final List<String> VERSION_FILES =
             List.of("mariadb_upgrade_info", "mysql_upgrade_info");
 
-    /** Runs mariadb-upgrade if the server is of another series than its data. It logs no change. */
+    /**
+     * Runs mariadb-upgrade if the server is of another series than its data. It neither logs a
+     * change nor passes one to Galera.
+     */
     void upgrade() throws IOException, InterruptedException {
         Installation installation = instance.installation();
+        recordVersion();
         String recorded = recordedSeries();
-        if (recorded.isEmpty() || recorded.equals(series(instance.session().text("@@version")))) {
+        if (recorded.equals(series(instance.session().text("@@version")))) {
             return;
         }
         instance.environment().progress("upgrading the tables of version " + recorded);
@@ -31,6 +35,19 @@ record SystemTables(Instance instance) {
                         "--socket=" + installation.socket(),
                         "--user=" + installation.account().name());
         String _ = installation.account().run(command, Map.of(), "", Instance.LONG_LIMIT);
+    }
+
+    /**
+     * Records the version of the running server, unless the data has one. mariadb-backup omits that
+     * file from a backup or a state transfer, and cannot change the series of the data.
+     */
+    void recordVersion() throws IOException, InterruptedException {
+        if (recordedSeries().isEmpty()) {
+            String version = instance.session().text("SUBSTRING_INDEX(@@version, '-', 2)");
+            instance.data()
+                    .account()
+                    .write(instance.data().path().resolve(VERSION_FILES.getLast()), version);
+        }
     }
 
     private String recordedSeries() throws IOException {

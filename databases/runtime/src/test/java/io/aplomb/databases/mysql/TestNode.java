@@ -24,6 +24,7 @@ final class TestNode implements Environment {
 
     private final String name;
     private final AtomicReference<ReplicaSet> set;
+    private final String replicationSecret;
     private final Path state;
     private final ServerProcesses processes;
     private final List<String> diverged = new CopyOnWriteArrayList<>();
@@ -32,13 +33,20 @@ final class TestNode implements Environment {
     private final Installation installation;
 
     TestNode(String name, AtomicReference<ReplicaSet> set, Path directory) throws Exception {
+        this(name, set, directory, PASSWORD);
+    }
+
+    /** Creates a node whose set has another replication secret, such as Galera's certificate. */
+    TestNode(String name, AtomicReference<ReplicaSet> set, Path directory, String replicationSecret)
+            throws Exception {
         this.name = name;
+        this.replicationSecret = replicationSecret;
         this.set = set;
         this.state = directory.resolve(name + "-state");
         Files.createDirectories(state.resolve("run"));
         this.processes = new ServerProcesses("db", AgentPaths.of(name, state), () -> {});
         this.installation = Installation.find(this);
-        this.server = MysqlServer.open(this);
+        this.server = set().isGalera() ? GaleraServer.open(this) : MysqlServer.open(this);
     }
 
     DatabaseServer server() {
@@ -88,7 +96,7 @@ final class TestNode implements Environment {
 
     @Override
     public String secret(String secret) {
-        return PASSWORD;
+        return secret.equals(settings().replicationSecret()) ? replicationSecret : PASSWORD;
     }
 
     @Override
