@@ -167,6 +167,7 @@ public record DataOperations(Platform platform) {
                             job.name(),
                             backups.every(),
                             backups.keep(),
+                            backups.bandwidthKib(),
                             isState ? source : "",
                             isState ? platform.entry().certificate().orElse("") : "");
             operations.addAll(List.of(new Operation.CreateJob(job, schedule), schedule));

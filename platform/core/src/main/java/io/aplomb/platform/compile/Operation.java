@@ -313,13 +313,15 @@ public sealed interface Operation {
     }
 
     /**
-     * Sets the interval of a job, and the number of backups that it keeps.
+     * Sets the interval of a job, the number of backups that it keeps, and its bandwidth.
      *
+     * @param bandwidthKib KiB per second; 0 for no limit
      * @param source the directory with the platform file and its local files, of which a backup is
      *     made at once; empty for the jobs of the data
      * @param certificate the administrator's own certificate file, to back up with it; or empty
      */
-    record ScheduleJob(String job, String every, int keep, String source, String certificate)
+    record ScheduleJob(
+            String job, String every, int keep, int bandwidthKib, String source, String certificate)
             implements Operation {
         @Override
         public String key() {
@@ -339,6 +341,9 @@ public sealed interface Operation {
             Map<String, String> options = new TreeMap<>();
             options.put(JobOption.EVERY.label(), every);
             options.put(JobOption.KEEP.label(), Integer.toString(keep));
+            options.put(
+                    JobOption.BANDWIDTH.label(),
+                    bandwidthKib == 0 ? "off" : Integer.toString(bandwidthKib));
             options.put(JobOption.INCLUDE.label(), source);
             options.put(JobOption.INCLUDE_FILE.label(), certificate);
             options.values().removeIf(String::isEmpty);

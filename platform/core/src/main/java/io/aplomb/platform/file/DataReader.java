@@ -98,6 +98,7 @@ record DataReader(YamlReader yaml, SiteMachines machines) {
                 location,
                 value.text("credentials"),
                 value.text("every").orElse("1d"),
-                value.count("keep", 7));
+                value.count("keep", 7),
+                value.count("bandwidth", 0));
     }
 }

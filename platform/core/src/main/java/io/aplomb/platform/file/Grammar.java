@@ -351,7 +351,11 @@ final class Grammar {
                             "every",
                             new Text("[1-9][0-9]{0,3}[mhd]", "an interval, such as 30m, 6h or 1d"),
                             "The interval. Default: 1d."),
-                    optional("keep", new Count(1, 99), "The newest backups to keep. Default: 7."));
+                    optional("keep", new Count(1, 99), "The newest backups to keep. Default: 7."),
+                    optional(
+                            "bandwidth",
+                            new Count(1, 999_999_999),
+                            "The KiB per second of a backup and its trial restore. Default: no limit."));
 
     private static final Section ALERTS =
             new Section(

@@ -9,5 +9,7 @@ import java.util.Optional;
  * @param credentials the secret with which the destination is opened
  * @param every the interval, such as {@code 6h}
  * @param keep the number of newest backups to keep
+ * @param bandwidthKib the KiB per second to which each job is limited; 0 for no limit
  */
-public record Backups(String location, Optional<String> credentials, String every, int keep) {}
+public record Backups(
+        String location, Optional<String> credentials, String every, int keep, int bandwidthKib) {}

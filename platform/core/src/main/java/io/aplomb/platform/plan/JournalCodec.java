@@ -158,6 +158,7 @@ public final class JournalCodec {
                 .setJob(it.job())
                 .setEvery(it.every())
                 .setKeep(it.keep())
+                .setBandwidthKib(it.bandwidthKib())
                 .setSource(it.source())
                 .setCertificate(it.certificate());
     }
@@ -286,7 +287,12 @@ public final class JournalCodec {
 
     private static Operation.ScheduleJob read(JournalProto.ScheduleJob it) {
         return new Operation.ScheduleJob(
-                it.getJob(), it.getEvery(), it.getKeep(), it.getSource(), it.getCertificate());
+                it.getJob(),
+                it.getEvery(),
+                it.getKeep(),
+                it.getBandwidthKib(),
+                it.getSource(),
+                it.getCertificate());
     }
 
     private static @Nullable Operation read(JournalProto.Share it) {

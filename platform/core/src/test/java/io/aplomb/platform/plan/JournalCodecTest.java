@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the stored form of the journal. */
 class JournalCodecTest {
     private static final Operation.ScheduleJob SCHEDULE =
-            new Operation.ScheduleJob("state", "6h", 7, "", "");
+            new Operation.ScheduleJob("state", "6h", 7, 0, "", "");
     private static final List<Operation> ALL =
             List.of(
                     new Operation.CreateSet(
@@ -105,7 +105,7 @@ class JournalCodecTest {
 
     @Test
     void operationsOfARebuild_keepTheirRecordedBytes() throws IOException {
-        Operation source = new Operation.ScheduleJob("state", "6h", 7, "/source", "/site.pem");
+        Operation source = new Operation.ScheduleJob("state", "6h", 7, 0, "/source", "/site.pem");
         RecordedBytes.assertMessagesPinned(
                 "platform/core/src/test/resources/io/aplomb/platform/plan/journal-rebuild.hex",
                 Stream.concat(REBUILD.stream(), Stream.of(source))
@@ -113,6 +113,14 @@ class JournalCodecTest {
                         .toList(),
                 each -> JournalCodec.encode(each).toByteArray(),
                 bytes -> JournalCodec.decode(ByteString.copyFrom(bytes)));
+    }
+
+    @Test
+    void scheduleWithABandwidth_isReadBack() {
+        Journal journal =
+                Journal.EMPTY.with(new Operation.ScheduleJob("files", "6h", 7, 512, "", ""), true);
+
+        assertThat(JournalCodec.decode(JournalCodec.encode(journal))).isEqualTo(journal);
     }
 
     @Test

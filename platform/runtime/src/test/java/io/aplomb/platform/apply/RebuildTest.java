@@ -240,6 +240,22 @@ class RebuildTest {
     }
 
     @Test
+    void bandwidth_limitsEveryJob_untilItLeavesTheFile() throws Exception {
+        String limited = FILE.replace("/backups", "/backups, bandwidth: 512");
+
+        applier(limited).apply();
+        assertThat(cluster.data.jobs.values())
+                .extracting(each -> each.options().get("bandwidth"))
+                .containsExactly("512", "512", "512");
+        assertConverged(limited);
+
+        applier(FILE).apply();
+        assertThat(cluster.data.jobs.values())
+                .extracting(each -> each.options().get("bandwidth"))
+                .containsExactly("off", "off", "off");
+    }
+
+    @Test
     void newRelease_isBackedUpAtOnce_andStaysIfThatFails() throws Exception {
         applier(FILE).apply();
         String before = includedDirectory();
