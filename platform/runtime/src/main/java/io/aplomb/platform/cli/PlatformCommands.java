@@ -227,7 +227,14 @@ public record PlatformCommands(
     }
 
     private int rebuild(ParseResult command) throws IOException, InterruptedException {
-        requireDaemon();
+        try {
+            requireDaemon();
+        } catch (IOException absent) {
+            throw new IOException(
+                    absent.getMessage()
+                            + "\n  unlike apply, rebuild does not work through ssh: copy the key to one of the new machines, and run it there",
+                    absent);
+        }
         try (ApplyLock _ = lock(environment)) {
             new RebuildCommand(cluster(), out).run(command);
         }

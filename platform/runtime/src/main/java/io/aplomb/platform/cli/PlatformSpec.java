@@ -152,7 +152,9 @@ public final class PlatformSpec {
     }
 
     private static CommandSpec rebuild() {
-        return command("rebuild", "Builds a lost platform on clean machines, from its backups.")
+        return command(
+                        "rebuild",
+                        "Builds a lost platform on clean machines, from its backups. Run it on one of them.")
                 .addOption(
                         CliOptions.text(
                                 FROM,

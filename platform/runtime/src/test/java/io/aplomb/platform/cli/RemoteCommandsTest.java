@@ -79,7 +79,13 @@ class RemoteCommandsTest {
     }
 
     private Map<String, String> environment() {
-        return Map.of("APLOMB_NODE", "laptop", "PATH", directory + ":" + System.getenv("PATH"));
+        return Map.of(
+                "APLOMB_NODE",
+                "laptop",
+                "APLOMB_STATE",
+                directory.resolve("state").toString(),
+                "PATH",
+                directory + ":" + System.getenv("PATH"));
     }
 
     private int run(String command, String... arguments) {
@@ -133,6 +139,13 @@ class RemoteCommandsTest {
             assertThat(run(command, file.toString())).isOne();
             assertThat(printed()).contains("no route to n1", "no route to 192.0.2.12", "--offline");
         }
+    }
+
+    @Test
+    void rebuild_saysWhereItMustRun() {
+        assertThat(run("rebuild", file.toString(), "--key", "key")).isOne();
+
+        assertThat(printed()).contains("does not work through ssh", "one of the new machines");
     }
 
     @Test
