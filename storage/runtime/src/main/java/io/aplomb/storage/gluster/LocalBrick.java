@@ -11,6 +11,7 @@ import io.aplomb.storage.volume.BrickReport;
 import io.aplomb.storage.volume.BrickState;
 import io.aplomb.storage.volume.Protection;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -45,6 +46,9 @@ public record LocalBrick(String volume, Brick brick) {
     private static final Duration ERASE_LIMIT = Duration.ofDays(1);
     private static final String INDEX = ".glusterfs/indices/xattrop";
 
+    /** The link for the top directory, which a process creates only when it starts. */
+    private static final String TOP = ".glusterfs/00/00/00000000-0000-0000-0000-000000000001";
+
     /** The number of files whose attributes one program reads. */
     private static final int BATCH = 1_000;
 
@@ -69,7 +73,7 @@ public record LocalBrick(String volume, Brick brick) {
 
     /** Returns the state of the directory and the process, the pending heals and the free space. */
     public BrickReport examine() throws IOException {
-        if (!Files.isDirectory(root().resolve(".glusterfs"))) {
+        if (!isBrick()) {
             return BrickReport.of(
                             brick, Files.exists(root()) ? BrickState.EMPTY : BrickState.MISSING)
                     .withProtections(protections());
@@ -84,6 +88,49 @@ public record LocalBrick(String volume, Brick brick) {
                 List.of(),
                 List.of(),
                 protections());
+    }
+
+    /**
+     * Returns whether the directory has been made a brick. A process whose disk is exchanged under
+     * it creates a part of {@code .glusterfs} on the empty one, so that alone proves nothing.
+     */
+    private boolean isBrick() throws IOException {
+        return Files.isDirectory(root().resolve(".glusterfs"))
+                && (Files.isSymbolicLink(root().resolve(TOP)) || mark().contains("=0x"));
+    }
+
+    /** Returns what getfattr prints for the UUID of the directory's volume. */
+    private String mark() throws IOException {
+        try {
+            return Program.GETFATTR
+                    .attempt(
+                            List.of("-e", "hex", "-n", "trusted.glusterfs.volume-id", brick.path()))
+                    .output();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException();
+        }
+    }
+
+    /** Kills a process that has outlived its disk, and deletes what it has put on the new one. */
+    public void removeRemains() throws IOException, InterruptedException {
+        kill();
+        Path remains = root().resolve(".glusterfs");
+        if (Files.isDirectory(remains, LinkOption.NOFOLLOW_LINKS) && !isBrick()) {
+            FixedPath.require(root());
+            // Whatever has contents stays, and prevents the reset.
+            Program.FIND.run(
+                    ERASE_LIMIT,
+                    remains.toString(),
+                    "-xdev",
+                    "(",
+                    "-empty",
+                    "-o",
+                    "-name",
+                    "health_check",
+                    ")",
+                    "-delete");
+        }
     }
 
     private Set<Protection> protections() throws IOException {
@@ -220,17 +267,7 @@ public record LocalBrick(String volume, Brick brick) {
      */
     public void erase(String volumeId) throws IOException, InterruptedException {
         FixedPath.require(root());
-        String mark =
-                Program.GETFATTR
-                        .attempt(
-                                List.of(
-                                        "-e",
-                                        "hex",
-                                        "-n",
-                                        "trusted.glusterfs.volume-id",
-                                        brick.path()))
-                        .output();
-        if (!mark.contains("=0x" + volumeId.replace("-", ""))) {
+        if (!mark().contains("=0x" + volumeId.replace("-", ""))) {
             throw new IOException(
                     brick.path() + " is not a brick of this volume, and was not deleted");
         }

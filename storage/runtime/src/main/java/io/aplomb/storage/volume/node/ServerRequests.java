@@ -128,7 +128,9 @@ record ServerRequests(
         }
     }
 
-    private static void prepareReset(String name, Brick brick, boolean ownDisk) throws IOException {
+    private static void prepareReset(String name, Brick brick, boolean ownDisk)
+            throws IOException, InterruptedException {
+        new LocalBrick(name, brick).removeRemains();
         Path path = Path.of(brick.path());
         boolean exists = Files.exists(path, LinkOption.NOFOLLOW_LINKS);
         if (exists && !isEmpty(path, brick.path() + "/lost+found")) {
@@ -136,7 +138,6 @@ record ServerRequests(
         }
         refuse(diskObstacle(exists ? path : FixedPath.existingAncestor(path), ownDisk));
         LocalBrick.prepareParent(path);
-        new LocalBrick(name, brick).kill();
     }
 
     private static void createEmpty(ServerClient.NewBrick brick) throws IOException {

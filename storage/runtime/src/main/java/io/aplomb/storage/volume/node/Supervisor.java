@@ -139,6 +139,10 @@ final class Supervisor {
         BrickReport report;
         try {
             BrickReport found = local.examine();
+            if (found.state().lacksDisk()) {
+                // Gluster's own check does not notice an empty disk under a running process.
+                local.kill();
+            }
             // Without self-heal daemons, a sound brick may have no client.
             boolean connected = !volume.definition().healsItself() || local.isConnected();
             BrickReport known = latest.getOrDefault(found.brick(), volume.report(local.brick()));
