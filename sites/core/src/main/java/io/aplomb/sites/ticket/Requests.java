@@ -76,6 +76,19 @@ public final class Requests {
                 : Decisions.learned(site, ticket, false, nowMs);
     }
 
+    /**
+     * Returns the request with which the holder ends its lease while the other site is silent. An
+     * arbitrator that accepts it grants no claim from then on. The holder must enforce the lease
+     * until the answer shows that ticket.
+     */
+    public static Arbiter.Request endLease(Pairing site) throws RefusedException {
+        if (site.step() != Step.ACTIVE || site.ticket().lease().isEmpty()) {
+            throw new RefusedException("%s holds no lease".formatted(site.name()));
+        }
+        return new Arbiter.Request(
+                site.name(), site.ticket().revised(Optional.empty()), Optional.empty(), 0);
+    }
+
     /** Returns what a site sends to the arbitrator: a renewal, a question or a claim. */
     public static Arbiter.Request toArbitrator(Pairing site) {
         Optional<Ticket> claim =

@@ -314,7 +314,7 @@ final class SiteSimulation {
         }
     }
 
-    private void toggleArbitrator(Node node) {
+    private void toggleArbitrator(Node node) throws RefusedException {
         Configuration known = node.state.configuration();
         if (node.state.step() != Step.ACTIVE) {
             return;
@@ -328,6 +328,8 @@ final class SiteSimulation {
                                                     ARBITRATOR, LEASE, random.nextBoolean())))));
         } else if (random.nextInt(4) == 0) {
             node.commit(node.state.with(known.withArbitration(Optional.empty())));
+        } else if (known.arbitration().isPresent() && random.nextInt(4) == 0) {
+            arbitrate(node, Requests.endLease(node.state));
         }
     }
 
@@ -381,7 +383,7 @@ final class SiteSimulation {
         }
         exchange(node);
         if (node.state.configuration().arbitration().isPresent()) {
-            arbitrate(node);
+            arbitrate(node, Requests.toArbitrator(node.state));
         }
     }
 
@@ -442,8 +444,7 @@ final class SiteSimulation {
                 });
     }
 
-    private void arbitrate(Node node) {
-        Arbiter.Request request = Requests.toArbitrator(node.state);
+    private void arbitrate(Node node, Arbiter.Request request) {
         long sentAtMs = nowMs;
         send(
                 node.state.name(),

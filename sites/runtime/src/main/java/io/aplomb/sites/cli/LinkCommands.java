@@ -1,5 +1,6 @@
 package io.aplomb.sites.cli;
 
+import io.aplomb.base.RefusedException;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.join.EnrolChannel;
 import io.aplomb.cluster.model.SafetySettings;
@@ -10,6 +11,7 @@ import io.aplomb.sites.model.Pairing;
 import io.aplomb.sites.model.Step;
 import io.aplomb.sites.node.Arbitrator;
 import io.aplomb.sites.node.ForeignConnection;
+import io.aplomb.sites.node.SiteMember;
 import io.aplomb.sites.node.SiteReport;
 import io.aplomb.sites.ticket.LeaseClock;
 import java.io.IOException;
@@ -38,28 +40,49 @@ final class LinkCommands {
         if (site.step() != Step.ACTIVE) {
             throw CommandFailure.because("run this at the active site, " + site.ticket().holder());
         }
-        SiteReport peer = call.awaitReport("a report of " + site.peerName(), _ -> true);
-        boolean removes = call.operand(0).equals("none");
-        if (removes) {
-            call.configure(
-                    known -> known.withArbitration(Optional.empty()), "the arbitrator was removed");
-        } else if (site.configuration().arbitration().isPresent()
-                || site.ticket().lease().isPresent()) {
+        if (call.operand(0).equals("none")) {
+            removeArbitrator(call, site);
+            return call.finish();
+        }
+        if (site.configuration().arbitration().isPresent() || site.ticket().lease().isPresent()) {
             throw CommandFailure.because(
                     "there is an arbitrator already",
                     "  remove it first: aplomb site arbitrator none");
-        } else {
-            Lease lease = lease(call, peer);
-            Arbitration wanted =
-                    new Arbitration(enrol(call, site), lease, call.arguments().has("--automatic"));
-            call.configure(
-                    known -> known.withArbitration(Optional.of(wanted)),
-                    wanted.machine().name() + " is the arbitrator");
         }
+        Lease lease = lease(call, call.awaitReport("a report of " + site.peerName(), _ -> true));
+        Arbitration wanted =
+                new Arbitration(enrol(call, site), lease, call.arguments().has("--automatic"));
+        call.configure(
+                known -> known.withArbitration(Optional.of(wanted)),
+                wanted.machine().name() + " is the arbitrator");
         call.awaitReport(
-                "the ticket's new terms",
-                theirs -> theirs.state().ticket().lease().isEmpty() == removes);
+                "the ticket's new terms", theirs -> theirs.state().ticket().lease().isPresent());
         return call.finish();
+    }
+
+    /** The other site ends the lease. If that is silent, the arbitrator does. */
+    private static void removeArbitrator(SiteCall call, Pairing site)
+            throws CommandFailure, IOException, InterruptedException {
+        SiteMember member = call.sites().member();
+        Optional<Arbitration> known = site.configuration().arbitration();
+        if (known.isPresent()
+                && site.ticket().lease().isPresent()
+                && member.recentReport().isEmpty()) {
+            call.progress(
+                    "%s does not answer, so the arbitrator ends the lease"
+                            .formatted(site.peerName()));
+            try {
+                member.endLease(known.get());
+            } catch (RefusedException changed) {
+                throw CommandFailure.because(changed.getMessage(), "  see: aplomb site status");
+            }
+        }
+        call.configure(
+                each -> each.withArbitration(Optional.empty()), "the arbitrator was removed");
+        call.await(
+                SiteCall.CONTACT_LIMIT,
+                "the end of the lease",
+                () -> call.store().pairing().ticket().lease().isEmpty());
     }
 
     /**

@@ -3,6 +3,7 @@ package io.aplomb.sites.node;
 import io.aplomb.api.platform.MirrorStatus;
 import io.aplomb.api.platform.SiteStatus.SiteCopy;
 import io.aplomb.base.Clock;
+import io.aplomb.base.RefusedException;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.model.SafetySettings;
 import io.aplomb.cluster.node.ClusterNode;
@@ -360,6 +361,25 @@ public final class SiteMember {
         learn(given.ticket());
         answer = Optional.of(new Timed<>(given, sentAtMs, clock));
         coordination.wake();
+    }
+
+    /**
+     * Ends this site's lease without the other site, which normally does that.
+     *
+     * @throws IOException if the arbitrator does not answer
+     */
+    public void endLease(Arbitration arbitration)
+            throws IOException, InterruptedException, RefusedException {
+        Pairing site = store.current();
+        Arbitrator.Message message =
+                new Arbitrator.Message(
+                        site.link().identity(), site.link().local(), Requests.endLease(site));
+        try (ForeignConnection connection = new ForeignConnection(environment, node.self())) {
+            learn(
+                    connection
+                            .call(List.of(arbitration.machine()), Arbitrator.ARBITRATE, message)
+                            .ticket());
+        }
     }
 
     private void renewed(Ticket ticket, long requestedAtMs) {

@@ -87,6 +87,26 @@ class SiteMemberTest {
     }
 
     @Test
+    void lease_thatTheArbitratorHasEnded_isNeitherNeededNorTakenOver() throws Exception {
+        SimulatedPair pair = new SimulatedPair(directory, 0, true, PlantedFault.NONE);
+        pair.cuts.add(SimulatedPair.WAN);
+
+        pair.main
+                .machines
+                .getFirst()
+                .daemon()
+                .sites
+                .member()
+                .endLease(pair.main.pairing().configuration().arbitration().orElseThrow());
+        pair.cuts.add(pair.main.name);
+        pair.runFor(10 * LEASE_MS);
+
+        assertThat(SimulatedPair.isWriting(pair.main)).isTrue();
+        assertThat(pair.recovery.step()).isEqualTo(Step.STANDBY);
+        assertThat(pair.recovery.pairing().ticket().lease()).isEmpty();
+    }
+
+    @Test
     void lease_thatExpiresWhileTheStoreIsUnavailable_stopsTheWrites() throws Exception {
         SimulatedPair pair = new SimulatedPair(directory, 0, true, PlantedFault.NONE);
         pair.runFor(LEASE_MS);
