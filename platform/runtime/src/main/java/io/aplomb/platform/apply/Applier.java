@@ -6,6 +6,7 @@ import io.aplomb.cluster.cib.CibWriter;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.compile.Operation;
 import io.aplomb.platform.maintenance.Maintenance;
 import io.aplomb.platform.plan.ClusterChange;
 import io.aplomb.platform.plan.Health;
@@ -222,6 +223,10 @@ public final class Applier {
     /** Machines stay in the cluster if a later step fails, so the next run asks for no token. */
     private void formCluster(List<Step> steps) throws IOException, InterruptedException {
         for (Step step : steps) {
+            if (step instanceof Step.Perform(Operation.RotateKeys _)) {
+                // A rotation would lock out a new member that is not online yet.
+                awaitMembers();
+            }
             out.accept("[cluster] " + step.description());
             try {
                 runner.run(step);
@@ -233,6 +238,10 @@ public final class Applier {
                 }
             }
         }
+        awaitMembers();
+    }
+
+    private void awaitMembers() throws IOException, InterruptedException {
         cluster.await(
                 JOIN_LIMIT, () -> Health.clusterProblem(desired.platform(), cluster.snapshot()));
     }

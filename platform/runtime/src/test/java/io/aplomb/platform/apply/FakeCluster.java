@@ -111,6 +111,9 @@ final class FakeCluster implements Cluster {
     private final Map<String, String> addresses = new LinkedHashMap<>();
     private final Set<String> witnesses = new HashSet<>();
 
+    /** Whether a witness has been added, and nobody has looked at the cluster's state since. */
+    private boolean witnessStarts;
+
     /** The applications' accounts, as the machine and the sign. */
     private final Set<String> accounts = new HashSet<>();
 
@@ -250,6 +253,7 @@ final class FakeCluster implements Cluster {
 
     @Override
     public PlatformSnapshot snapshot() {
+        witnessStarts = false;
         if (name.isEmpty()) {
             return new PlatformSnapshot(nowMs, self, self, null, List.of());
         }
@@ -477,10 +481,12 @@ final class FakeCluster implements Cluster {
             case ClusterChange.AddWitness it -> {
                 join(it.machine());
                 witnesses.add(it.machine().name());
+                witnessStarts = true;
             }
             case ClusterChange.RemoveNode it -> remove(it.name());
             case ClusterChange.RotateKeys _ -> {
                 assertThat(offline).as("the members that would be locked out").isEmpty();
+                assertThat(witnessStarts).as("the witness is not online yet").isFalse();
                 keyHolders.clear();
             }
             case ClusterChange.Standby it -> standby(it);
