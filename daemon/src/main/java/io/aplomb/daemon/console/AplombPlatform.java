@@ -88,7 +88,7 @@ public final class AplombPlatform implements Platform {
         this.cluster = new ClusterActions(nodeClient);
         this.services = ConsoleRpcServices.of(environment);
         this.machine = new LocalStatusCache(self, environment);
-        this.documents = new ConfigDocuments(this::machines, warning -> LOG.warn("{}", warning));
+        this.documents = new ConfigDocuments(this::machines, warning -> LOG.debug("{}", warning));
         this.diagnosis =
                 new FindingsCache(environment, self, machines(_ -> true, this::sendIfReachable));
     }
