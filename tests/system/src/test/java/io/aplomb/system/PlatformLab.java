@@ -117,6 +117,23 @@ final class PlatformLab {
         }
     }
 
+    /** Cuts a machine's power, and boots it with an empty disk once another has seen the loss. */
+    void reinstall(String lab, String machine, String survivor) throws Exception {
+        must("aplomb lab kill " + machine);
+        String status = "aplomb lab exec %s aplomb status".formatted(survivor);
+        Polling.await(
+                "the loss of " + machine,
+                () -> run(status).output().matches("(?is).*%s[^\n]*offline.*".formatted(machine)),
+                () -> "");
+        must(
+                """
+                set -e; cd labs/%s/%s; mv root former; mkdir -p root/etc/aplomb
+                cp -a former/etc/lab root/etc; cp -a former/etc/aplomb/token root/etc/aplomb
+                cp -a former/usr root || true; aplomb lab start %2$s
+                """
+                        .formatted(lab, machine));
+    }
+
     /** Moves the primary to a machine, as soon as that is a replica which can take over. */
     void switchOver(String machine) throws Exception {
         String command =

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Deploys and updates Debian's WordPress, from the example's file. */
+/** Deploys and updates Debian's WordPress, from the example's file, and replaces a machine. */
 @RunsClusters
 @Isolated("its three machines need both processors")
 @Timeout(1200)
@@ -18,7 +18,7 @@ class WordPressTest {
     @TempDir private Path directory;
 
     @Test
-    void wordPress_withASecondAndABrokenRelease_failsNoRequest() throws Exception {
+    void wordPress_throughTwoReleasesAndAReplacement_failsNoRequest() throws Exception {
         PlatformLab lab = new PlatformLab(directory);
         WordPressSite site = new WordPressSite(lab, directory);
         try {
@@ -30,7 +30,18 @@ class WordPressTest {
                         site.releaseAgain();
                         return site.releaseBroken();
                     });
-            assertThat(new ApplicationStory(lab).get(upload)).contains("an upload");
+            ApplicationStory story = new ApplicationStory(lab);
+            assertThat(story.get(upload)).contains("an upload");
+
+            lab.reinstall("trial", "node2", "node1");
+            lab.underLoad(
+                    SITE + PAGE,
+                    () ->
+                            lab.must(
+                                    "aplomb lab exec node1 env -C \"$PWD\" aplomb machine replace node2"));
+            lab.switchOver("node2");
+            assertThat(story.get("/")).contains("<title>Trial");
+            lab.must("grep 'an upload' labs/trial/node2/root/srv/files/brick/blog/*/*/note.txt");
         } finally {
             lab.printLogsAndRemove();
         }

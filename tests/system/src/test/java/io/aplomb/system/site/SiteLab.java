@@ -32,7 +32,8 @@ public final class SiteLab implements AutoCloseable {
     private final ClusterLab lab;
     private final String engine;
 
-    private SiteLab(ClusterLab lab, String engine) {
+    /** Uses other machines, which the caller has booted. */
+    public SiteLab(ClusterLab lab, String engine) {
         this.lab = lab;
         this.engine = engine;
     }

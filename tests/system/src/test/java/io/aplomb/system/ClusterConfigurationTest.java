@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
  * correctness.
  */
 @RunsClusters
-class ClusterConfigurationSoak {
+class ClusterConfigurationTest {
     @TempDir private Path directory;
 
     @Test
