@@ -31,9 +31,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the commands of the operations guide on one platform with a database and shared files. Every
- * chapter runs under load, and all share one ledger of acknowledged writes. The system property
- * {@code engine} selects another database than PostgreSQL.
+ * Runs the commands of the operations guide on one platform with a database, shared files and
+ * backups. Every chapter runs under load, and all share one ledger of acknowledged writes. The
+ * system property {@code engine} selects another database than PostgreSQL.
  */
 @SystemTest
 @Timeout(1800)
@@ -57,6 +57,7 @@ class FirstYearSoak {
 
     private Path directory;
     private OperatedLab lab;
+    private RebuildChapter rebuild;
 
     @BeforeAll
     void build(@TempDir Path temporary) throws Exception {
@@ -73,7 +74,10 @@ class FirstYearSoak {
         for (String each : List.of("node1", "node2", "node3")) {
             lab.prepare(each, each);
         }
-        Files.writeString(directory.resolve("platform.yaml"), PLATFORM);
+        Files.writeString(
+                directory.resolve("platform.yaml"), PLATFORM + RebuildChapter.backups(directory));
+        edit("database: \\{", "$0data-directory: /srv/database/data, ");
+        rebuild = new RebuildChapter(lab, directory);
         lab.must(lab.on("node1", "aplomb apply"));
         lab.must(lab.on("node1", "aplomb alert create id=log path=/usr/local/sbin/alert"));
         lab.must(
@@ -303,7 +307,9 @@ class FirstYearSoak {
                             lab.on(
                                     "node2",
                                     "mkdir /srv/lost; mv /srv/files /srv/database /srv/lost; kill -9 $(pgrep -x 'postgres|mariadbd') || true"));
-                    lab.must(lab.on("node1", "aplomb machine replace node2"));
+                    String replace = guide("A disk is dead", 0);
+                    lab.killAt("node1", replace, "creating the brick");
+                    lab.must(lab.on("node1", replace));
                 });
         assertComplete("node2");
     }
@@ -321,10 +327,16 @@ class FirstYearSoak {
                     edit("2.13}", "2.13, node4: 192.0.2.14}");
                     edit("(database: .*node2)", "$1, node4");
                     edit("(?m)(^files: .*node2)", "$1, node4");
-                    lab.must(
-                            lab.on("node1", "aplomb apply && aplomb db switchover database node4"));
-                    assertComplete("node4");
+                    lab.must(lab.on("node1", "aplomb apply"));
+                });
+        assertComplete("node4");
 
+        // The clients of a trial write to the servers that the file had at its beginning.
+        planned(
+                "the removal of the primary",
+                "node1",
+                () -> {
+                    lab.must(lab.on("node1", "aplomb db switchover database node4"));
                     Files.writeString(directory.resolve("platform.yaml"), before);
                     lab.must(lab.on("node3", "rm -r /var/lib/aplomb/arbiters/files"));
                     String remove = "aplomb apply --confirm machine:node4";
@@ -367,7 +379,26 @@ class FirstYearSoak {
 
     @Test
     @Order(8)
+    void deadWitness_isReplaced() throws Exception {
+        lab.underLoad(
+                "the loss and the replacement of the witness",
+                "node1",
+                () -> {
+                    destroy("node3", "node1");
+                    lab.reinstall("node3", "node3");
+                    lab.must(
+                            lab.on(
+                                    "node1",
+                                    guide("A machine is dead", 0).replace("node2", "node3")));
+                });
+        assertComplete();
+        lab.must("test -e node3.disk/var/lib/aplomb/arbiters/files/brick/web/old.bin");
+    }
+
+    @Test
+    @Order(9)
     void database_isUpgraded_afterAnInterruption() throws Exception {
+        rebuild.markTime();
         assumeTrue(ENGINE.equals("postgresql"), "only PostgreSQL has this command");
         String heading = "PostgreSQL needs a new major version";
         new UpgradeChapter(lab).run(guide(heading, 0), guide(heading, 1), guide(heading, 2));
@@ -375,8 +406,8 @@ class FirstYearSoak {
     }
 
     @Test
-    @Order(20)
+    @Order(10)
     void allMachines_areDestroyed_andThePlatformIsRebuilt() throws Exception {
-        new RebuildChapter(lab, directory).run();
+        rebuild.run();
     }
 }

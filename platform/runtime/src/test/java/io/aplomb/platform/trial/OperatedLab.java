@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.cluster.pcs.ShellQuoting;
 import io.aplomb.host.rpc.Json;
 import io.aplomb.host.time.Poll;
+import io.aplomb.platform.apply.Source;
 import io.aplomb.platform.drill.Report;
 import io.aplomb.testkit.ChildJvm;
 import io.aplomb.testkit.ProjectDirectory;
@@ -117,7 +118,8 @@ final class OperatedLab {
 
     /**
      * Gives a running computer a machine's name, an alert script, and programs in place of apt-get
-     * and reboot. Its apt-get fails if the file {@code broken} exists.
+     * and reboot. Its apt-get fails if the file {@code broken} exists. The commands no longer treat
+     * it as part of a lab, in which they would leave out the backups.
      */
     void prepare(String computer, String machine) throws Exception {
         computers.put(machine, computer);
@@ -126,14 +128,14 @@ final class OperatedLab {
         Files.createSymbolicLink(directory.resolve(machine + ".disk"), disk);
         String script =
                 """
-                cd /usr/local/sbin; rm -f aplomb
+                cd /usr/local/sbin; rm -f aplomb %4$s
                 printf '#!/bin/sh\\nhostname %1$s; exec %%s "$@"\\n' "$(command -v aplomb)" >named; mv named aplomb
                 printf '#!/bin/sh\\necho "upgrading %1$s"; echo %1$s >>%3$s/patched; test ! -e %3$s/broken\\n' >apt-get
                 printf '#!/bin/sh\\necho %2$s >%3$s/reboot.new; mv %3$s/reboot.new %3$s/reboot\\n' >reboot
                 printf '#!/bin/sh\\necho "$APLOMB_alert_text" >>/var/tmp/alerts\\n' >alert
                 chmod +x aplomb apt-get reboot alert
                 """;
-        must(on(machine, script.formatted(machine, computer, directory)));
+        must(on(machine, script.formatted(machine, computer, directory, Source.LAB_MARKER)));
         if (!computer.equals(machine)) {
             must(
                     "aplomb lab kill %1$s && rm -r %2$s/var/lib/aplomb && aplomb lab start %1$s"

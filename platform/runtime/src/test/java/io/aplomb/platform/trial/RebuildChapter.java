@@ -30,16 +30,42 @@ final class RebuildChapter {
 
     private final OperatedLab lab;
     private final Path directory;
+    private Instant target = Instant.EPOCH;
     private Instant loss = Instant.EPOCH;
+
+    /** The bounds of the last row that had been written at the marked time. */
+    private long earliestRow;
+
+    private long latestRow;
 
     RebuildChapter(OperatedLab lab, Path directory) {
         this.lab = lab;
         this.directory = directory;
     }
 
-    void run() throws Exception {
+    /** Returns the line of the platform file that this chapter needs. */
+    static String backups(Path directory) {
         RequiredTool.path("restic");
-        addBackups();
+        return "backups: {to: %s/backups}\n".formatted(directory);
+    }
+
+    /** Exports the key, and chooses the present as the time to which the rehearsal returns. */
+    void markTime() throws Exception {
+        lab.must(lab.on("node1", guide(0)));
+        lab.underLoad(
+                "a backup",
+                "node1",
+                () -> {
+                    lab.must(lab.on("node1", "aplomb backup create files"));
+                    earliestRow = lastRow(lab.on("node1", query()));
+                    target = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
+                    Polling.await("the next second", () -> Instant.now().isAfter(target), () -> "");
+                    // The query may have read a replica, which is less than 40 rows behind.
+                    latestRow = lastRow(lab.on("node1", query())) + 40;
+                });
+    }
+
+    void run() throws Exception {
         Report.Trial trial = lab.underLoad("the rebuild", "node1", this::loseAndRebuild);
         assertThat(trial.writes().orElseThrow().announced()).isPresent();
 
@@ -64,34 +90,9 @@ final class RebuildChapter {
                 .replace("/media/usb/", directory + "/");
     }
 
-    /** The commands leave out the backups on a machine that is marked as part of a lab. */
-    private void addBackups() throws Exception {
-        Path file = directory.resolve("platform.yaml");
-        String text = Files.readString(file);
-        if (Files.exists(lab.disk(lab.computer("node1")).resolve(Source.LAB_MARKER.substring(1)))) {
-            unmark("node1");
-            text = text.replace("database: {", "database: {data-directory: /srv/database/data, ");
-        }
-        Files.writeString(
-                file,
-                text.contains("backups:")
-                        ? text
-                        : text + "backups: {to: %s/backups}\n".formatted(directory));
-        lab.must(lab.on("node1", "aplomb apply; " + guide(0)));
-    }
-
-    private void unmark(String machine) throws Exception {
-        lab.must(lab.on(machine, "rm -f " + Source.LAB_MARKER));
-    }
-
     private void loseAndRebuild() throws Exception {
         lab.must(lab.on("node1", "aplomb backup create files"));
-        long before = lastRow(lab.on("node1", query()));
-        Instant target = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
-        Polling.await("the next second", () -> Instant.now().isAfter(target), () -> "");
-        // The query may have read a replica, which is less than 40 rows behind.
-        long after = lastRow(lab.on("node1", query())) + 40;
-        awaitArchive(target.plusSeconds(5));
+        awaitArchive(Instant.now());
         lab.must(
                 MACHINES.stream()
                         .map(each -> "aplomb lab kill %s & ".formatted(lab.computer(each)))
@@ -100,7 +101,7 @@ final class RebuildChapter {
         lab.noteLoss();
 
         try {
-            assertThat(rehearse(target)).isBetween(before, after);
+            assertThat(rehearse()).isBetween(earliestRow, latestRow);
         } finally {
             rebuild();
         }
@@ -110,7 +111,7 @@ final class RebuildChapter {
         String client =
                 FirstYearSoak.ENGINE.equals("postgresql")
                         ? "runuser -u postgres -- psql -XAt portal -c"
-                        : "mariadb -N portal -e";
+                        : "mariadb -N -S $(ls /srv/database/data/mysqld.sock /run/mysqld/mysqld.sock 2>/dev/null | tail -n 1) portal -e";
         return "cd /; %s 'SELECT max(id) FROM aplomb_drill'".formatted(client);
     }
 
@@ -139,8 +140,8 @@ final class RebuildChapter {
                                         : Optional.of("the log is not archived"));
     }
 
-    /** Rehearses the rebuild to a time, and returns the last row that it restores. */
-    private long rehearse(Instant target) throws Exception {
+    /** Rehearses the rebuild to the marked time, and returns the last row that it restores. */
+    private long rehearse() throws Exception {
         String elsewhere =
                 "mkdir -p empty; cd empty; export APLOMB_LABS=%s/rehearsals; ".formatted(directory);
         String contents = "find backups -printf '%p %s %T@\\n' | sort | md5sum";
@@ -170,7 +171,6 @@ final class RebuildChapter {
         lab.reinstall(computers.get(1), "node1");
         lab.reinstall(computers.get(2), "node2");
         lab.reinstall(computers.get(0), "vote");
-        unmark("node1");
         lab.must("mkdir rebuilt");
 
         assertThat(lab.sh(lab.on("node1", "cd rebuilt; " + guide(1))).output())

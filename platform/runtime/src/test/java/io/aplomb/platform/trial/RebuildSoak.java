@@ -2,12 +2,12 @@ package io.aplomb.platform.trial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.platform.apply.Source;
 import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -64,11 +64,7 @@ class RebuildSoak {
             lab.must(CERTIFICATE);
             for (String each : List.of("node1", "node2", "node3")) {
                 lab.prepare(each, each);
-                lab.must(
-                        lab.on(
-                                each,
-                                "rm %s; install site.pem /etc/aplomb"
-                                        .formatted(Source.LAB_MARKER)));
+                lab.must(lab.on(each, "install site.pem /etc/aplomb"));
             }
             Files.writeString(
                     directory.resolve("platform.yaml"),
@@ -76,7 +72,14 @@ class RebuildSoak {
                             "2.100}", "2.100, tls: {certificate: /etc/aplomb/site.pem}}"));
             adopt(lab);
 
-            new RebuildChapter(lab, directory).run();
+            Files.writeString(
+                    directory.resolve("platform.yaml"),
+                    RebuildChapter.backups(directory),
+                    StandardOpenOption.APPEND);
+            lab.must(lab.on("node1", "aplomb apply"));
+            RebuildChapter chapter = new RebuildChapter(lab, directory);
+            chapter.markTime();
+            chapter.run();
 
             assertThat(lab.must(lab.on("node1", sql("SELECT n FROM first_day")))).startsWith("42");
             lab.must("cmp site.pem node2.disk/etc/aplomb/site.pem");
@@ -100,6 +103,7 @@ class RebuildSoak {
             assertThat(lab.must(lab.on("node1", COMMANDS + confirmed + ",adopt:volume")))
                     .contains("adopt the existing database", "adopt the existing volume");
         } else {
+            lab.killAt("node1", confirmed, "preparing the primary");
             lab.must(lab.on("node1", confirmed));
         }
         lab.must(lab.on("node1", FirstYearSoak.guide(HEADING, 2)));

@@ -18,7 +18,8 @@ record UpgradeChapter(OperatedLab lab) {
 
     /** Runs the guide's three commands. */
     void run(String check, String upgrade, String confirm) throws Exception {
-        for (String each : SERVERS) {
+        // The rebuild will make a database server of the witness's computer.
+        for (String each : List.of("node1", "node2", "node3")) {
             lab.must(lab.on(each, NewPostgresql.installation()));
         }
         Report.Trial checked =
