@@ -240,7 +240,7 @@ final class Symbols {
         if (library.isUnsupported(simple)) {
             throw name.error(
                     "'" + name.text() + "' is not supported",
-                    "see the section on VCL in docs/reference/limitations.md");
+                    "see the limitations in docs/guides/vcl.md");
         }
         T member = members.get(simple);
         if (member == null) {

@@ -90,7 +90,7 @@ final class Variables {
         if (UNSUPPORTED.contains(name)) {
             throw token.error(
                     "the variable '" + name + "' is not supported",
-                    "see the section on VCL in docs/reference/limitations.md");
+                    "see the limitations in docs/guides/vcl.md");
         }
         if ((token.version() > 40 ? ONLY_4_0 : ONLY_4_1).contains(name)) {
             throw token.error(

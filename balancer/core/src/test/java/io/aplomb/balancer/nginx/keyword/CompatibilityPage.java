@@ -121,9 +121,15 @@ final class CompatibilityPage {
             What exceeds the memory buffers goes to a temporary file. If that cannot be written, a request gets
             500, and a response continues at the pace of the client.
 
+            ## Limitations
+
+            The table of [refused directives](#refused) gives an alternative to each. The most common are `uwsgi_pass`,
+            `fastcgi_cache`, `ssi`, `limit_rate` and `disable_symlinks`. In addition, `stream` supports neither TLS nor
+            UDP, `geo` ignores the port of an address, and `expires modified` is not supported.
+
             ## Directives
 
-            Generated from the directive table (`directives.tsv` of `formats`, package `nginx`); a test
+            Generated from the directive table (`directives.tsv` of the module `balancer/core`); a test
             compares the two. A directive is **honoured**, **accepted** (it has no effect, and a notice
             explains why) or **refused** (with its position and an alternative). An unlisted directive
             is refused too, and the closest one is suggested.
