@@ -159,6 +159,12 @@ class ExamplesTest {
         assertThat(blocks("docs/fr/plateforme.md")).containsExactlyElementsOf(english);
     }
 
+    @Test
+    void readme_showsTheFileThatWordPressTestDeploys() throws IOException {
+        assertThat(blocks("README.md"))
+                .contains(Files.readString(EXAMPLES.resolve("wordpress/platform.yaml")));
+    }
+
     private static List<String> blocks(String page) throws IOException {
         return Pattern.compile("```(?:yaml|sh|console)\n(.*?)```", Pattern.DOTALL)
                 .matcher(Files.readString(ProjectDirectory.root().resolve(page)))
