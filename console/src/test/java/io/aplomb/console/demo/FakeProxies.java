@@ -19,9 +19,6 @@ import java.util.Optional;
 final class FakeProxies {
 
     /** Identifies the server that fails. */
-    static final String FAILING_BACKEND = "shop";
-
-    /** Identifies the server that fails. */
     static final String FAILING_SERVER = "shop-07";
 
     private static final List<String> BACKENDS =

@@ -18,10 +18,6 @@ public record Configurations(
         List<DatabaseStatus> databases,
         List<AuxiliaryFile> auxiliary) {
 
-    /** No configurations. */
-    public static final Configurations NONE =
-            new Configurations(List.of(), List.of(), List.of(), List.of(), List.of());
-
     public Configurations {
         proxies = List.copyOf(proxies);
         routers = List.copyOf(routers);

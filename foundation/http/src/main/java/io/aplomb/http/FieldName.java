@@ -26,12 +26,10 @@ public final class FieldName {
     public static final FieldName KEEP_ALIVE = of("Keep-Alive");
     public static final FieldName LAST_MODIFIED = of("Last-Modified");
     public static final FieldName LOCATION = of("Location");
-    public static final FieldName ORIGIN = of("Origin");
     public static final FieldName PRAGMA = of("Pragma");
     public static final FieldName PROXY_AUTHENTICATE = of("Proxy-Authenticate");
     public static final FieldName PROXY_AUTHORIZATION = of("Proxy-Authorization");
     public static final FieldName PROXY_CONNECTION = of("Proxy-Connection");
-    public static final FieldName REFERER = of("Referer");
     public static final FieldName SERVER = of("Server");
     public static final FieldName SET_COOKIE = of("Set-Cookie");
     public static final FieldName TE = of("TE");

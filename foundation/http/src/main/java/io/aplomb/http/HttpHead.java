@@ -323,19 +323,6 @@ public final class HttpHead {
         return index < 0 ? "" : value(index);
     }
 
-    public boolean valueEquals(int index, byte[] expected) {
-        int offset = valueOffset(index);
-        if (valueLength(index) != expected.length) {
-            return false;
-        }
-        for (int i = 0; i < expected.length; i++) {
-            if (bytes.array[offset + i] != expected[i]) {
-                return false;
-            }
-        }
-        return true;
-    }
-
     /** Compares a field value with lower-case text, ignoring ASCII case. */
     public boolean valueEqualsIgnoreCase(int index, byte[] lowerCase) {
         return valueLength(index) == lowerCase.length

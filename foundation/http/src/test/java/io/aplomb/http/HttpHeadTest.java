@@ -60,8 +60,6 @@ class HttpHeadTest {
         assertThat(head.contains(FieldName.of("x-tesT"))).isTrue();
         assertThat(head.name(index)).isEqualTo("X-TEST");
         assertThat(head.nameEquals(index, X)).isTrue();
-        assertThat(head.valueEquals(index, Cookies.name("Value"))).isTrue();
-        assertThat(head.valueEquals(index, Cookies.name("value"))).isFalse();
         assertThat(head.valueEqualsIgnoreCase(index, Cookies.name("value"))).isTrue();
         assertThat(head.count(X)).isEqualTo(1);
         assertThat(head.firstValue(FieldName.COOKIE)).isEmpty();

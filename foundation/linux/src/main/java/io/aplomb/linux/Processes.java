@@ -52,8 +52,6 @@ public final class Processes {
     private static final MethodHandle SETUID = intFunction("setuid", JAVA_INT);
     private static final MethodHandle SETGID = intFunction("setgid", JAVA_INT);
     private static final MethodHandle SETGROUPS = intFunction("setgroups", JAVA_LONG, ADDRESS);
-    private static final MethodHandle CHROOT = intFunction("chroot", ADDRESS);
-    private static final MethodHandle CHDIR = intFunction("chdir", ADDRESS);
     private static final MethodHandle KILL = intFunction("kill", JAVA_INT, JAVA_INT);
 
     /** Offset that a shell adds to a signal number to form an exit status. */
@@ -434,15 +432,6 @@ public final class Processes {
         } catch (Throwable thrown) {
             throw impossible(thrown);
         }
-    }
-
-    /** Makes {@code directory} the root and the working directory of this process. */
-    public static void chroot(String directory) throws SystemCallException {
-        Libc.callOnce(
-                "chroot",
-                (arena, state) -> (int) CHROOT.invokeExact(state, arena.allocateFrom(directory)));
-        Libc.callOnce(
-                "chdir", (arena, state) -> (int) CHDIR.invokeExact(state, arena.allocateFrom("/")));
     }
 
     private static List<String> zeroTerminated(Path file) throws IOException {

@@ -73,14 +73,6 @@ class ProcessesTest {
     }
 
     @Test
-    void chroot_missingDirectory_throws() {
-        assertThatThrownBy(() -> Processes.chroot("/no/such/folder"))
-                .isInstanceOfSatisfying(
-                        SystemCallException.class,
-                        refused -> assertThat(refused.errnoName()).isIn("ENOENT", "EPERM"));
-    }
-
-    @Test
     void setuid_currentUser_succeeds() throws IOException {
         int uid = Processes.getuid();
         Processes.setuid(uid);

@@ -22,9 +22,6 @@ public record HealthCheck(
         boolean sendState,
         @Nullable Program program) {
 
-    public static final HealthCheck CONNECT_ONLY =
-            new HealthCheck(Kind.CONNECT, List.of(), false, false, false, null);
-
     public HealthCheck {
         steps = List.copyOf(steps);
     }

@@ -6,8 +6,6 @@ import java.util.stream.Stream;
 /** The {@code ring} and {@code log-forward} sections of a configuration. */
 public record LogServices(List<LogRing> rings, List<LogForward> forwards) {
 
-    public static final LogServices NONE = new LogServices(List.of(), List.of());
-
     public LogServices {
         rings = List.copyOf(rings);
         forwards = List.copyOf(forwards);

@@ -31,14 +31,8 @@ final class OrderingFlags {
     /** Like FIRST_IMPLIES_THEN, but only on the node of "first". */
     static final int IMPLIES_THEN_ON_NODE = 1 << 8;
 
-    /** "First" is a probe. */
-    static final int PROBE = 1 << 9;
-
     /** If "first" must restart, "then" must restart. */
     static final int RESTART = 1 << 10;
-
-    /** If "then" is in the graph, so is a stop that implies it. */
-    static final int STONITH_STOP = 1 << 11;
 
     /** The actions run in any order, but not concurrently. */
     static final int SERIALIZE = 1 << 12;

@@ -563,9 +563,5 @@ final class StatusText {
             }
             return worst;
         }
-
-        static int score(Cluster cluster, String value) {
-            return Scores.parse(value, cluster.settings.health());
-        }
     }
 }

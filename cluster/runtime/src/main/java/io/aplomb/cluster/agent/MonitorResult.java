@@ -2,15 +2,12 @@ package io.aplomb.cluster.agent;
 
 /** The state of a resource, as a {@link ResourceAgent}'s monitor finds it. Immutable. */
 public sealed interface MonitorResult
-        permits MonitorResult.Running, MonitorResult.Degraded, MonitorResult.Stopped, Failure {
+        permits MonitorResult.Running, MonitorResult.Stopped, Failure {
     /** The resource is healthy and not promoted. */
     MonitorResult RUNNING = new Running(false);
 
     /** The resource is healthy. */
     record Running(boolean promoted) implements MonitorResult {}
-
-    /** The resource serves, but needs attention. The cluster does not recover it. */
-    record Degraded(boolean promoted, String reason) implements MonitorResult {}
 
     /**
      * No part of the resource is active.

@@ -7,7 +7,6 @@ final class Ocf {
     public static final int SUCCESS = 0;
 
     public static final int GENERIC_ERROR = 1;
-    public static final int INVALID_PARAMETER = 2;
 
     /** The agent does not implement the action. */
     public static final int UNIMPLEMENTED = 3;

@@ -71,8 +71,6 @@ record ResourceAgentAdapter(
         return switch (result) {
             case MonitorResult.Running(boolean promoted) ->
                     AgentResult.of(promoted ? Ocf.RUNNING_PROMOTED : Ocf.SUCCESS);
-            case MonitorResult.Degraded(boolean promoted, String reason) ->
-                    AgentResult.of(promoted ? Ocf.DEGRADED_PROMOTED : Ocf.DEGRADED, reason);
             case MonitorResult.Stopped(String reason) -> AgentResult.of(Ocf.NOT_RUNNING, reason);
             case Failure failure -> ofFailure(failure);
         };

@@ -29,16 +29,4 @@ public record StoreSettings(
     public StoreSettings {
         routes = Map.copyOf(routes);
     }
-
-    /** Creates settings that listen on the member's own address and use the standard timings. */
-    public StoreSettings(Path directory, String clusterId, Member self, @Nullable StoreTls tls) {
-        this(
-                directory,
-                clusterId,
-                self,
-                new InetSocketAddress(self.host(), self.port()),
-                tls,
-                StoreTimings.STANDARD,
-                Map.of());
-    }
 }

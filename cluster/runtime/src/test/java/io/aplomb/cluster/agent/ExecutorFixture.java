@@ -130,10 +130,6 @@ final class ExecutorFixture implements AutoCloseable {
         return paths;
     }
 
-    Agents agents() {
-        return agents;
-    }
-
     /** Sets whether registration with the watchdog fails. */
     void watchdogHangs(boolean hangs) {
         watchdogHangs = hangs;

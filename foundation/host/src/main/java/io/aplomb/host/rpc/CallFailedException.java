@@ -56,11 +56,6 @@ public final class CallFailedException extends IOException {
         this.code = code;
     }
 
-    /** Returns a failure with the code {@link Code#ALREADY_EXISTS}. */
-    public static CallFailedException alreadyExists(String message) {
-        return new CallFailedException(Code.ALREADY_EXISTS, message);
-    }
-
     /** Returns a failure with the code {@link Code#NOT_FOUND}. */
     public static CallFailedException notFound(String message) {
         return new CallFailedException(Code.NOT_FOUND, message);

@@ -25,7 +25,4 @@ public record Notifications(
         boolean deletedAsState,
         boolean mail,
         boolean priorityChanges) {
-
-    public static final Notifications NONE =
-            new Notifications(null, null, null, null, null, null, null, false, false, false);
 }

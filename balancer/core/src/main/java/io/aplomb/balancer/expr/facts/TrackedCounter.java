@@ -8,9 +8,6 @@ public interface TrackedCounter {
     /** Returns the tracked key. */
     Value key();
 
-    /** Returns the table that contains the entry. */
-    TableView table();
-
     /** Returns the tracked entry. */
     TableEntry entry();
 }

@@ -12,24 +12,24 @@ public enum LogVariable {
     REQUEST_COOKIE("CC"),
     RESPONSE_COOKIE("CS"),
     HOST_NAME("H"),
-    HTTP_METHOD("HM", true),
-    HTTP_URI_WITHOUT_QUERY("HP", true),
-    HTTP_PATH("HPO", true),
-    HTTP_QUERY("HQ", true),
-    HTTP_URI("HU", true),
-    HTTP_VERSION("HV", true),
+    HTTP_METHOD("HM"),
+    HTTP_URI_WITHOUT_QUERY("HP"),
+    HTTP_PATH("HPO"),
+    HTTP_QUERY("HQ"),
+    HTTP_URI("HU"),
+    HTTP_VERSION("HV"),
     UNIQUE_ID("ID"),
     STATUS("ST"),
     ACCEPT_DATE_GMT("T"),
-    ACTIVE_TIME("Ta", true),
+    ACTIVE_TIME("Ta"),
     CONNECT_TIME("Tc"),
     DATA_TIME("Td"),
     ACCEPT_DATE_LOCAL("Tl"),
     HANDSHAKE_TIME("Th"),
-    IDLE_TIME("Ti", true),
-    QUERY_TIME("Tq", true),
-    REQUEST_TIME("TR", true),
-    RESPONSE_TIME("Tr", true),
+    IDLE_TIME("Ti"),
+    QUERY_TIME("Tq"),
+    REQUEST_TIME("TR"),
+    RESPONSE_TIME("Tr"),
     TIMESTAMP("Ts"),
     TOTAL_TIME("Tt"),
     USER_TIME("Tu"),
@@ -57,7 +57,7 @@ public enum LogVariable {
     /** Sets the default flags for the rest of the format and prints nothing. */
     OPTIONS("o"),
     PID("pid"),
-    REQUEST_LINE("r", true),
+    REQUEST_LINE("r"),
     RETRIES("rc"),
     REQUEST_COUNTER("rt"),
     SERVER_NAME("s"),
@@ -68,9 +68,9 @@ public enum LogVariable {
     TLS_CIPHER("sslc"),
     TLS_VERSION("sslv"),
     ACCEPT_DATE("t"),
-    REQUEST_DATE("tr", true),
-    REQUEST_DATE_GMT("trg", true),
-    REQUEST_DATE_LOCAL("trl", true),
+    REQUEST_DATE("tr"),
+    REQUEST_DATE_GMT("trg"),
+    REQUEST_DATE_LOCAL("trl"),
     TERMINATION_STATE("ts"),
     TERMINATION_STATE_COOKIE("tsc");
 
@@ -81,25 +81,14 @@ public enum LogVariable {
                                     LogVariable::keyword, Function.identity()));
 
     private final String keyword;
-    private final boolean http;
 
     LogVariable(String keyword) {
-        this(keyword, false);
-    }
-
-    LogVariable(String keyword, boolean http) {
         this.keyword = keyword;
-        this.http = http;
     }
 
     /** Returns the name that follows the percent sign. */
     public String keyword() {
         return keyword;
-    }
-
-    /** Returns whether the variable is meaningful only in HTTP mode. */
-    public boolean needsHttp() {
-        return http;
     }
 
     /** Returns the variable with this name, or null. */

@@ -43,11 +43,6 @@ final class RateWindow {
         return current + previous * leftMs / periodMs;
     }
 
-    /** Returns how many more events fit now without exceeding the limit. */
-    public long remaining(long limit, long nowMs) {
-        return Math.max(0, limit - rate(nowMs));
-    }
-
     /** Resets the window as if exactly these events had just occurred. */
     public void set(long events, long nowMs) {
         startMs = nowMs;

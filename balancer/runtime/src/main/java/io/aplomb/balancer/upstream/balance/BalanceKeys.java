@@ -27,9 +27,6 @@ public final class BalanceKeys {
      * @param pathOnly whether to skip the scheme and authority
      */
     public record UriPart(boolean whole, int maxLength, int maxDepth, boolean pathOnly) {
-
-        /** {@code balance uri} without parameters. */
-        public static final UriPart DEFAULT = new UriPart(false, 0, 0, false);
     }
 
     /**

@@ -52,13 +52,6 @@ class RateWindowTest {
     }
 
     @Test
-    void remaining_isTheLimitMinusTheRate() {
-        window.add(8, 0);
-        assertThat(window.remaining(10, 0)).isEqualTo(2);
-        assertThat(window.remaining(5, 0)).isZero();
-    }
-
-    @Test
     void set_replacesTheHistory() {
         window.add(100, 0);
         window.set(5, 900);

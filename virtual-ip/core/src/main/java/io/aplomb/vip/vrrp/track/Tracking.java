@@ -62,16 +62,6 @@ public final class Tracking {
         return new TrackingResult(priority, faults, unknown);
     }
 
-    /**
-     * Returns the items that apply to a member of a sync group. Members must agree on the Master,
-     * so keepalived ignores a member's own weighted items unless the group has {@code
-     * sync_group_tracking_weight} or {@code global_tracking}. Items with weight 0 remain, because
-     * one member's fault applies to all.
-     */
-    public static List<TrackedItem> ofMember(List<TrackedItem> items, boolean weightsAllowed) {
-        return weightsAllowed ? items : items.stream().filter(TrackedItem::causesFault).toList();
-    }
-
     /** Returns the amount that the item adds to the priority. */
     static long effect(TrackedItem item, TrackStatus status) {
         long sign = item.reverse() ? -1 : 1;

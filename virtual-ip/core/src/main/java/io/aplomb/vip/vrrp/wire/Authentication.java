@@ -60,9 +60,4 @@ public sealed interface Authentication {
         }
         return new Password(data);
     }
-
-    /** Returns whether {@link #password} would truncate these bytes. */
-    static boolean isTruncated(byte[] bytes) {
-        return bytes.length > DATA_BYTES;
-    }
 }

@@ -30,10 +30,6 @@ public final class Vrrp {
     /** The only packet type (RFC 9568 section 5.2.2). */
     static final int TYPE_ADVERTISEMENT = 1;
 
-    private static final int MAX_COUNT = 255;
-    private static final int IPV4_HEADER_BYTES = 20;
-    private static final int IPV6_HEADER_BYTES = 40;
-
     private Vrrp() {}
 
     /** Returns the multicast group for the address family. */
@@ -50,18 +46,6 @@ public final class Vrrp {
     public static byte[] virtualMac(boolean v6, int vrid) {
         Check.argument(vrid >= 1 && vrid <= 255, "virtual router ID must be 1 to 255");
         return new byte[] {0, 0, 0x5E, 0, (byte) (v6 ? 2 : 1), (byte) vrid};
-    }
-
-    /**
-     * Returns the maximum number of addresses in an unfragmented advert, as limited by the MTU and
-     * the count field.
-     */
-    public static int maxAddresses(VrrpVersion version, boolean v6, int mtuBytes) {
-        int overhead = (v6 ? IPV6_HEADER_BYTES : IPV4_HEADER_BYTES) + HEADER_BYTES;
-        if (version == VrrpVersion.V2) {
-            overhead += Authentication.DATA_BYTES;
-        }
-        return Math.clamp((mtuBytes - overhead) / addressBytes(v6), 0, MAX_COUNT);
     }
 
     static int addressBytes(boolean v6) {

@@ -73,10 +73,6 @@ final class SimulatedMachine {
         network.attach(this);
     }
 
-    boolean isAlive() {
-        return alive;
-    }
-
     /** Returns whether the machine is eligible to be Master. */
     boolean isEligible() {
         boolean eligible = alive;

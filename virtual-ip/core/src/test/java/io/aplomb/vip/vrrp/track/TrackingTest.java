@@ -142,16 +142,6 @@ class TrackingTest {
     }
 
     @Test
-    void member_ofAGroup_keepsWhatFaultsOnly() {
-        TrackedItem weighted = TrackedItem.script("w", 5);
-        TrackedItem zero = TrackedItem.script("z", 0);
-
-        assertThat(Tracking.ofMember(List.of(weighted, zero), false)).containsExactly(zero);
-        assertThat(Tracking.ofMember(List.of(weighted, zero), true))
-                .containsExactly(weighted, zero);
-    }
-
-    @Test
     void weight_beyond254_isRefused() {
         assertThatIllegalArgumentException().isThrownBy(() -> TrackedItem.script("s", 255));
         assertThatIllegalArgumentException().isThrownBy(() -> TrackedItem.script("s", -255));

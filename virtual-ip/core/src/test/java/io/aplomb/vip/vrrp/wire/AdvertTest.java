@@ -82,15 +82,6 @@ class AdvertTest {
     }
 
     @Test
-    void maxAddresses_isWhatOnePacketHolds() {
-        assertThat(Vrrp.maxAddresses(VrrpVersion.V3, false, 1500)).isEqualTo(255);
-        assertThat(Vrrp.maxAddresses(VrrpVersion.V3, true, 1500)).isEqualTo(90);
-        assertThat(Vrrp.maxAddresses(VrrpVersion.V3, false, 576)).isEqualTo(137);
-        assertThat(Vrrp.maxAddresses(VrrpVersion.V2, false, 576)).isEqualTo(135);
-        assertThat(Vrrp.maxAddresses(VrrpVersion.V3, true, 20)).isZero();
-    }
-
-    @Test
     void section_7_3_virtualMac_endsInFamilyAndId() {
         assertThat(Vrrp.virtualMac(false, 51)).containsExactly(0, 0, 0x5E, 0, 1, 51);
         assertThat(Vrrp.virtualMac(true, 255)).containsExactly(0, 0, 0x5E, 0, 2, 0xFF);

@@ -40,9 +40,7 @@ class KeepalivedAdvertTest {
 
     @Test
     void password_ofNineCharacters_isCutToEight() {
-        assertThat(Authentication.isTruncated(CapturedAdvert.ascii("secret123"))).isTrue();
         assertThat(Authentication.password(CapturedAdvert.ascii("secret123")))
                 .isEqualTo(Authentication.password(CapturedAdvert.ascii("secret12")));
-        assertThat(Authentication.isTruncated(CapturedAdvert.ascii("secret12"))).isFalse();
     }
 }
