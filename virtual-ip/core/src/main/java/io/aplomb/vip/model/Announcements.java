@@ -10,10 +10,6 @@ package io.aplomb.vip.model;
  * @param lowerPriorityDelayNs delay before a second burst in that case, or 0 for none
  * @param refreshNs minimum interval between refreshes while master, or 0 for none
  * @param refreshRepeat number sent at each refresh
- * @param arpIntervalNs minimum interval between gratuitous ARPs on an interface
- * @param neighbourIntervalNs minimum interval between neighbour advertisements on an interface
- * @param extraInterfacesNs refresh interval on the addresses' other interfaces, or 0 for none
- * @param allExtraInterfaces whether that applies to all such interfaces, not only virtual MAC ones
  */
 public record Announcements(
         int masterRepeat,
@@ -21,8 +17,4 @@ public record Announcements(
         int lowerPriorityRepeat,
         long lowerPriorityDelayNs,
         long refreshNs,
-        int refreshRepeat,
-        long arpIntervalNs,
-        long neighbourIntervalNs,
-        long extraInterfacesNs,
-        boolean allExtraInterfaces) {}
+        int refreshRepeat) {}

@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * @param startupDelayNs {@code vrrp_startup_delay}: delay before instances start
  * @param defaultInterface interface for addresses if neither they nor their instance name one
  * @param scheduling scheduling of the protocol thread
- * @param logUnknownRouterIds whether to log adverts for unknown virtual routers
  * @param vmacPrefix name prefix of generated interfaces; {@code vrrp} by default
  * @param nftablesTable name of the table for {@code no_accept}; {@code aplomb} by default
  * @param writeStatesOnReload {@code fifo_write_vrrp_states_on_reload}
@@ -33,7 +32,6 @@ public record GlobalDefinitions(
         long startupDelayNs,
         String defaultInterface,
         Scheduling scheduling,
-        boolean logUnknownRouterIds,
         String vmacPrefix,
         String nftablesTable,
         boolean writeStatesOnReload,
@@ -59,10 +57,9 @@ public record GlobalDefinitions(
      * @param realTimePriority {@code vrrp_rt_priority}, 1 to 99, or 0 to let the daemon choose
      * @param maxAutoPriority {@code max_auto_priority}: the highest real-time priority to which the
      *     daemon may raise itself when it runs late, 1 to 99, or 0 for never
-     * @param minAutoPriorityDelayNs the delay that triggers such an increase
      */
     public record Scheduling(
-            int realTimePriority, int maxAutoPriority, long minAutoPriorityDelayNs) {}
+            int realTimePriority, int maxAutoPriority) {}
 
     /**
      * E-mail settings. Each instance specifies whether it sends e-mail.
@@ -96,12 +93,9 @@ public record GlobalDefinitions(
      * @param flushOnStop {@code lvs_flush_on_stop}
      * @param notifyAtStart {@code rs_init_notifies}: run the notify scripts of real servers at
      *     startup
-     * @param alertEachCheck false for {@code no_checker_emails}: send e-mail only when a real
-     *     server as a whole goes up or down
      */
     public record VirtualServerDefaults(
             boolean flushAtStart,
             boolean flushOnStop,
-            boolean notifyAtStart,
-            boolean alertEachCheck) {}
+            boolean notifyAtStart) {}
 }

@@ -145,8 +145,7 @@ class MailerTest {
                 true,
                 0,
                 "eth0",
-                new GlobalDefinitions.Scheduling(0, 0, 0),
-                true,
+                new GlobalDefinitions.Scheduling(0, 0),
                 "vrrp",
                 "aplomb",
                 false,
@@ -157,6 +156,6 @@ class MailerTest {
                 null,
                 null,
                 mail,
-                new GlobalDefinitions.VirtualServerDefaults(false, false, false, true));
+                new GlobalDefinitions.VirtualServerDefaults(false, false, false));
     }
 }

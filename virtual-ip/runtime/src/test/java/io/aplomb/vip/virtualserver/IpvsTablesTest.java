@@ -155,7 +155,7 @@ class IpvsTablesTest {
     }
 
     private static VirtualServerDefaults global(boolean flush) {
-        return new VirtualServerDefaults(flush, flush, false, true);
+        return new VirtualServerDefaults(flush, flush, false);
     }
 
     private static IpvsService service() {

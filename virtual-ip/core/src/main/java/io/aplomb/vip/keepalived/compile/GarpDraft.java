@@ -18,8 +18,6 @@ final class GarpDraft {
     @Nullable Integer lowerPriorityRepeat;
     @Nullable Long refreshNs;
     @Nullable Integer refreshRepeat;
-    @Nullable Long extraNs;
-    boolean allExtra;
 
     /** Registers the handlers for {@code vrrp_garp_...} (global) or {@code garp_...} (instance). */
     static <D> void register(Registry<D> registry, String prefix, Function<D, GarpDraft> of) {
@@ -42,12 +40,6 @@ final class GarpDraft {
         registry.on(
                 prefix + "garp_master_refresh_repeat",
                 (line, draft) -> of.apply(draft).refreshRepeat = count(line, 1));
-        registry.on(
-                prefix + "garp_extra_if",
-                (line, draft) -> {
-                    of.apply(draft).allExtra = line.takeIf("all");
-                    of.apply(draft).extraNs = line.seconds("seconds", 0, 86_400);
-                });
     }
 
     private static int count(Line line, int min) throws InvalidLineException {
@@ -76,14 +68,6 @@ final class GarpDraft {
 
     int refreshRepeat(GarpDraft global) {
         return first(refreshRepeat, global.refreshRepeat, 1);
-    }
-
-    long extraNs(GarpDraft global) {
-        return first(extraNs, global.extraNs, 0L);
-    }
-
-    boolean allExtra(GarpDraft global) {
-        return extraNs == null ? global.allExtra : allExtra;
     }
 
     private static <T> T first(@Nullable T own, @Nullable T inherited, T otherwise) {

@@ -59,9 +59,7 @@ final class GlobalAssembler {
                 draft.defaultInterface,
                 new GlobalDefinitions.Scheduling(
                         draft.realTimePriority,
-                        draft.maxAutoPriority,
-                        draft.minAutoPriorityDelayNs),
-                draft.logUnknownRouterIds,
+                        draft.maxAutoPriority),
                 draft.vmacPrefix,
                 draft.nftablesTable,
                 draft.writeStatesOnReload,
@@ -75,8 +73,7 @@ final class GlobalAssembler {
                 new GlobalDefinitions.VirtualServerDefaults(
                         draft.lvsFlush,
                         draft.lvsFlushOnStop,
-                        draft.notifyRealServersAtStart,
-                        draft.alertEachCheck));
+                        draft.notifyRealServersAtStart));
     }
 
     private GlobalDefinitions.Mail mail() {

@@ -76,11 +76,6 @@ final class GlobalDirectives {
                                         ? (int) Math.max(0, line.integer("a priority", -1, 99))
                                         : 99);
         registry.on(
-                "min_auto_priority_delay",
-                (line, draft) ->
-                        draft.minAutoPriorityDelayNs =
-                                1_000 * line.integer("microseconds", 1, 10_000_000));
-        registry.on(
                 "vrrp_startup_delay",
                 (line, draft) -> draft.startupDelayNs = line.seconds("seconds", 0, 86_400));
     }
@@ -117,7 +112,6 @@ final class GlobalDirectives {
         registry.on(
                 "smtp_alert_checker", (line, draft) -> draft.alertChecker = line.booleanValue());
         registry.on("no_email_faults", (_, draft) -> draft.alertFaults = false);
-        flag("no_checker_emails", (draft, on) -> draft.alertEachCheck = !on);
     }
 
     private void flags() {
@@ -125,7 +119,6 @@ final class GlobalDirectives {
         flag("enable_script_security", (draft, on) -> draft.scriptSecurity = on);
         flag("fifo_write_vrrp_states_on_reload", (draft, on) -> draft.writeStatesOnReload = on);
         flag("data_use_instance", (draft, on) -> draft.dataUsesInstance = on);
-        flag("log_unknown_vrids", (draft, on) -> draft.logUnknownRouterIds = on);
         flag("lvs_flush", (draft, on) -> draft.lvsFlush = on);
         flag("rs_init_notifies", (draft, on) -> draft.notifyRealServersAtStart = on);
         flag("vrrp_min_garp", (draft, on) -> draft.minimalGarp = on);
@@ -157,12 +150,6 @@ final class GlobalDirectives {
                 "vrrp_down_timer_adverts",
                 (line, draft) ->
                         draft.downTimerAdverts = (int) line.integer("a number of adverts", 1, 100));
-        registry.on(
-                "vrrp_garp_interval",
-                (line, draft) -> draft.garpIntervalNs = line.seconds("seconds", 0, 1));
-        registry.on(
-                "vrrp_gna_interval",
-                (line, draft) -> draft.gnaIntervalNs = line.seconds("seconds", 0, 1));
     }
 
     private static IpAddress group(Line line, boolean v6) throws InvalidLineException {

@@ -21,7 +21,6 @@ final class GlobalDraft {
     boolean scriptSecurity;
     long startupDelayNs;
     String defaultInterface = "eth0";
-    boolean logUnknownRouterIds;
     String vmacPrefix = "vrrp";
     String nftablesTable = "aplomb";
     boolean writeStatesOnReload;
@@ -37,7 +36,6 @@ final class GlobalDraft {
 
     int realTimePriority;
     int maxAutoPriority;
-    long minAutoPriorityDelayNs = Line.SECOND_NS;
 
     final List<String> mailRecipients = new ArrayList<>();
     @Nullable String mailFrom;
@@ -54,7 +52,6 @@ final class GlobalDraft {
     boolean lvsFlush;
     boolean lvsFlushOnStop;
     boolean notifyRealServersAtStart;
-    boolean alertEachCheck = true;
     boolean checkersLogAllFailures;
 
     int version = 2;
@@ -62,8 +59,6 @@ final class GlobalDraft {
     IpAddress group6 = IpAddress.v6(0xFF02L << 48, 0x12);
     final GarpDraft garp = new GarpDraft();
     boolean minimalGarp;
-    long garpIntervalNs;
-    long gnaIntervalNs;
     int downTimerAdverts = 3;
     boolean checkUnicastSource;
     boolean skipAddressCheck;

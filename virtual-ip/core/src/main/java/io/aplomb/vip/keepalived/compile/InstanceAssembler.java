@@ -328,11 +328,7 @@ final class InstanceAssembler {
                 own.lowerPriorityRepeat(base, minimal),
                 strict ? 0 : own.lowerPriorityDelayNs(base, minimal),
                 strict ? 0 : own.refreshNs(base),
-                own.refreshRepeat(base),
-                global.garpIntervalNs,
-                global.gnaIntervalNs,
-                own.extraNs(base),
-                own.allExtra(base));
+                own.refreshRepeat(base));
     }
 
     private @Nullable VirtualMac virtualMac() {
