@@ -24,7 +24,7 @@ final class CommandOverview {
                     new Group("Find a problem", "doctor explain probe simulate report"),
                     new Group("Protect data", "db volume mirror backup site"),
                     new Group("Keep services running", "resource constraint tag ticket alert"),
-                    new Group("Form a cluster", "cluster host node quorum stonith property acl"),
+                    new Group("Form a cluster", "cluster host node quorum stonith property"),
                     new Group(
                             "Run and configure", "daemon config secret system console completion"),
                     new Group("Run one component alone", "proxy cache vrrp mon moncmd links"));

@@ -12,7 +12,6 @@ public final class ClusterUsage {
     /** The pcs subcommands, which are also accepted without the {@code pcs} prefix. */
     private static final Map<String, String> PCS_SUBCOMMANDS =
             Map.ofEntries(
-                    Map.entry("acl", "Access control lists, as in pcs."),
                     Map.entry("alert", "Alerts about cluster events and their recipients."),
                     Map.entry("cluster", "Sets up, starts, stops and joins the cluster."),
                     Map.entry(
