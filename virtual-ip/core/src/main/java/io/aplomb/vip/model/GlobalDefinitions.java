@@ -58,8 +58,7 @@ public record GlobalDefinitions(
      * @param maxAutoPriority {@code max_auto_priority}: the highest real-time priority to which the
      *     daemon may raise itself when it runs late, 1 to 99, or 0 for never
      */
-    public record Scheduling(
-            int realTimePriority, int maxAutoPriority) {}
+    public record Scheduling(int realTimePriority, int maxAutoPriority) {}
 
     /**
      * E-mail settings. Each instance specifies whether it sends e-mail.
@@ -95,7 +94,5 @@ public record GlobalDefinitions(
      *     startup
      */
     public record VirtualServerDefaults(
-            boolean flushAtStart,
-            boolean flushOnStop,
-            boolean notifyAtStart) {}
+            boolean flushAtStart, boolean flushOnStop, boolean notifyAtStart) {}
 }

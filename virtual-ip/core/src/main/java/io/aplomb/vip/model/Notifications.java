@@ -24,5 +24,4 @@ public record Notifications(
         @Nullable Script masterSeesLowerPriority,
         boolean deletedAsState,
         boolean mail,
-        boolean priorityChanges) {
-}
+        boolean priorityChanges) {}

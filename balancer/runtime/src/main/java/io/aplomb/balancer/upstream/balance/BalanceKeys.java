@@ -26,8 +26,7 @@ public final class BalanceKeys {
      * @param maxDepth {@code depth}, in slashes; 0 for no limit
      * @param pathOnly whether to skip the scheme and authority
      */
-    public record UriPart(boolean whole, int maxLength, int maxDepth, boolean pathOnly) {
-    }
+    public record UriPart(boolean whole, int maxLength, int maxDepth, boolean pathOnly) {}
 
     /**
      * Returns the key for {@code balance uri}, which is empty if {@code path-only} finds no path.

@@ -57,9 +57,7 @@ final class GlobalAssembler {
                 draft.scriptSecurity,
                 draft.startupDelayNs,
                 draft.defaultInterface,
-                new GlobalDefinitions.Scheduling(
-                        draft.realTimePriority,
-                        draft.maxAutoPriority),
+                new GlobalDefinitions.Scheduling(draft.realTimePriority, draft.maxAutoPriority),
                 draft.vmacPrefix,
                 draft.nftablesTable,
                 draft.writeStatesOnReload,
@@ -71,9 +69,7 @@ final class GlobalAssembler {
                 limited(draft.shutdownScript, draft.shutdownTimeoutNs),
                 mail(),
                 new GlobalDefinitions.VirtualServerDefaults(
-                        draft.lvsFlush,
-                        draft.lvsFlushOnStop,
-                        draft.notifyRealServersAtStart));
+                        draft.lvsFlush, draft.lvsFlushOnStop, draft.notifyRealServersAtStart));
     }
 
     private GlobalDefinitions.Mail mail() {

@@ -49,10 +49,7 @@ public sealed interface Authentication {
         }
     }
 
-    /**
-     * Returns a password made of the first eight bytes, truncating as keepalived does; see {@link
-     * #isTruncated}.
-     */
+    /** Returns a password made of the first eight bytes, truncating as keepalived does. */
     static Password password(byte[] bytes) {
         long data = 0;
         for (int i = 0; i < DATA_BYTES; i++) {
