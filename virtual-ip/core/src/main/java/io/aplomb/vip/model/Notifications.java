@@ -24,8 +24,4 @@ public record Notifications(
         @Nullable Script masterSeesLowerPriority,
         boolean deletedAsState,
         boolean mail,
-        boolean priorityChanges) {
-
-    public static final Notifications NONE =
-            new Notifications(null, null, null, null, null, null, null, false, false, false);
-}
+        boolean priorityChanges) {}

@@ -57,11 +57,7 @@ final class GlobalAssembler {
                 draft.scriptSecurity,
                 draft.startupDelayNs,
                 draft.defaultInterface,
-                new GlobalDefinitions.Scheduling(
-                        draft.realTimePriority,
-                        draft.maxAutoPriority,
-                        draft.minAutoPriorityDelayNs),
-                draft.logUnknownRouterIds,
+                new GlobalDefinitions.Scheduling(draft.realTimePriority, draft.maxAutoPriority),
                 draft.vmacPrefix,
                 draft.nftablesTable,
                 draft.writeStatesOnReload,
@@ -73,10 +69,7 @@ final class GlobalAssembler {
                 limited(draft.shutdownScript, draft.shutdownTimeoutNs),
                 mail(),
                 new GlobalDefinitions.VirtualServerDefaults(
-                        draft.lvsFlush,
-                        draft.lvsFlushOnStop,
-                        draft.notifyRealServersAtStart,
-                        draft.alertEachCheck));
+                        draft.lvsFlush, draft.lvsFlushOnStop, draft.notifyRealServersAtStart));
     }
 
     private GlobalDefinitions.Mail mail() {

@@ -49,20 +49,12 @@ public sealed interface Authentication {
         }
     }
 
-    /**
-     * Returns a password made of the first eight bytes, truncating as keepalived does; see {@link
-     * #isTruncated}.
-     */
+    /** Returns a password made of the first eight bytes, truncating as keepalived does. */
     static Password password(byte[] bytes) {
         long data = 0;
         for (int i = 0; i < DATA_BYTES; i++) {
             data = data << 8 | (i < bytes.length ? bytes[i] & 0xFF : 0);
         }
         return new Password(data);
-    }
-
-    /** Returns whether {@link #password} would truncate these bytes. */
-    static boolean isTruncated(byte[] bytes) {
-        return bytes.length > DATA_BYTES;
     }
 }
