@@ -60,29 +60,38 @@ final class LinkCommands {
         return call.finish();
     }
 
-    /** The other site ends the lease. If that is silent, the arbitrator does. */
+    /** The other site ends the lease. If that is silent, or becomes so, the arbitrator does. */
     private static void removeArbitrator(SiteCall call, Pairing site)
             throws CommandFailure, IOException, InterruptedException {
-        SiteMember member = call.sites().member();
         Optional<Arbitration> known = site.configuration().arbitration();
-        if (known.isPresent()
-                && site.ticket().lease().isPresent()
-                && member.recentReport().isEmpty()) {
-            call.progress(
-                    "%s does not answer, so the arbitrator ends the lease"
-                            .formatted(site.peerName()));
-            try {
-                member.endLease(known.get());
-            } catch (RefusedException changed) {
-                throw CommandFailure.because(changed.getMessage(), "  see: aplomb site status");
-            }
-        }
+        endLeaseIfAlone(call, known);
         call.configure(
                 each -> each.withArbitration(Optional.empty()), "the arbitrator was removed");
         call.await(
                 SiteCall.CONTACT_LIMIT,
                 "the end of the lease",
-                () -> call.store().pairing().ticket().lease().isEmpty());
+                () -> {
+                    endLeaseIfAlone(call, known);
+                    return call.store().pairing().ticket().lease().isEmpty();
+                });
+    }
+
+    private static void endLeaseIfAlone(SiteCall call, Optional<Arbitration> arbitration)
+            throws CommandFailure, IOException, InterruptedException {
+        SiteMember member = call.sites().member();
+        Pairing site = call.store().pairing();
+        if (arbitration.isEmpty()
+                || site.ticket().lease().isEmpty()
+                || member.recentReport().isPresent()) {
+            return;
+        }
+        call.progress(
+                "%s does not answer, so the arbitrator ends the lease".formatted(site.peerName()));
+        try {
+            member.endLease(arbitration.get());
+        } catch (RefusedException changed) {
+            throw CommandFailure.because(changed.getMessage(), "  see: aplomb site status");
+        }
     }
 
     /**
