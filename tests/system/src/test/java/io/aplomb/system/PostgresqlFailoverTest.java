@@ -48,7 +48,8 @@ class PostgresqlFailoverTest {
         backup(lab, "destination vault " + directory.resolve("vault"));
         backup(lab, "schedule main db:main --to vault --every 9999d");
         lab.execute(lab.primary(), "CREATE TABLE after_the_backup AS SELECT 1");
-        Instant beforeMistake = Instant.now();
+        Instant beforeMistake = Instant.now().plusMillis(10);
+        lab.cluster().await("that time", () -> Instant.now().isAfter(beforeMistake));
         lab.execute(lab.primary(), "DROP TABLE after_the_backup");
 
         backup(lab, "restore main --time %s --overwrite db:main".formatted(beforeMistake));

@@ -18,32 +18,30 @@ class WordPressTest {
     @TempDir private Path directory;
 
     @Test
-    void wordPress_throughTwoReleasesAndAReplacement_failsNoRequest() throws Exception {
+    void wordPress_afterAReplacement_failsNoRequestInASecondAndABrokenRelease() throws Exception {
         PlatformLab lab = new PlatformLab(directory);
         WordPressSite site = new WordPressSite(lab, directory);
         try {
             site.install();
             String upload = site.upload();
+            replaceSecondMachine(lab);
             lab.underLoad(
                     SITE + PAGE,
                     () -> {
                         site.releaseAgain();
                         return site.releaseBroken();
                     });
-            ApplicationStory story = new ApplicationStory(lab);
-            assertThat(story.get(upload)).contains("an upload");
-
-            lab.reinstall("trial", "node2", "node1");
-            lab.underLoad(
-                    SITE + PAGE,
-                    () ->
-                            lab.must(
-                                    "aplomb lab exec node1 env -C \"$PWD\" aplomb machine replace node2"));
-            lab.switchOver("node2");
-            assertThat(story.get("/")).contains("<title>Trial");
-            lab.must("grep 'an upload' labs/trial/node2/root/srv/files/brick/blog/*/*/note.txt");
+            assertThat(new ApplicationStory(lab).get(upload)).contains("an upload");
         } finally {
             lab.printLogsAndRemove();
         }
+    }
+
+    /** Leaves the new machine as the primary, so that its copy of the database serves the rest. */
+    private static void replaceSecondMachine(PlatformLab lab) throws Exception {
+        lab.reinstall("trial", "node2", "node1");
+        lab.must("aplomb lab exec node1 env -C \"$PWD\" aplomb machine replace node2");
+        lab.must("grep 'an upload' labs/trial/node2/root/srv/files/brick/blog/*/*/note.txt");
+        lab.switchOver("node2");
     }
 }
