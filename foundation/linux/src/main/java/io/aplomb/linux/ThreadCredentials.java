@@ -47,8 +47,8 @@ public final class ThreadCredentials {
     /**
      * Gives the calling thread root's effective user ID and capabilities again. A thread must do
      * this before it ends. It outlives {@link Thread#join} for a moment, and the C library aborts
-     * the process if a change of the user or the groups succeeds in some threads and fails in others
-     * (nptl(7)).
+     * the process if a change of the user or the groups succeeds in some threads and fails in
+     * others (nptl(7)).
      */
     public static void resumeRoot() throws SystemCallException {
         call("setresuid", SYS_SETRESUID, UNCHANGED, 0);

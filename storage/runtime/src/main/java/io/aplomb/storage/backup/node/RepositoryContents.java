@@ -24,8 +24,8 @@ import java.util.function.Consumer;
  * The backups in a repository, as a reader without their cluster finds them. It never writes to the
  * repository. Not thread-safe.
  *
- * <p>Whoever can add a snapshot chooses its time and its tags, so nothing in a repository tells an
- * intruder's snapshots from the cluster's. Only the times of the files on its server do.
+ * <p>Whoever can add a snapshot chooses its time and its tags, so nothing in a repository separates
+ * an intruder's snapshots from the cluster's. Only the times of the files on its server do.
  *
  * @param snapshots all snapshots of the repository
  * @param jobs the newest description of each job, with the backups that only older ones list if the
