@@ -14,7 +14,7 @@ import java.util.Set;
 
 /**
  * Database monitors. Without a user, they only check that the server accepts connections. With a
- * user, they log in and run a query through the installed JDBC driver ({@link JdbcQuery}).
+ * user, they log in and run a query through a JDBC driver ({@link JdbcQuery}).
  */
 final class DatabaseProbes {
 

@@ -4,24 +4,18 @@ import io.aplomb.host.file.NamedFiles;
 import io.aplomb.monitoring.probe.ParallelHostCheck.UnexpectedResponseException;
 import io.aplomb.monitoring.probe.Probe.InvalidArgumentsException;
 import java.io.IOException;
-import java.net.MalformedURLException;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Driver;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.ServiceLoader;
 
 /**
- * JDBC query that uses the driver installed by the distribution.
+ * JDBC query that uses one of the drivers on Aplomb's class path.
  *
  * @param kind the JDBC subprotocol
  * @param query the query that must succeed
@@ -29,19 +23,7 @@ import java.util.ServiceLoader;
 record JdbcQuery(
         Driver driver, String kind, int port, String database, Properties login, String query) {
 
-    private static final Path DIRECTORY = Path.of("/usr/share/java");
     private static final int SECOND_MS = 1000;
-
-    /** Driver file names in Debian-based and Red Hat-based distributions. */
-    private static final Map<String, List<String>> FILES =
-            Map.of(
-                    "mariadb", List.of("mariadb-java-client.jar"),
-                    "postgresql", List.of("postgresql.jar", "postgresql-jdbc.jar"));
-
-    private static final Map<String, String> PACKAGES =
-            Map.of(
-                    "mariadb", "libmariadb-java or mariadb-java-client",
-                    "postgresql", "libpostgresql-jdbc-java or postgresql-jdbc");
 
     /** Returns the query, or empty if no user is configured. */
     static Optional<JdbcQuery> of(String kind, ProbeArguments options, int port, int timeoutMs)
@@ -85,22 +67,12 @@ record JdbcQuery(
 
     private static Driver driver(String kind) throws InvalidArgumentsException {
         try {
-            for (String name : FILES.getOrDefault(kind, List.of())) {
-                Path file = DIRECTORY.resolve(name);
-                if (Files.exists(file)) {
-                    URL[] urls = {file.toUri().toURL()};
-                    // The class loader stays open for as long as the driver is in use.
-                    URLClassLoader loader =
-                            new URLClassLoader(urls, JdbcQuery.class.getClassLoader());
-                    return ServiceLoader.load(Driver.class, loader).findFirst().orElseThrow();
-                }
-            }
-        } catch (MalformedURLException impossible) {
-            throw new IllegalStateException(impossible);
+            return DriverManager.getDriver("jdbc:%s://localhost/".formatted(kind));
+        } catch (SQLException missing) {
+            throw new InvalidArgumentsException(
+                    "the JDBC driver for %s is missing: install Aplomb again, or omit --username"
+                            .formatted(kind));
         }
-        throw new InvalidArgumentsException(
-                "logging in requires a JDBC driver: install %s, or omit --username"
-                        .formatted(PACKAGES.get(kind)));
     }
 
     String run(String host) throws IOException {
