@@ -58,9 +58,15 @@
         <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
 
         <warnings.fatal>-Werror</warnings.fatal>
+        <aplomb.jar.skip>false</aplomb.jar.skip>
         <aplomb.systemTests>false</aplomb.systemTests>
         <!-- Most test JVMs end before the optimizing compiler pays off. Modules with long simulations override this. -->
         <test.jvm.options>-XX:TieredStopAtLevel=1</test.jvm.options>
+        <!-- The profile "coverage" sets this. -->
+        <coverage.agent/>
+        <!-- For the profile "mutation": the classes to mutate, and the tests to run on them. -->
+        <mutation.classes>none</mutation.classes>
+        <mutation.tests>${mutation.classes}</mutation.tests>
 
         <acme4j.version>3.5.1</acme4j.version>
         <hash4j.version>0.25.0</hash4j.version>
@@ -99,18 +105,26 @@
         <snmp4j.version>3.9.6</snmp4j.version>
         <uplot.version>1.6.30</uplot.version>
 
+        <build-helper-maven-plugin.version>3.6.1</build-helper-maven-plugin.version>
+        <cyclonedx-maven-plugin.version>2.9.3</cyclonedx-maven-plugin.version>
         <exec-maven-plugin.version>3.5.0</exec-maven-plugin.version>
         <forbiddenapis.version>3.11</forbiddenapis.version>
+        <jacoco.version>0.8.15</jacoco.version>
         <jdeb.version>1.15</jdeb.version>
+        <license-maven-plugin.version>2.7.1</license-maven-plugin.version>
         <checkstyle.version>14.4.0</checkstyle.version>
         <maven-checkstyle-plugin.version>3.6.0</maven-checkstyle-plugin.version>
         <maven-compiler-plugin.version>3.16.0</maven-compiler-plugin.version>
+        <maven-dependency-plugin.version>3.11.0</maven-dependency-plugin.version>
         <maven-enforcer-plugin.version>3.7.0</maven-enforcer-plugin.version>
         <maven-shade-plugin.version>3.6.2</maven-shade-plugin.version>
         <maven-surefire-plugin.version>3.6.1</maven-surefire-plugin.version>
+        <pitest.version>1.30.0</pitest.version>
+        <pitest-junit5-plugin.version>1.2.3</pitest-junit5-plugin.version>
         <protobuf-maven-plugin.version>3.10.3</protobuf-maven-plugin.version>
         <rpm-plugin.version>1.13.0</rpm-plugin.version>
         <spotless-maven-plugin.version>3.11.0</spotless-maven-plugin.version>
+        <versions-maven-plugin.version>2.23.0</versions-maven-plugin.version>
     </properties>
 
     <dependencyManagement>
@@ -673,7 +687,7 @@
                 <artifactId>maven-surefire-plugin</artifactId>
                 <version>${maven-surefire-plugin.version}</version>
                 <configuration>
-                    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading -Xshare:auto -Djdk.virtualThreadScheduler.parallelism=32 ${test.jvm.options}</argLine>
+                    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading -Xshare:auto -Djdk.virtualThreadScheduler.parallelism=32 ${test.jvm.options} @{coverage.agent}</argLine>
                     <systemPropertyVariables>
                         <aplomb.systemTests>${aplomb.systemTests}</aplomb.systemTests>
                         <aplomb.skipFile>${maven.multiModuleProjectDirectory}/target/skipped-tests/${project.artifactId}.tsv</aplomb.skipFile>
@@ -759,6 +773,32 @@
                     <artifactId>exec-maven-plugin</artifactId>
                     <version>${exec-maven-plugin.version}</version>
                 </plugin>
+                <plugin>
+                    <groupId>org.apache.maven.plugins</groupId>
+                    <artifactId>maven-dependency-plugin</artifactId>
+                    <version>${maven-dependency-plugin.version}</version>
+                </plugin>
+                <plugin>
+                    <!-- Used by .ci/dependencies. -->
+                    <groupId>org.codehaus.mojo</groupId>
+                    <artifactId>versions-maven-plugin</artifactId>
+                    <version>${versions-maven-plugin.version}</version>
+                    <configuration>
+                        <ignoredVersions>(?i).*[.-](alpha|beta|m|rc|cr)[.-]?[0-9]*</ignoredVersions>
+                    </configuration>
+                </plugin>
+                <plugin>
+                    <groupId>org.pitest</groupId>
+                    <artifactId>pitest-maven</artifactId>
+                    <version>${pitest.version}</version>
+                    <dependencies>
+                        <dependency>
+                            <groupId>org.pitest</groupId>
+                            <artifactId>pitest-junit5-plugin</artifactId>
+                            <version>${pitest-junit5-plugin.version}</version>
+                        </dependency>
+                    </dependencies>
+                </plugin>
             </plugins>
         </pluginManagement>
     </build>
@@ -778,18 +818,86 @@
                 <module>packaging</module>
             </modules>
             <properties>
-                <skipTests>true</skipTests>
+                <maven.test.skip>true</maven.test.skip>
             </properties>
         </profile>
         <profile>
-            <!-- Used by .ci/run after "verify": runs more tests on the classes that are already built and checked. -->
+            <!-- Used by .ci/run after "verify": runs more tests, or builds the packages, with the classes and the jar that are already built and checked. -->
             <id>prebuilt</id>
             <properties>
+                <aplomb.jar.skip>true</aplomb.jar.skip>
                 <enforcer.skip>true</enforcer.skip>
+                <forbiddenapis.skip>true</forbiddenapis.skip>
                 <maven.main.skip>true</maven.main.skip>
                 <maven.resources.skip>true</maven.resources.skip>
                 <protobuf.skip>true</protobuf.skip>
             </properties>
+        </profile>
+        <profile>
+            <!-- "./mvnw -Pcoverage test" reports what each module's own tests cover, in its target/site/jacoco. -->
+            <id>coverage</id>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.jacoco</groupId>
+                        <artifactId>jacoco-maven-plugin</artifactId>
+                        <version>${jacoco.version}</version>
+                        <executions>
+                            <execution>
+                                <id>agent</id>
+                                <goals>
+                                    <goal>prepare-agent</goal>
+                                </goals>
+                                <configuration>
+                                    <propertyName>coverage.agent</propertyName>
+                                    <append>false</append>
+                                    <includes>io.aplomb.*</includes>
+                                </configuration>
+                            </execution>
+                            <execution>
+                                <id>report</id>
+                                <phase>test</phase>
+                                <goals>
+                                    <goal>report</goal>
+                                </goals>
+                                <configuration>
+                                    <excludes>**/proto/*</excludes>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+        <profile>
+            <!-- "./mvnw -Pmutation test-compile" mutates the packages that a module names in the property mutation.classes. -->
+            <id>mutation</id>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.pitest</groupId>
+                        <artifactId>pitest-maven</artifactId>
+                        <executions>
+                            <execution>
+                                <id>mutation</id>
+                                <phase>test-compile</phase>
+                                <goals>
+                                    <goal>mutationCoverage</goal>
+                                </goals>
+                                <configuration>
+                                    <targetClasses>${mutation.classes}</targetClasses>
+                                    <targetTests>${mutation.tests}</targetTests>
+                                    <excludedClasses>*.proto.*</excludedClasses>
+                                    <failWhenNoMutations>false</failWhenNoMutations>
+                                    <outputFormats>HTML,CSV</outputFormats>
+                                    <parseSurefireArgLine>false</parseSurefireArgLine>
+                                    <jvmArgs>--sun-misc-unsafe-memory-access=allow</jvmArgs>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
         </profile>
         <profile>
             <!-- For development: compile and test. Warnings are not fatal, and formatting is not checked. -->

@@ -76,6 +76,30 @@
         <plugins>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-dependency-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <!-- MariaDB Connector/J is under the LGPL. It stays a jar of its own, which users can replace. -->
+                        <id>connector</id>
+                        <phase>prepare-package</phase>
+                        <goals>
+                            <goal>copy</goal>
+                        </goals>
+                        <configuration>
+                            <artifactItems>
+                                <artifactItem>
+                                    <groupId>org.mariadb.jdbc</groupId>
+                                    <artifactId>mariadb-java-client</artifactId>
+                                </artifactItem>
+                            </artifactItems>
+                            <outputDirectory>${project.build.directory}</outputDirectory>
+                            <stripVersion>true</stripVersion>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-shade-plugin</artifactId>
                 <executions>
                     <execution>
@@ -85,12 +109,19 @@
                             <goal>shade</goal>
                         </goals>
                         <configuration>
+                            <skip>${aplomb.jar.skip}</skip>
+                            <artifactSet>
+                                <excludes>
+                                    <exclude>org.mariadb.jdbc:*</exclude>
+                                </excludes>
+                            </artifactSet>
                             <outputFile>${project.build.directory}/${aplomb.jar}</outputFile>
                             <createDependencyReducedPom>false</createDependencyReducedPom>
                             <transformers>
                                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                                     <mainClass>io.aplomb.app.Main</mainClass>
                                     <manifestEntries>
+                                        <Class-Path>mariadb-java-client.jar</Class-Path>
                                         <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                                         <Multi-Release>true</Multi-Release>
                                     </manifestEntries>
@@ -166,6 +197,7 @@
                                     <goal>exec</goal>
                                 </goals>
                                 <configuration>
+                                    <skip>${aplomb.jar.skip}</skip>
                                     <executable>sh</executable>
                                     <arguments>
                                         <argument>${project.basedir}/../build-tools/train-cache.sh</argument>

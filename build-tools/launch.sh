@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # Starts the JVM. Sourced by ./aplomb and by the launcher of the packages (packaging/files/aplomb); plain sh.
 
 # JVM options of the program. The start-up cache is valid only if it was created with the same options.
@@ -33,9 +34,10 @@ daemon_options='-XX:TieredStopAtLevel=1 -XX:TrimNativeHeapInterval=10000 -XX:Min
   -Dorg.apache.ratis.thirdparty.io.netty.allocator.maxOrder=4 -Djdk.internal.foreign.DowncallLinker.USE_SPEC=false'
 
 # cache_directory JAR: prints the directory of the jar's start-up caches. JDK 25 would run the classes of a cache that was made
-# from another jar, so the name has a checksum. It covers the jar's index, which is at its end and has the checksum of each entry.
+# from another jar, so the name has a checksum. It covers the jar's index, which is at its end and has the checksum of each entry,
+# and MariaDB's driver, which is beside the jar and on its class path.
 cache_directory() {
-  sum=$(tail -c 6000000 "$1" | cksum)
+  sum=$(tail -q -c 6000000 "$1" "${1%/*}/mariadb-java-client.jar" 2>/dev/null | cksum)
   echo "${1%/*}/startup-${sum%% *}"
 }
 

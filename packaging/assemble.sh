@@ -28,18 +28,35 @@ install_program() {
   ln -s ../lib/aplomb/aplomb "$tree/bin/aplomb"
 }
 
-# A start-up cache is valid only for one runtime and one jar.
+# A start-up cache is valid only for one runtime and one class path.
 install_jar_and_caches() {
-  install -m 644 "$root/app/target/aplomb.jar" "$target/aplomb.jar"
-  touch -d "$timestamp" "$target/aplomb.jar"
+  install -m 644 "$root/app/target/aplomb.jar" "$root/app/target/mariadb-java-client.jar" "$target"
+  touch -d "$timestamp" "$target/aplomb.jar" "$target/mariadb-java-client.jar"
   train_caches "$root" "$home/runtime" "$target/aplomb.jar"
-  mv "$target/aplomb.jar" "$target"/startup-* "$home/"
+  mv "$target/aplomb.jar" "$target/mariadb-java-client.jar" "$target"/startup-* "$home/"
   APLOMB_JAVA_OPTS=-XX:AOTMode=on "$tree/bin/aplomb" --version >/dev/null || {
     echo "assemble.sh: the start-up cache is not usable; see $target/training" >&2
     exit 1
   }
   [ -f "$(cache_directory "$home/aplomb.jar")/daemon.aot" ] ||
     echo "assemble.sh: warning: the daemon has no start-up cache; see $target/training/daemon.log" >&2
+}
+
+# They are beside the jars, because an installation through ssh copies no documentation.
+install_licenses() {
+  mkdir -p "$home/licenses" "$tree/share/doc/aplomb"
+  cp -RL "$here/licenses/." "$target/licenses/." "$root/LICENSE" "$home/licenses"
+  rm -r "$home/licenses/markers"
+  find "$home/licenses" -type d -empty -delete
+  ln -s ../../../lib/aplomb/licenses "$tree/share/doc/aplomb/licenses"
+  install -D -m 644 "$target/aplomb-$version.cdx.json" "$tree/share/aplomb/aplomb.cdx.json"
+  # LICENSE serves for the Apache License. A library under any other license needs a text of its own.
+  grep -v Apache "$home/licenses/THIRD-PARTY.txt" | sed -n 's/.*([^ :]*:\([^ :]*\):[^ :]* - .*/\1/p' | while read -r library; do
+    [ -d "$home/licenses/$library" ] || {
+      echo "assemble.sh: the jar of $library has no license text; add one in packaging/licenses/$library" >&2
+      exit 1
+    }
+  done
 }
 
 # Prints the output of `aplomb ARGUMENT... --help` as preformatted roff.
@@ -84,6 +101,7 @@ install_other_files() {
 }
 
 rm -rf "$tree" "$target"/*.tar.gz "$target"/*.deb "$target"/*.rpm
+install_licenses
 install_program
 install_jar_and_caches
 install_manual

@@ -14,13 +14,14 @@
 
     <properties>
         <tree>${project.build.directory}/tree</tree>
+        <licenses>${project.build.directory}/licenses</licenses>
         <deb.architecture>amd64</deb.architecture>
         <rpm.architecture>x86_64</rpm.architecture>
     </properties>
 
     <dependencies>
         <dependency>
-            <!-- Makes Maven build the jar first. -->
+            <!-- Makes Maven build the jar first. Its dependencies are the bundled libraries. -->
             <groupId>io.aplomb</groupId>
             <artifactId>aplomb-app</artifactId>
         </dependency>
@@ -28,6 +29,95 @@
 
     <build>
         <plugins>
+            <plugin>
+                <groupId>org.codehaus.mojo</groupId>
+                <artifactId>build-helper-maven-plugin</artifactId>
+                <version>${build-helper-maven-plugin.version}</version>
+                <executions>
+                    <execution>
+                        <!-- With a tilde, dpkg and rpm sort a release candidate before its release. -->
+                        <id>package-version</id>
+                        <goals>
+                            <goal>regex-property</goal>
+                        </goals>
+                        <configuration>
+                            <name>package.version</name>
+                            <value>${project.version}</value>
+                            <regex>-</regex>
+                            <replacement>~</replacement>
+                            <failIfNoMatch>false</failIfNoMatch>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <groupId>org.codehaus.mojo</groupId>
+                <artifactId>license-maven-plugin</artifactId>
+                <version>${license-maven-plugin.version}</version>
+                <executions>
+                    <execution>
+                        <id>list-of-libraries</id>
+                        <phase>generate-resources</phase>
+                        <goals>
+                            <goal>add-third-party</goal>
+                        </goals>
+                        <configuration>
+                            <acceptPomPackaging>true</acceptPomPackaging>
+                            <force>true</force>
+                            <excludedGroups>io\.aplomb</excludedGroups>
+                            <excludedScopes>test,provided</excludedScopes>
+                            <failOnMissing>true</failOnMissing>
+                            <outputDirectory>${licenses}</outputDirectory>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-dependency-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <!-- The texts that the libraries' jars contain. The directory "licenses" has those of the others. -->
+                        <id>license-texts</id>
+                        <phase>generate-resources</phase>
+                        <goals>
+                            <goal>unpack-dependencies</goal>
+                        </goals>
+                        <configuration>
+                            <silent>true</silent>
+                            <includeScope>runtime</includeScope>
+                            <excludeGroupIds>io.aplomb</excludeGroupIds>
+                            <includes>META-INF/**/*LICENSE*,META-INF/**/*NOTICE*</includes>
+                            <outputDirectory>${licenses}</outputDirectory>
+                            <markersDirectory>${licenses}/markers</markersDirectory>
+                            <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
+                            <stripVersion>true</stripVersion>
+                            <stripType>true</stripType>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <groupId>org.cyclonedx</groupId>
+                <artifactId>cyclonedx-maven-plugin</artifactId>
+                <version>${cyclonedx-maven-plugin.version}</version>
+                <executions>
+                    <execution>
+                        <id>sbom</id>
+                        <phase>generate-resources</phase>
+                        <goals>
+                            <goal>makeBom</goal>
+                        </goals>
+                        <configuration>
+                            <projectType>application</projectType>
+                            <includeProvidedScope>false</includeProvidedScope>
+                            <outputFormat>json</outputFormat>
+                            <outputName>aplomb-${project.version}.cdx</outputName>
+                            <skipAttach>true</skipAttach>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
             <plugin>
                 <groupId>org.codehaus.mojo</groupId>
                 <artifactId>exec-maven-plugin</artifactId>
@@ -60,7 +150,7 @@
                             <goal>jdeb</goal>
                         </goals>
                         <configuration>
-                            <deb>[[buildDir]]/aplomb_[[version]]_${deb.architecture}.deb</deb>
+                            <deb>[[buildDir]]/aplomb_${package.version}_${deb.architecture}.deb</deb>
                             <controlDir>${project.basedir}/deb</controlDir>
                             <skipPOMs>false</skipPOMs>
                             <attach>false</attach>
@@ -101,10 +191,11 @@
                         </goals>
                         <configuration>
                             <packageName>aplomb</packageName>
+                            <version>${package.version}</version>
                             <architecture>${rpm.architecture}</architecture>
                             <summary>High-availability platform</summary>
                             <description>A load balancer, an HTTP cache, virtual IP addresses, a cluster resource manager, service monitoring and a web console in one service.</description>
-                            <license>Apache-2.0 AND GPL-2.0-only WITH Classpath-exception-2.0</license>
+                            <license>Apache-2.0 AND BSD-2-Clause AND BSD-3-Clause AND EPL-1.0 AND EPL-2.0 AND LGPL-2.1-or-later AND MIT AND GPL-2.0-only WITH Classpath-exception-2.0</license>
                             <attach>false</attach>
                             <evalHostname>false</evalHostname>
                             <skipSigning>true</skipSigning>

@@ -12,6 +12,10 @@
     <artifactId>aplomb-databases-core</artifactId>
     <description>Replicated databases: the committed state, elections and the steps of each node.</description>
 
+    <properties>
+        <mutation.classes>io.aplomb.databases.*</mutation.classes>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.aplomb</groupId>

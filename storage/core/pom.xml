@@ -12,6 +12,10 @@
     <artifactId>aplomb-storage-core</artifactId>
     <description>Replicated storage: the committed state of volumes and mirrors, and the decisions about them.</description>
 
+    <properties>
+        <mutation.classes>io.aplomb.storage.*</mutation.classes>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.aplomb</groupId>

@@ -206,6 +206,8 @@ class LauncherTest {
         Path original = Launcher.built().resolveSibling("app/target/aplomb.jar");
         Path target = Files.createDirectories(directory.resolve("app/target"));
         Path jar = Files.copy(original, target.resolve("aplomb.jar"));
+        String driver = "mariadb-java-client.jar";
+        Files.copy(original.resolveSibling(driver), target.resolve(driver));
         Files.createSymbolicLink(
                 target.resolve(Launcher.caches().getFileName()), Launcher.caches());
         Files.createSymbolicLink(

@@ -167,6 +167,8 @@ final class WorkerCommand {
     /** Returns the file access that the JVM needs to start, and to record events. */
     static List<Landlock.Rule> rules(Setup setup, Path temporary) throws IOException {
         List<Path> read = new ArrayList<>(classPath());
+        // The jar's manifest names this one, which a search for a service therefore opens.
+        read.add(classPath().getFirst().resolveSibling("mariadb-java-client.jar"));
         read.add(Path.of(System.getProperty("java.home")));
         StartupCache.PROXY.file().ifPresent(read::add);
         List<Landlock.Rule> rules = new ArrayList<>();
