@@ -28,7 +28,7 @@ if [ ! -x "$maven/bin/mvn" ]; then
     else wget -qO- "$url" | tar -xz -C "$staging"; fi
   elif command -v mvn >/dev/null 2>&1; then
     # In a separate directory: the system's Maven must not read this project.
-    (cd "$staging" && MAVEN_OPTS= mvn -q -B org.apache.maven.plugins:maven-dependency-plugin:3.8.1:unpack \
+    (cd "$staging" && MAVEN_OPTS='' mvn -q -B org.apache.maven.plugins:maven-dependency-plugin:3.8.1:unpack \
       "-Dartifact=org.apache.maven:apache-maven:$version:zip:bin" "-DoutputDirectory=$staging" "-Dproject.basedir=$staging") >&2
   else
     echo "mvnw: there is no Maven on this machine. Install one (Debian: apt-get install maven; Fedora: dnf install maven)," >&2

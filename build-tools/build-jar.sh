@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # Builds app/target/aplomb.jar for the launcher, and the start-up caches beside it. Sourced after launch.sh; plain sh.
 
 # jar_is_old HOME JAR: succeeds if the jar is missing or one of its sources is newer.
@@ -121,7 +122,7 @@ train_caches() {
 
 # train_proxy_cache HOME JAVA_HOME JAR: runs the proxy on training.cfg until it has logged the result of its own requests.
 train_proxy_cache() {
-  # shellcheck disable=SC2086 # a list of options
+  # shellcheck disable=SC2086,SC2154 # lists of options, from launch.sh
   (cd "$training" && APLOMB_EVENTS=events APLOMB_RUN=run exec "$2/bin/java" $jvm_options $proxy_collector \
     "-XX:AOTCacheOutput=$training/caches/proxy.aot" -jar "$3" \
     proxy -W -S unix@master -f "$1/build-tools/training.cfg" -p pid) >"$training/log" 2>&1 </dev/null &

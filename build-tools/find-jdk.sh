@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # find_jdk N: prints the home of a JDK of release N or newer: JAVA_HOME, then /usr/lib/jvm, then PATH.
 # Sourced by ./aplomb and ./mvnw; plain sh, no external command beyond sed and the JDK's own `release` file.
 
@@ -8,7 +9,7 @@ jdk_release() { # HOME -> feature release on standard output, nothing when HOME 
 
 find_jdk() {
   wanted=$1
-  best= best_release=0
+  best='' best_release=0
   if [ -n "${JAVA_HOME:-}" ]; then
     release=$(jdk_release "$JAVA_HOME")
     if [ "${release:-0}" -ge "$wanted" ]; then echo "$JAVA_HOME"; return 0; fi

@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # train-daemon-cache.sh JAVA_HOME JAR DIRECTORY: creates the start-up caches of the daemon and its watchdog in a
 # directory, from a daemon that forms a cluster, and starts a resource and a load balancer. The cluster has a second node
 # where the kernel has veth devices. The paths must be absolute. Requires network and PID namespaces.
@@ -21,7 +22,7 @@ listen web
     option httpchk
     server one 127.0.0.1:8081 check
 END
-# shellcheck disable=SC2016 # expanded by the inner shell
+# shellcheck disable=SC2046 # an option or nothing
 timeout --foreground -s KILL 180 unshare $([ "$(id -u)" = 0 ] || echo --map-root-user) --net --pid --mount-proc --kill-child sh -euc '
   . "$1/launch.sh"
   tools=$1 jdk=$2 jar=$3 output=$4 etc=$5

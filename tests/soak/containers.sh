@@ -1,3 +1,4 @@
+# shellcheck shell=bash disable=SC2154 # the scripts that source it set base and vip
 # Debian machines with systemd, in containers on a private network. Sourced by packages and from-laptop, which set base to the
 # directory of a Debian root, and vip to the address of the service.
 machines=(node1 node2 node3)

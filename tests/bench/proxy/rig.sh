@@ -1,3 +1,4 @@
+# shellcheck shell=bash disable=SC2034,SC2154 # shares variables with the scripts that source it
 # Shared by `run` and `profile`: the origin, the proxies and the load of each scenario. Source it in bash with $here set.
 # Every proxy is pinned to one core with one thread; origin and load generator share the other.
 root=$(cd "$here/../../.." && pwd)

@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # Helpers shared by the tls-*.vtc scripts. Source this file in their temporary directory.
 set -e
 
@@ -5,13 +6,14 @@ set -e
 issue() {
     name=$1 issuer=$2 kind=$3
     shift 3
-    [ -f $name.key ] || openssl ecparam -name prime256v1 -genkey -noout -out $name.key
-    openssl req -new -key $name.key -subj /CN=${name%-rsa} -out request
+    [ -f "$name.key" ] || openssl ecparam -name prime256v1 -genkey -noout -out "$name.key"
+    openssl req -new -key "$name.key" -subj /CN="${name%-rsa}" -out request
     signer="-cert $issuer.crt"
-    [ $name != $issuer ] || signer=-selfsign
-    openssl ca -config ca.cnf -batch -notext $signer -keyfile $issuer.key -extensions $kind \
-        -in request -out $name.crt "$@" 2>>ca.log
-    cat $name.crt $name.key >$name.pem
+    [ "$name" != "$issuer" ] || signer=-selfsign
+    # shellcheck disable=SC2086 # one or two words
+    openssl ca -config ca.cnf -batch -notext $signer -keyfile "$issuer.key" -extensions "$kind" \
+        -in request -out "$name.crt" "$@" 2>>ca.log
+    cat "$name.crt" "$name.key" >"$name.pem"
 }
 
 # Creates the CA 'root' and its intermediate CA 'middle'.
@@ -30,25 +32,25 @@ authorities() {
 as() {
     issuer=$1
     shift
-    openssl ca -config ca.cnf -cert $issuer.crt -keyfile $issuer.key "$@" 2>>ca.log
+    openssl ca -config ca.cnf -cert "$issuer.crt" -keyfile "$issuer.key" "$@" 2>>ca.log
 }
 
 # ocsp NAME ISSUER FILE
 ocsp() {
-    openssl ocsp -index index -CA $2.crt -rsigner $2.crt -rkey $2.key -issuer $2.crt -cert $1.crt \
-        -ndays 2 -no_nonce -noverify -respout $3 >>ca.log
+    openssl ocsp -index index -CA "$2.crt" -rsigner "$2.crt" -rkey "$2.key" -issuer "$2.crt" -cert "$1.crt" \
+        -ndays 2 -no_nonce -noverify -respout "$3" >>ca.log
 }
 
 # ask SOCKET [options of openssl s_client]: prints the handshake and the response to one request.
 ask() {
     socket=$1
     shift
-    printf 'GET / HTTP/1.0\r\n\r\n' | openssl s_client -unix $socket.sock -ign_eof "$@" 2>&1 || true
+    printf 'GET / HTTP/1.0\r\n\r\n' | openssl s_client -unix "$socket.sock" -ign_eof "$@" 2>&1 || true
 }
 
 # cli COMMAND [FILE with its payload]
 cli() {
-    if [ $# = 1 ]; then echo "$1"; else echo "$1 <<" && cat $2 && echo; fi | socat -t 30 - unix:admin.sock
+    if [ $# = 1 ]; then echo "$1"; else echo "$1 <<" && cat "$2" && echo; fi | socat -t 30 - unix:admin.sock
 }
 
 # has TEXT...: fails unless standard input contains every TEXT.

@@ -12,6 +12,7 @@ quote() { printf "'%s' " "${1//\'/\'\\\'\'}"; }
   for variable in ${!OCF_@} ${!DRBD_@} ${!APLOMB_@}; do printf 'export '; quote "$variable=${!variable}"; printf '; '; done
   printf 'exec 3>&1; errors=$('
   for word in "$program" "$@"; do quote "$word"; done
+  # shellcheck disable=SC2028 # the guest's printf expands them
   echo '</dev/null 2>&1 >&3 3>&-); printf "forwarded-status %s\n%s\nforwarded-end\n" $? "$errors"; exit'
 } >&3
 status=

@@ -1,3 +1,4 @@
+# shellcheck shell=sh disable=SC2154 # the caller sets the variables
 # Prepares the guest of a lab machine, in the shared directory. It needs $name and $number.
 set -e
 hostname "$name"

@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # Forms a cluster and a replica set at the first boot, from the member that boots last; later boots skip this.
 #   database.sh ENGINE NODE,NODE...            this machine joins as well, and gets the routes for its balancer
 #   database.sh ENGINE NODE,NODE WITNESS IP    with a witness, and an address that follows the primary
@@ -33,7 +34,9 @@ members=$(echo "$nodes" | tr , ' ')
 [ -n "$witness" ] || members="$members $(hostname)"
 
 again test -S /var/lib/aplomb/cluster/admin.sock
+# shellcheck disable=SC2046,SC2086 # lists of words
 again aplomb cluster setup databases $(with_addresses $members) --start --enable
+# shellcheck disable=SC2046 # a list of words
 [ -z "$witness" ] || again aplomb quorum witness add $(with_addresses "$witness")
 again aplomb property set stonith-enabled=false
 # A new cluster keeps secrets and databases once every node has been online.

@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # Gives a machine the PostgreSQL that the build of the demo has unpacked, if the computer has none. $PROGRES_POSTGRESQL can name
 # the bin directory of a relocatable installation, which is then used in place of both.
 set -eu

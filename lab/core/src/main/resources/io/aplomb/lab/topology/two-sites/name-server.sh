@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # Runs the primary server of the zone "example", which accepts updates that are signed with the key "update".
 set -eu
 PATH=$PATH:/usr/sbin

@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # Sets one site up at the first boot, from its machine that boots last; later boots skip this: site.sh mesrs|cerist.
 set -eu
 formed=/var/lib/site-formed
@@ -74,7 +75,7 @@ case $1 in
     again test -e "$SHARED_DISK/offered"
     aplomb site add database progres --nodes dr-bdd --data-directory /srv/database/data
     aplomb site add directory documents dr-app:/srv/documents
-    aplomb constraint order start files-clone then documents-clone
+    aplomb constraint order start files-clone 'then' documents-clone
     aplomb site add resource portal
     aplomb resource enable portal
     entry 198.51.100.11 drill-resource=drill 'drill-check=curl -s --fail-with-body http://dr-app:8090/health/documents'

@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # The operations on the file system and the NFS server of a DRBD volume: sh -c "$(cat volume.sh)" aplomb-drbd ACTION NAME DEVICE ...
 # They are a script because the lease watchdog must run them without the daemon. All are idempotent.
 set -eu
@@ -33,10 +34,11 @@ check_nfs() {
 mount_client_list() {
   if ! mounts | grep -qxF $nfs/clients; then
     [ -d "$1/.aplomb-nfs" ] && [ ! -L "$1/.aplomb-nfs" ] || rm -f "$1/.aplomb-nfs"
+    # shellcheck disable=SC2174 # the mode is for the last directories only
     mkdir -p -m 700 "$1/.aplomb-nfs" $nfs/clients
     mount --bind "$1/.aplomb-nfs" $nfs/clients
   fi
-  if [ "$(findmnt -no SOURCE $nfs/clients)" != "$device[/.aplomb-nfs]" ]; then
+  if [ "$(findmnt -no SOURCE $nfs/clients)" != "${device}[/.aplomb-nfs]" ]; then
     umount $nfs/clients
     fail "$1/.aplomb-nfs has been replaced"
   fi
@@ -59,6 +61,7 @@ start_nfs() {
   for client in $2; do exportfs -i -o "$3,sync,no_subtree_check,fsid=0" "$client:$1"; done
   spawn rpc.mountd --foreground --no-tcp --no-udp
   # The kernel waits only a second for nfsdcld, and then keeps the list on the local disk.
+  # shellcheck disable=SC2010 # searches the targets of the links
   until ls -l "/proc/$(cat $nfs/nfsdcld.pid)/fd" | grep -q inotify; do
     kill -0 "$(cat $nfs/nfsdcld.pid)" || fail "nfsdcld has exited: $(cat $nfs/nfsdcld.log)"
     sleep 0.1
@@ -98,6 +101,7 @@ demote() {
   now=$(state)
   case $now in *"resource name:$name role:Primary"*) ;; *) stop_nfs; return ;; esac
   resume_suspended_io </dev/null >/dev/null 2>&1 &
+  # shellcheck disable=SC2064 # the process that has just started
   trap "kill $! 2>/dev/null || true" EXIT
   stop_nfs
   attempts=0
@@ -159,7 +163,7 @@ case $action in
   stop)
     demote
     rm -rf "/run/aplomb-drbd/$name"
-    [ -z "$(state | grep "name:$name ")" ] || drbdsetup down "$name"
+    case $(state) in *"name:$name "*) drbdsetup down "$name" ;; esac
     ;;
   *) fail "unknown action $action" ;;
 esac
