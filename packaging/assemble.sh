@@ -38,8 +38,10 @@ install_jar_and_caches() {
     echo "assemble.sh: the start-up cache is not usable; see $target/training" >&2
     exit 1
   }
-  [ -f "$(cache_directory "$home/aplomb.jar")/daemon.aot" ] ||
-    echo "assemble.sh: warning: the daemon has no start-up cache; see $target/training/daemon.log" >&2
+  for cache in proxy daemon watchdog; do
+    [ -f "$(cache_directory "$home/aplomb.jar")/$cache.aot" ] ||
+      echo "assemble.sh: warning: the $cache has no start-up cache; see $target/training" >&2
+  done
 }
 
 # They are beside the jars, because an installation through ssh copies no documentation.
