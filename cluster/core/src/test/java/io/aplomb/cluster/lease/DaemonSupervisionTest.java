@@ -40,6 +40,15 @@ class DaemonSupervisionTest {
         assertThat(hasTimedOut(69_000)).isFalse();
     }
 
+    @Test
+    void systemSuspend_doesNotCountAsAnAbsence() {
+        long nowNs = MILLISECONDS.toNanos(60_000);
+        daemon.advance(LeaseTiming.DEFAULT, nowNs);
+
+        assertThat(daemon.isGone(LeaseTiming.DEFAULT, nowNs)).isFalse();
+        assertThat(hasTimedOut(60_000)).isFalse();
+    }
+
     /** Sends keepalives while the other nodes have a leader. */
     private void run(long fromMs, long untilMs, boolean hasLeader) {
         for (long nowMs = fromMs; nowMs <= untilMs; nowMs += 200) {

@@ -29,6 +29,10 @@ class LeasePhaseTest {
         return keeper.own(atMs * MS);
     }
 
+    private Heartbeat.Sender announced(long atMs) {
+        return keeper.poll(atMs * MS).getFirst().heartbeat().sender();
+    }
+
     /** Renews the lease every second, with a daemon that is absent. */
     private void renew(long fromMs, long untilMs) {
         for (long atMs = fromMs; atMs <= untilMs; atMs += 1_000) {
@@ -155,9 +159,9 @@ class LeasePhaseTest {
     void leaderContact_isAnnouncedForASecondAfterAKeepalive() {
         keeper.keepalive(true, 1_000 * MS);
 
-        assertThat(keeper.poll(1_999 * MS).getFirst().heartbeat().sender().leaderContact())
+        assertThat(announced(1_999).leaderContact())
                 .isTrue();
-        assertThat(keeper.poll(2_000 * MS).getFirst().heartbeat().sender().leaderContact())
+        assertThat(announced(2_000).leaderContact())
                 .isFalse();
     }
 
@@ -211,7 +215,56 @@ class LeasePhaseTest {
         assertThat(withC.heard()).containsOnly("b", "c");
         assertThat(withC.differsFrom(before)).isTrue();
 
+        keeper.setPeers(Set.of("b"));
+        LeaseStatus withoutC = keeper.status(1_100 * MS);
+        assertThat(withoutC.differsFrom(withC)).isTrue();
+
         keeper.surrender("asked", 1_100 * MS);
-        assertThat(keeper.status(1_100 * MS).differsFrom(withC)).isTrue();
+        assertThat(keeper.status(1_100 * MS).differsFrom(withoutC)).isTrue();
+    }
+
+    @Test
+    void grant_thatIsTheFirstEventAfterTheExpiry_doesNotReviveTheLease() {
+        grant(1_000);
+        grant(4_500);
+
+        assertThat(own(4_500).phase()).isEqualTo(LeasePhase.EXPIRED);
+    }
+
+    @Test
+    void poll_thatIsTheFirstEventAfterTheExpiry_announcesIt() {
+        grant(1_000);
+
+        assertThat(announced(4_000).phase()).isEqualTo(LeasePhase.EXPIRED);
+    }
+
+    @Test
+    void surrender_afterTheExpiry_keepsItsReason() {
+        grant(1_000);
+        keeper.surrender("asked", 4_500 * MS);
+
+        assertThat(own(4_500).reason()).contains("no majority");
+    }
+
+    @Test
+    void keepalive_afterASystemSuspend_isValidForOnlyASecond() {
+        keeper.keepalive(true, 20_000 * MS);
+
+        assertThat(announced(21_000).leaderContact()).isFalse();
+    }
+
+    @Test
+    void silence_countsFromTheHeartbeatThatRestoresTheMajority() {
+        grant(5_000);
+
+        assertThat(announced(6_200).suspicions()).containsKey("c");
+    }
+
+    @Test
+    void inheritedLease_ofASoleVoter_isRenewedAtOnce() {
+        keeper.configure(configuration("a", 1), 1_000 * MS);
+        keeper.restore(new OwnLease(1, LeasePhase.ACTIVE, true, 2_000 * MS, ""), 1_000 * MS);
+
+        assertThat(own(3_000).held()).isTrue();
     }
 }

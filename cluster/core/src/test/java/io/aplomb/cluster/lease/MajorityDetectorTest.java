@@ -141,4 +141,16 @@ class MajorityDetectorTest {
         assertThat(detector.peerHasLeader(3_200 * MS)).isTrue();
         assertThat(detector.peerHasLeader(3_201 * MS)).isFalse();
     }
+
+    @Test
+    void session_thatIsOlderThanThisProcess_isSilentWhileItsNodeAnswersWithoutIt() {
+        MajorityDetector started = new MajorityDetector("a", peers);
+        hear("c", active(0), 1_100);
+        started.configure(configuration("abc", 1), 1_100 * MS);
+        started.update(1_100 * MS);
+        hear("b", active(1), 2_000);
+        hear("c", active(0), 2_000);
+
+        assertThat(started.suspicions(2_300 * MS)).isEqualTo(ofC(1, Level.SUSPECT));
+    }
 }

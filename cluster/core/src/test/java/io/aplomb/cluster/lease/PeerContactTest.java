@@ -70,4 +70,23 @@ class PeerContactTest {
         assertThat(peer.dueNs(TIMING, 0, 2_001 * MS)).isEqualTo(2_001 * MS);
         assertThat(peer.send(TIMING, 2_001 * MS)).isFalse();
     }
+
+    @Test
+    void answer_countsOnlyForTheSessionThatGaveIt() {
+        receive(answer(active(1), 1_000), 1_000);
+        peer.receive(answer(active(1), 1_100), 0, 1_100 * MS);
+        assertThat(peer.answeredNs(1)).isEqualTo(1_000 * MS);
+
+        peer.receive(answer(active(2), 1_200), 0, 1_200 * MS);
+        assertThat(peer.answeredNs(2)).isZero();
+    }
+
+    @Test
+    void longestGap_countsNeitherTheFirstAnswerNorARepeatedOne() {
+        peer.receive(heartbeat(1, 1, 100, false), 0, 500 * MS);
+        receive(heartbeat(1, 2, 100, false), 1_000);
+        receive(heartbeat(1, 3, 100, false), 2_000);
+
+        assertThat(peer.status(TIMING, 2_000 * MS).longestGapMs()).isZero();
+    }
 }
