@@ -64,10 +64,7 @@ class DataPlaneTest {
     void copyProgram() throws IOException {
         assumeTrue(Processes.getuid() == 0, "needs root");
         Files.setAttribute(directory, "unix:mode", 0755);
-        jar =
-                Files.copy(
-                        Launcher.built().resolveSibling("app/target/aplomb.jar"),
-                        directory.resolve("aplomb.jar"));
+        jar = Launcher.copyJar(directory);
     }
 
     @AfterEach

@@ -37,6 +37,14 @@ final class Launcher {
         return launcher;
     }
 
+    /** Copies the jar and the driver beside it to a directory, and returns the jar's copy. */
+    static Path copyJar(Path directory) throws IOException {
+        Path jar = built().resolveSibling("app/target/aplomb.jar");
+        String driver = "mariadb-java-client.jar";
+        Files.copy(jar.resolveSibling(driver), directory.resolve(driver));
+        return Files.copy(jar, directory.resolve("aplomb.jar"));
+    }
+
     /** Returns the directory of the jar's AOT caches, which need not exist. */
     static Path caches() {
         Path root = ProjectDirectory.root();

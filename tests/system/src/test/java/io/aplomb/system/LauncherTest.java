@@ -203,11 +203,8 @@ class LauncherTest {
 
     @Test
     void cache_ofAJarWithAnotherEntryOfTheSameSizeAndTime_isNotUsed() throws Exception {
-        Path original = Launcher.built().resolveSibling("app/target/aplomb.jar");
         Path target = Files.createDirectories(directory.resolve("app/target"));
-        Path jar = Files.copy(original, target.resolve("aplomb.jar"));
-        String driver = "mariadb-java-client.jar";
-        Files.copy(original.resolveSibling(driver), target.resolve(driver));
+        Path jar = Launcher.copyJar(target);
         Files.createSymbolicLink(
                 target.resolve(Launcher.caches().getFileName()), Launcher.caches());
         Files.createSymbolicLink(

@@ -7,7 +7,6 @@ import io.aplomb.lab.machine.LabProcess;
 import io.aplomb.lab.machine.Signal;
 import io.aplomb.testkit.ChildJvm;
 import io.aplomb.testkit.Polling;
-import io.aplomb.testkit.ProjectDirectory;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
 import java.io.IOException;
@@ -289,7 +288,7 @@ class ServiceTest {
     private String[] otherBuild() throws IOException {
         Path jar = directory.resolve("aplomb.jar");
         if (Files.notExists(jar)) {
-            Files.copy(ProjectDirectory.root().resolve("app/target/aplomb.jar"), jar);
+            Launcher.copyJar(directory);
         }
         return ChildJvm.command("-jar", jar.toString(), "daemon").toArray(String[]::new);
     }

@@ -159,10 +159,8 @@ class LeasePhaseTest {
     void leaderContact_isAnnouncedForASecondAfterAKeepalive() {
         keeper.keepalive(true, 1_000 * MS);
 
-        assertThat(announced(1_999).leaderContact())
-                .isTrue();
-        assertThat(announced(2_000).leaderContact())
-                .isFalse();
+        assertThat(announced(1_999).leaderContact()).isTrue();
+        assertThat(announced(2_000).leaderContact()).isFalse();
     }
 
     @Test
