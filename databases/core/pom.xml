@@ -5,12 +5,16 @@
     <parent>
         <groupId>io.aplomb</groupId>
         <artifactId>aplomb</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>1.0.0-rc1</version>
         <relativePath>../../pom.xml</relativePath>
     </parent>
 
     <artifactId>aplomb-databases-core</artifactId>
     <description>Replicated databases: the committed state, elections and the steps of each node.</description>
+
+    <properties>
+        <mutation.classes>io.aplomb.databases.*</mutation.classes>
+    </properties>
 
     <dependencies>
         <dependency>

@@ -5,7 +5,7 @@
     <parent>
         <groupId>io.aplomb</groupId>
         <artifactId>aplomb</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>1.0.0-rc1</version>
         <relativePath>../../pom.xml</relativePath>
     </parent>
 
@@ -15,6 +15,7 @@
     <properties>
         <!-- The simulation runs long enough to gain from the optimizing compiler. -->
         <test.jvm.options>-XX:+UseParallelGC -Xms1g</test.jvm.options>
+        <mutation.classes>io.aplomb.sites.*</mutation.classes>
     </properties>
 
     <dependencies>

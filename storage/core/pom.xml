@@ -5,12 +5,16 @@
     <parent>
         <groupId>io.aplomb</groupId>
         <artifactId>aplomb</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>1.0.0-rc1</version>
         <relativePath>../../pom.xml</relativePath>
     </parent>
 
     <artifactId>aplomb-storage-core</artifactId>
     <description>Replicated storage: the committed state of volumes and mirrors, and the decisions about them.</description>
+
+    <properties>
+        <mutation.classes>io.aplomb.storage.*</mutation.classes>
+    </properties>
 
     <dependencies>
         <dependency>
