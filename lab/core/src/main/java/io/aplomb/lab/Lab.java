@@ -65,9 +65,19 @@ public final class Lab implements AutoCloseable {
      * @param aplomb the Aplomb launcher to install on each machine
      * @param layers directories whose {@code etc}, {@code usr} and so on are overlaid on the host's
      * @param progress receives progress messages, one line at a time
+     * @param disks whether each machine gets its own {@linkplain LabMachine#disk disk}
      */
     public record Settings(
-            Path directory, Path aplomb, List<Path> layers, Consumer<String> progress) {
+            Path directory,
+            Path aplomb,
+            List<Path> layers,
+            Consumer<String> progress,
+            boolean disks) {
+
+        /** Creates settings for machines that write to the host's file system. */
+        public Settings(Path directory, Path aplomb, List<Path> layers, Consumer<String> progress) {
+            this(directory, aplomb, layers, progress, false);
+        }
 
         /** Returns settings without extra layers or progress output. */
         public static Settings of(Path directory, Path aplomb) {
@@ -155,6 +165,9 @@ public final class Lab implements AutoCloseable {
                 SHARED_DISK,
                 Files.createDirectories(settings.directory().resolve("shared-disk")).toString());
         plan.services().forEach(machine.services()::add);
+        if (settings.disks()) {
+            machine.addDisk();
+        }
         return machine;
     }
 
@@ -277,6 +290,11 @@ public final class Lab implements AutoCloseable {
                 .filter(each -> each.active().getAsBoolean())
                 .map(Fault::text)
                 .toList();
+    }
+
+    /** Returns whether the machines have their own disks, which lose unsynced writes. */
+    public boolean hasDisks() {
+        return machines().stream().allMatch(each -> each.disk().isPresent());
     }
 
     /** Returns whether the machines have their own networks rather than loopback addresses. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.lab.Lab.Settings;
 import io.aplomb.lab.machine.LabMachine;
+import io.aplomb.lab.machine.MachineDisk;
 import io.aplomb.lab.topology.Topologies;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.RequiredPrivileges;
@@ -51,10 +52,16 @@ final class LabTest {
     }
 
     private Lab up(String topology) throws IOException {
+        return up(topology, false);
+    }
+
+    private Lab up(String topology, boolean ownDisks) throws IOException {
         needsNetworks();
         Path file = Files.writeString(directory.resolve("two.yaml"), topology);
         Path disks = Files.createDirectory(directory.resolve("disks"));
-        return Lab.up(Topologies.load(file.toString()), Settings.of(disks, Path.of("/bin/true")));
+        return Lab.up(
+                Topologies.load(file.toString()),
+                new Settings(disks, Path.of("/bin/true"), List.of(), _ -> {}, ownDisks));
     }
 
     @Test
@@ -72,6 +79,54 @@ final class LabTest {
             assertThat(a.runChecked("cat", "/var/boots").lines()).hasSize(2);
             assertThat(Path.of("/var/boots")).doesNotExist();
         }
+    }
+
+    @Test
+    void ownDisk_losesOnlyUnsyncedWrites_andCanBeFullOrSlow() throws Exception {
+        List.of("mkfs.ext4", "losetup", "fsfreeze").forEach(RequiredTool::path);
+        try (Lab lab = up(TWO, true)) {
+            LabMachine a = lab.machine("a");
+            MachineDisk disk = a.disk().orElseThrow();
+            // Another process of the host may sync all file systems just before the power cut.
+            Polling.await("a lost write", () -> afterPowerCut(a).equals("synced\n"), () -> "");
+
+            disk.fill();
+            assertThat(a.run("sh", "-c", "head -c 9999999 /dev/zero >/etc/big").output())
+                    .contains("No space left on device");
+            disk.repair();
+            a.runChecked("sh", "-c", "echo unsynced >>/srv/file");
+            a.shutDown();
+            a.boot();
+            assertThat(a.runChecked("cat", "/srv/file")).isEqualTo("synced\nunsynced\n");
+
+            disk.slow();
+            Polling.await(
+                    "a write that waits",
+                    () ->
+                            a.run(
+                                                    "sh",
+                                                    "-c",
+                                                    "touch /srv/x & sleep 0.5; grep -q disk.sleep /proc/$!/status")
+                                            .exitCode()
+                                    == 0,
+                    () -> "");
+        }
+        Polling.await("the release of the loop devices", () -> !hasLoopDevice(), () -> "");
+    }
+
+    private static String afterPowerCut(LabMachine machine) throws IOException {
+        machine.runChecked(
+                "sh", "-ec", "cd /srv; echo synced >file; sync file .; echo unsynced >>file");
+        machine.powerOff();
+        machine.boot();
+        String text = machine.runChecked("cat", "/srv/file");
+        assertThat(text).startsWith("synced\n");
+        return text;
+    }
+
+    private boolean hasLoopDevice() throws IOException {
+        Process losetup = new ProcessBuilder("losetup", "--all").start();
+        return losetup.inputReader().readAllAsString().contains(directory.getFileName().toString());
     }
 
     @Test

@@ -12,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
@@ -52,6 +54,8 @@ public final class LabMachine {
     private final LabServices services = new LabServices(this);
     private volatile long init;
     private volatile boolean frozen;
+    private volatile OptionalLong resumedNs = OptionalLong.empty();
+    private volatile Optional<MachineDisk> disk = Optional.empty();
 
     /**
      * Creates a powered-off machine.
@@ -161,6 +165,23 @@ public final class LabMachine {
         return directory;
     }
 
+    /** Gives a machine with namespaces its own disk, before its first boot. */
+    public void addDisk() throws IOException {
+        MachineDisk added = new MachineDisk(this);
+        added.format();
+        disk = Optional.of(added);
+    }
+
+    /** Returns its own disk; empty if it writes to the host's file system. */
+    public Optional<MachineDisk> disk() {
+        return disk;
+    }
+
+    /** Returns the directory with the files that it has written, as its programs see that. */
+    public Path writtenFiles() {
+        return disk.map(MachineDisk::files).orElse(directory.resolve("root"));
+    }
+
     /** Sets an environment variable for all programs started from now on. */
     public void setVariable(String variable, String value) {
         environment.put(variable, value);
@@ -173,6 +194,12 @@ public final class LabMachine {
     /** Returns whether {@link #signalAll} has suspended the machine. */
     public boolean isFrozen() {
         return frozen;
+    }
+
+    /** Returns whether it is suspended, or was resumed less than some time ago. */
+    public boolean wasFrozenWithin(Duration period) {
+        return frozen
+                || resumedNs.stream().anyMatch(ns -> System.nanoTime() - ns < period.toNanos());
     }
 
     /** Returns the host PID of its init process, or 0 while it is off. */
@@ -188,6 +215,7 @@ public final class LabMachine {
     public synchronized void boot() throws IOException {
         Files.createDirectories(directory);
         init = sandbox.open();
+        disk.ifPresent(MachineDisk::attach);
         services.startAll();
     }
 
@@ -196,14 +224,32 @@ public final class LabMachine {
         return services;
     }
 
-    /** Simulates a power failure: nothing more is sent, and all processes are killed. */
+    /**
+     * Simulates a power failure: nothing more is sent, and all processes are killed. Unsynced
+     * writes are lost only if the machine has its own {@link #disk}.
+     */
     public synchronized void powerOff() throws IOException {
+        if (disk.isPresent() && isOn()) {
+            // No program may see the errors of the stopped file system.
+            signalAll(Signal.STOP);
+            disk.get().losePower();
+        }
+        sandbox.unplug();
+        terminate();
+    }
+
+    /** Stops the services in order, and turns the machine off without losing any write. */
+    public void shutDown() throws IOException {
+        services.stopAll();
         sandbox.unplug();
         terminate();
     }
 
     /** Kills all processes and waits until they have exited. */
     public synchronized void terminate() throws IOException {
+        if (disk.isPresent()) {
+            disk.get().detach();
+        }
         boolean suspended =
                 frozen
                         || launchers.stream()
@@ -243,6 +289,9 @@ public final class LabMachine {
 
     /** Sends a signal to all processes except init. SIGSTOP freezes the machine. */
     public void signalAll(Signal signal) throws IOException {
+        if (frozen) {
+            resumedNs = OptionalLong.of(System.nanoTime());
+        }
         frozen = signal == Signal.STOP;
         // Newest first, so that no parent wakes up because of its child.
         signal.send(processes().reversed());
@@ -264,10 +313,15 @@ public final class LabMachine {
 
     /** Runs a program to completion, killing it after two minutes. */
     public ProgramResult run(List<String> arguments) throws IOException {
+        return run(arguments, TIMEOUT);
+    }
+
+    /** Runs a program to completion, killing it after a time. */
+    public ProgramResult run(List<String> arguments, Duration limit) throws IOException {
         Path output = Files.createTempFile(directory, "run", ".out");
         try {
             LabProcess process = start(arguments, output);
-            if (!process.waitFor(TIMEOUT)) {
+            if (!process.waitFor(limit)) {
                 process.killAll();
                 return new ProgramResult(-1, Files.readString(output));
             }
@@ -341,7 +395,12 @@ public final class LabMachine {
 
     /** Returns whether a file exists on the machine, including on its private mounts. */
     public boolean hasFile(Path file) {
-        return Files.exists(sandbox.file(file));
+        return Files.exists(file(file));
+    }
+
+    /** Translates a path on the machine, which is on, to one that this process can access. */
+    public Path file(Path path) {
+        return sandbox.file(path);
     }
 
     /**

@@ -19,7 +19,7 @@ import picocli.CommandLine.ParseResult;
 public final class LabCommand {
     public static final String NAME = "lab";
 
-    /** The internal supervisor command. Arguments: DIRECTORY MODE TOPOLOGY. */
+    /** The internal supervisor command. Arguments: DIRECTORY MODE TOPOLOGY DISKS. */
     public static final String SUPERVISOR = "lab-supervisor";
 
     private static final int OK = 0;
@@ -49,11 +49,11 @@ public final class LabCommand {
         command.usageMessage().hidden(true);
         command.addPositional(
                 PositionalParamSpec.builder()
-                        .index("0..2")
-                        .arity("3")
+                        .index("0..3")
+                        .arity("4")
                         .type(List.class)
                         .auxiliaryTypes(String.class)
-                        .paramLabel("DIRECTORY MODE TOPOLOGY")
+                        .paramLabel("DIRECTORY MODE TOPOLOGY DISKS")
                         .build());
         return command;
     }
@@ -63,7 +63,10 @@ public final class LabCommand {
         List<String> arguments = command.matchedPositionalValue(0, List.of());
         return new LabSupervisor(
                         Path.of(arguments.get(0)), IsolationMode.valueOf(arguments.get(1)), out)
-                .run(arguments.get(2), Path.of(System.getProperty(LAUNCHER, "aplomb")));
+                .run(
+                        arguments.get(2),
+                        Path.of(System.getProperty(LAUNCHER, "aplomb")),
+                        Boolean.parseBoolean(arguments.get(3)));
     }
 
     /** Runs the subcommand after {@code lab}. */
@@ -91,7 +94,8 @@ public final class LabCommand {
                             .start(
                                     arguments.getFirst(),
                                     command.matchedOptionValue(LabSpec.NAME, ""),
-                                    command.hasMatchedOption(LabSpec.LOOPBACK));
+                                    command.hasMatchedOption(LabSpec.LOOPBACK),
+                                    command.hasMatchedOption(LabSpec.DISKS));
             case "down" ->
                     down(labs, selectLab(labs, arguments.isEmpty() ? "" : arguments.getFirst()));
             case "status" -> status(labs, arguments, command.hasMatchedOption(LabSpec.JSON));

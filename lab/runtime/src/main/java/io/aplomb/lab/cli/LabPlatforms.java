@@ -1,18 +1,14 @@
 package io.aplomb.lab.cli;
 
 import io.aplomb.host.events.EventJournal;
-import io.aplomb.host.process.StateDirectory;
 import io.aplomb.lab.IsolationMode;
 import io.aplomb.lab.Lab;
-import io.aplomb.lab.cli.LabControlProtocol.LabReply;
 import io.aplomb.platform.apply.Cluster;
-import io.aplomb.platform.apply.DaemonCluster;
 import io.aplomb.platform.apply.Source;
 import io.aplomb.platform.cli.PlatformCommands;
 import io.aplomb.platform.cli.PlatformSpec;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.PlatformFile;
-import io.aplomb.platform.trial.Power;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -34,7 +30,7 @@ public record LabPlatforms(Map<String, String> environment, PrintStream out, Pri
     /** Runs one of the commands of {@link PlatformSpec}, and returns its exit code. */
     public int run(ParseResult command) {
         if (!command.hasMatchedOption(PlatformSpec.LAB)) {
-            return new PlatformCommands(environment, LabPower::new, System.in, out, err)
+            return new PlatformCommands(environment, SocketLabControl::new, System.in, out, err)
                     .run(command);
         }
         try {
@@ -103,11 +99,11 @@ public record LabPlatforms(Map<String, String> environment, PrintStream out, Pri
                                 Path.of("").toAbsolutePath().toString(),
                                 "aplomb"));
         request.addAll(arguments);
-        List<String> command = List.of(new LabPower(lab).ask(request).split("\0", -1));
+        List<String> command = List.of(new SocketLabControl(lab).ask(request).split("\0", -1));
         out.flush();
         try {
             if (!machine.equals(PlatformTopology.CLIENT)) {
-                awaitDaemon(new LabPower(lab).state(machine).socket());
+                awaitDaemon(new SocketLabControl(lab).state(machine).socket());
             }
             ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
             builder.environment().keySet().removeAll(LabStart.HOST_VARIABLES);
@@ -120,7 +116,7 @@ public record LabPlatforms(Map<String, String> environment, PrintStream out, Pri
 
     /** Returns the cluster as a machine of the lab in a directory sees it, once its daemon runs. */
     public static Cluster cluster(Path lab, String machine) throws InterruptedException {
-        LabPower power = new LabPower(lab);
+        SocketLabControl power = new SocketLabControl(lab);
         awaitDaemon(power.state(machine).socket());
         return power.cluster(machine);
     }
@@ -144,43 +140,6 @@ public record LabPlatforms(Map<String, String> environment, PrintStream out, Pri
         long endNs = System.nanoTime() + DAEMON_LIMIT.toNanos();
         while (!Files.exists(socket) && System.nanoTime() - endNs < 0) {
             Thread.sleep(POLL_MS);
-        }
-    }
-
-    /** The control of the lab in a directory, which all its machines can see. */
-    private record LabPower(Path lab) implements Power {
-        StateDirectory state(String machine) {
-            return new StateDirectory(
-                    lab.resolve(machine).resolve("root" + StateDirectory.DEFAULT));
-        }
-
-        @Override
-        public Cluster cluster(String machine) {
-            return new DaemonCluster(
-                    Map.of(
-                            StateDirectory.VARIABLE,
-                            state(machine).path().toString(),
-                            EventJournal.NODE,
-                            machine),
-                    _ -> {});
-        }
-
-        @Override
-        public void off(String machine) throws IOException {
-            String _ = ask(List.of("kill", machine));
-        }
-
-        @Override
-        public void on(String machine) throws IOException {
-            String _ = ask(List.of("start", machine));
-        }
-
-        String ask(List<String> request) throws IOException {
-            LabReply reply = LabControlProtocol.ask(LabDirectories.socket(lab), request);
-            if (reply.exitCode() != 0) {
-                throw new IOException(reply.text());
-            }
-            return reply.text();
         }
     }
 }

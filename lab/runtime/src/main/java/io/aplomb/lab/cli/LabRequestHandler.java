@@ -2,6 +2,7 @@ package io.aplomb.lab.cli;
 
 import io.aplomb.api.event.EventKind;
 import io.aplomb.base.Check;
+import io.aplomb.base.net.IpAddress;
 import io.aplomb.host.events.EventJournal;
 import io.aplomb.lab.IsolationMode;
 import io.aplomb.lab.Lab;
@@ -9,10 +10,12 @@ import io.aplomb.lab.cli.LabControlProtocol.LabReply;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.LabService;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.regex.Matcher;
@@ -24,6 +27,7 @@ final class LabRequestHandler {
     private static final Pattern DELAY = Pattern.compile("([0-9]{1,5})(ms|s)");
 
     private final Lab lab;
+    private final DrillRequests drill;
     private final IsolationMode mode;
     private final LabStatusFormatter status;
     private final EventJournal journal;
@@ -40,6 +44,7 @@ final class LabRequestHandler {
             EventJournal journal,
             CountDownLatch end) {
         this.lab = lab;
+        this.drill = new DrillRequests(lab);
         this.mode = mode;
         this.status = status;
         this.journal = journal;
@@ -55,6 +60,20 @@ final class LabRequestHandler {
                 case "status-json" -> new LabReply(0, status.json());
                 case "enter" -> new LabReply(0, String.join("\0", enterCommand(arguments)));
                 case "logs" -> new LabReply(0, String.join("\0", logs(arguments.getFirst())));
+                case "has-disks" -> new LabReply(0, Boolean.toString(lab.hasDisks()));
+                case "observe" ->
+                        new LabReply(
+                                0,
+                                drill.observe(
+                                        Objects.requireNonNull(
+                                                IpAddress.parse(arguments.getFirst()))));
+                case "run" ->
+                        new LabReply(
+                                0,
+                                drill.run(
+                                        lab.machine(arguments.getFirst()),
+                                        arguments.subList(1, arguments.size())));
+                case "save-logs" -> new LabReply(0, drill.saveLogs(Path.of(arguments.getFirst())));
                 case "down" -> {
                     end.countDown();
                     yield DONE;
@@ -78,7 +97,7 @@ final class LabRequestHandler {
                 };
         String commandLine =
                 "aplomb lab %s %s".formatted(request, String.join(" ", arguments)).strip();
-        boolean repair = Set.of("start", "resume", "heal").contains(request);
+        boolean repair = Set.of("start", "resume", "heal", "repair").contains(request);
         journal.emit(startNs, repair ? EventKind.REPAIR : EventKind.ACT, commandLine, "", Map.of());
         return done;
     }

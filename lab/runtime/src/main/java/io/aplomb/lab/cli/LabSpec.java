@@ -11,6 +11,7 @@ final class LabSpec {
     static final String LAB = "--lab";
     static final String NAME = "--name";
     static final String LOOPBACK = "--loopback";
+    static final String DISKS = "--disks";
     static final String JSON = "--json";
     static final String FOLLOW = "--follow";
     static final String ONE_WAY = "--one-way";
@@ -79,6 +80,11 @@ final class LabSpec {
                         "TOPOLOGY|FILE");
         up.addOption(
                 CliOptions.text(NAME, "NAME", "The lab's name (default: that of its topology)."));
+        up.addOption(
+                CliOptions.flag(
+                        DISKS,
+                        "Give each machine a file system of its own, so that a power cut loses"
+                                + " unsynced writes. Requires root."));
         return up.addOption(
                 CliOptions.flag(
                         LOOPBACK,

@@ -4,6 +4,7 @@ import io.aplomb.host.events.EventDirectory;
 import io.aplomb.host.process.SelfCommand;
 import io.aplomb.lab.IsolationMode;
 import io.aplomb.lab.topology.Topology;
+import io.aplomb.linux.Processes;
 import io.aplomb.platform.apply.Source;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -42,10 +43,15 @@ final class LabStart {
      *
      * @param name the lab's name; empty to use the topology's
      * @param loopback whether to use loopback addresses even if networks are available
+     * @param disks whether each machine gets its own disk
      * @return the exit code
      */
-    int start(String argument, String name, boolean loopback) throws IOException {
+    int start(String argument, String name, boolean loopback, boolean disks) throws IOException {
         IsolationMode mode = loopback ? IsolationMode.LOOPBACK : IsolationMode.best();
+        if (disks && (mode != IsolationMode.HERE || Processes.getuid() != 0)) {
+            throw new IOException(
+                    "--disks needs root and namespaces; without it, a power cut keeps unsynced writes");
+        }
         String topologyName =
                 DemoFiles.NAMED_PLATFORMS.contains(argument)
                         ? DemoFiles.platform(argument).toString()
@@ -55,7 +61,7 @@ final class LabStart {
             // A missing local file is reported before any machine boots.
             Source _ = Source.read(topologyName);
         }
-        Optional<Path> directory = boot(topologyName, name, mode);
+        Optional<Path> directory = boot(topologyName, name, mode, disks);
         if (directory.isEmpty()) {
             return 1;
         }
@@ -67,7 +73,8 @@ final class LabStart {
      *
      * @return its directory, or empty if it has failed and been removed
      */
-    Optional<Path> boot(String topologyName, String name, IsolationMode mode) throws IOException {
+    Optional<Path> boot(String topologyName, String name, IsolationMode mode, boolean disks)
+            throws IOException {
         Topology topology = PlatformTopology.load(topologyName);
         if (PlatformTopology.isPlatformFile(topologyName) && mode == IsolationMode.LOOPBACK) {
             throw new IOException(
@@ -88,7 +95,7 @@ final class LabStart {
                             .formatted(lab, lab));
         }
         Path directory = labs.create().directory(lab);
-        Process supervisor = startSupervisor(directory, mode, topologyName);
+        Process supervisor = startSupervisor(directory, mode, topologyName, disks);
         try (BufferedReader lines = supervisor.inputReader()) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (line.equals(LabSupervisor.READY)) {
@@ -105,11 +112,12 @@ final class LabStart {
         }
     }
 
-    private static Process startSupervisor(Path directory, IsolationMode mode, String topology)
-            throws IOException {
+    private static Process startSupervisor(
+            Path directory, IsolationMode mode, String topology, boolean disks) throws IOException {
         List<String> command = new ArrayList<>(List.of("setsid"));
         List<String> program = new ArrayList<>(SelfCommand.command());
         program.addAll(List.of(LabCommand.SUPERVISOR, directory.toString(), mode.name(), topology));
+        program.add(Boolean.toString(disks));
         command.addAll(mode.command(ScopedDirectory.command(directory, program)));
         ProcessBuilder builder =
                 new ProcessBuilder(command)

@@ -22,6 +22,9 @@ final class LabStatusFormatter {
     private static final String NETWORKS = "each machine has a network of its own";
     private static final String LOOPBACK =
             "on loopback addresses: machines have no networks of their own";
+    private static final String DISKS = "a power cut loses unsynced writes";
+    private static final String NO_DISKS =
+            "a power cut keeps unsynced writes, except in a lab that root starts with --disks";
 
     private final String name;
     private final Lab lab;
@@ -40,6 +43,7 @@ final class LabStatusFormatter {
         List<String> lines = new ArrayList<>();
         lines.add(topology.about().isEmpty() ? name : name + ": " + topology.about());
         lines.add(lab.hasNetworks() ? "  " + NETWORKS : "  " + LOOPBACK);
+        lines.add("  " + (lab.hasDisks() ? DISKS : NO_DISKS));
         for (MachinePlan plan : topology.machines()) {
             LabMachine machine = lab.machine(plan.name());
             lines.add(
@@ -120,6 +124,7 @@ final class LabStatusFormatter {
         all.put("lab", name);
         all.put("about", topology.about());
         all.put("networks", lab.hasNetworks());
+        all.put("disks", lab.hasDisks());
         all.put("machines", machines);
         all.put("hosts", hosts);
         all.put("published", ports.urls());

@@ -40,7 +40,7 @@ final class LabSupervisor {
     }
 
     /** Starts the lab and runs it until a {@code down} request or a signal arrives. */
-    int run(String topology, Path aplomb) {
+    int run(String topology, Path aplomb, boolean disks) {
         CountDownLatch stopRequested = new CountDownLatch(1);
         CountDownLatch ended = new CountDownLatch(1);
         Runtime.getRuntime()
@@ -48,7 +48,7 @@ final class LabSupervisor {
                         Thread.ofPlatform().unstarted(() -> shutDown(stopRequested, ended)));
         AtomicReference<Function<List<String>, LabReply>> handler =
                 new AtomicReference<>(_ -> new LabReply(1, "the lab is starting"));
-        Settings settings = new Settings(directory, aplomb, List.of(), this::report);
+        Settings settings = new Settings(directory, aplomb, List.of(), this::report, disks);
         // Open the socket first, so that a second start with this name fails at once.
         try (var _ =
                         LabControlProtocol.serve(

@@ -34,6 +34,9 @@ public final class PlatformTopology {
     /** The machine from which the entry address is published, and on which a drill runs. */
     public static final String CLIENT = "client";
 
+    /** The service that runs a machine's daemon. */
+    static final String DAEMON = "aplomb";
+
     private static final String NETWORK = "lan";
     private static final Pattern APPLICATIONS = Pattern.compile("(?m)^applications\\s*:");
     private static final String POSTGRESQL = "/etc/lab/postgresql.sh";
@@ -115,7 +118,7 @@ public final class PlatformTopology {
         }
         ServicePlan daemon =
                 new ServicePlan(
-                        "aplomb",
+                        DAEMON,
                         "exec aplomb daemon",
                         false,
                         Optional.of(new Endpoint(Optional.empty(), DAEMON_PORT)));

@@ -2,12 +2,13 @@ package io.aplomb.lab.cli;
 
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.LabService;
+import io.aplomb.lab.machine.MachineDisk;
 import io.aplomb.lab.machine.Signal;
 import java.io.IOException;
 
 /**
  * Implements the lab commands {@code start}, {@code stop}, {@code kill}, {@code pause} and {@code
- * resume}.
+ * resume}, and those that only a drill sends.
  */
 final class PowerCommands {
     private PowerCommands() {}
@@ -23,6 +24,13 @@ final class PowerCommands {
             machine.services().awaitReady();
             return name + " has booted, and its services are ready";
         }
+        if (command.equals("repair")) {
+            return repair(machine);
+        }
+        if (command.equals("wipe")) {
+            disk(machine).format();
+            return name + " has an empty disk";
+        }
         if (!machine.isOn()) {
             throw new IOException(name + " is off; `aplomb lab start " + name + "` boots it");
         }
@@ -32,8 +40,7 @@ final class PowerCommands {
                 yield name + " has lost its power";
             }
             case "stop" -> {
-                machine.services().stopAll();
-                machine.powerOff();
+                machine.shutDown();
                 yield name + " has stopped its services and is off";
             }
             case "pause" -> {
@@ -44,8 +51,43 @@ final class PowerCommands {
                 machine.signalAll(Signal.CONT);
                 yield name + " has resumed";
             }
+            case "slow-disk" -> {
+                disk(machine).slow();
+                yield name + " has a slow disk";
+            }
+            case "fill-disk" -> {
+                disk(machine).fill();
+                yield name + " has a full disk";
+            }
             default -> throw new IllegalArgumentException("unknown lab command '" + command + "'");
         };
+    }
+
+    private static MachineDisk disk(LabMachine machine) throws IOException {
+        return machine.disk()
+                .orElseThrow(() -> new IOException("the lab was not started with --disks"));
+    }
+
+    /** Ends every fault of a machine, and starts the services that have ended, as systemd would. */
+    private static String repair(LabMachine machine) throws IOException {
+        if (!machine.isOn()) {
+            return machine("start", machine);
+        }
+        if (machine.disk().isPresent()) {
+            disk(machine).repair();
+        }
+        if (machine.isFrozen()) {
+            machine.signalAll(Signal.CONT);
+        }
+        for (LabService service : machine.services().all()) {
+            if (service.isAlive()) {
+                service.process().orElseThrow().signal(Signal.CONT);
+            } else if (!service.plan().once()) {
+                service.start();
+                service.awaitReady();
+            }
+        }
+        return machine.name() + " has no fault";
     }
 
     /** Applies a command to a service and returns a one-line result. */

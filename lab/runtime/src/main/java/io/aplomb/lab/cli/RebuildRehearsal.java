@@ -43,7 +43,7 @@ record RebuildRehearsal(LabPlatforms platforms, LabDirectories labs) {
             site = source.contents().main();
             Optional<Path> booted =
                     new LabStart(labs, platforms, platforms.out(), platforms.err())
-                            .boot(source.file().toString(), name, IsolationMode.best());
+                            .boot(source.file().toString(), name, IsolationMode.best(), false);
             if (booted.isEmpty()) {
                 return 1;
             }

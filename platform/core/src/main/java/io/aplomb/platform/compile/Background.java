@@ -1,6 +1,8 @@
 package io.aplomb.platform.compile;
 
 import io.aplomb.cluster.model.Element;
+import io.aplomb.platform.job.Schedule;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 
@@ -38,5 +40,13 @@ public record Background(Definition definition) {
     /** Returns whether it is a job. */
     public boolean isJob() {
         return definition.parameters().containsKey("schedule");
+    }
+
+    /** Returns the schedule of a job. */
+    public Schedule schedule() {
+        Map<String, String> parameters = definition.parameters();
+        return new Schedule(
+                parameters.getOrDefault("schedule", ""),
+                ZoneId.of(parameters.getOrDefault("time_zone", "UTC")));
     }
 }

@@ -135,32 +135,12 @@ public record DataOperations(Platform platform) {
         }
         Backups backups = platform.backups().get();
         String name = destination(backups.location());
-        List<JobSpec> jobs = new ArrayList<>();
-        platform.database()
-                .ifPresent(
-                        database ->
-                                jobs.add(
-                                        new JobSpec(
-                                                DATABASE_JOB,
-                                                new Source.Database(Database.SET).label(),
-                                                name,
-                                                archive(database))));
-        platform.files()
-                .ifPresent(
-                        _ ->
-                                jobs.add(
-                                        new JobSpec(
-                                                FILES_JOB,
-                                                new Source.SharedVolume(SharedFiles.VOLUME).label(),
-                                                name,
-                                                Map.of())));
-        jobs.add(new JobSpec(STATE_JOB, new Source.Cluster().label(), name, Map.of()));
         List<Operation> operations = new ArrayList<>();
         operations.add(
                 new Operation.CreateDestination(
                         new DestinationSpec(
                                 name, backups.location(), backups.credentials().orElse(""))));
-        for (JobSpec job : jobs) {
+        for (JobSpec job : backupJobs(name)) {
             boolean isState = job.name().equals(STATE_JOB);
             Operation.ScheduleJob schedule =
                     new Operation.ScheduleJob(
@@ -172,6 +152,31 @@ public record DataOperations(Platform platform) {
             operations.addAll(List.of(new Operation.CreateJob(job, schedule), schedule));
         }
         return operations;
+    }
+
+    /** Returns the jobs that back the platform up to a destination. */
+    public List<JobSpec> backupJobs(String destination) {
+        List<JobSpec> jobs = new ArrayList<>();
+        platform.database()
+                .ifPresent(
+                        database ->
+                                jobs.add(
+                                        new JobSpec(
+                                                DATABASE_JOB,
+                                                new Source.Database(Database.SET).label(),
+                                                destination,
+                                                archive(database))));
+        platform.files()
+                .ifPresent(
+                        _ ->
+                                jobs.add(
+                                        new JobSpec(
+                                                FILES_JOB,
+                                                new Source.SharedVolume(SharedFiles.VOLUME).label(),
+                                                destination,
+                                                Map.of())));
+        jobs.add(new JobSpec(STATE_JOB, new Source.Cluster().label(), destination, Map.of()));
+        return jobs;
     }
 
     /**

@@ -15,6 +15,12 @@ public record Fault(Kind kind, String subject) {
     /** The subject of the second event of the kind {@link Kind#SITE}. */
     public static final String FAILBACK = "failback";
 
+    /** The subject of the {@link Kind#HANG} of the load balancer that has the entry address. */
+    public static final String ACTIVE_BALANCER = "the balancer";
+
+    /** The subject of the {@link Kind#HANG} of the database's primary. */
+    public static final String PRIMARY = "the primary";
+
     /** The kinds of events, in the order in which a drill causes them. */
     public enum Kind {
         /** The database's primary moves, as before a maintenance. */
@@ -27,6 +33,14 @@ public record Fault(Kind kind, String subject) {
         BALANCER,
         /** The database's primary is killed. */
         DATABASE,
+        /** The primary, the balancer that has the address, or an instance is suspended. */
+        HANG,
+        /** A machine is disconnected. Only a lab can do this. */
+        NETWORK,
+        /** Writes to a machine's disk take seconds. Only a lab with disks can do this. */
+        SLOW_DISK,
+        /** A machine's disk is full. Only a lab with disks can do this. */
+        FULL_DISK,
         /** A machine loses its power, and boots again. Only a lab can do this. */
         MACHINE,
         /**
@@ -37,7 +51,17 @@ public record Fault(Kind kind, String subject) {
 
         /** Returns the name that users write. */
         public String label() {
-            return name().toLowerCase(Locale.ROOT);
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+
+        /** Returns whether a drill causes it without being asked to. */
+        public boolean isDefault() {
+            return this != HANG && this != NETWORK && !needsDisks();
+        }
+
+        /** Returns whether it needs a lab whose machines have their own disks. */
+        public boolean needsDisks() {
+            return this == SLOW_DISK || this == FULL_DISK;
         }
     }
 
@@ -56,7 +80,14 @@ public record Fault(Kind kind, String subject) {
             faults.add(new Fault(Kind.BALANCER, ""));
         }
         platform.database().ifPresent(_ -> faults.add(new Fault(Kind.DATABASE, "")));
-        platform.machines().keySet().forEach(name -> faults.add(new Fault(Kind.MACHINE, name)));
+        desired.instances().forEach(each -> faults.add(new Fault(Kind.HANG, each.id())));
+        if (platform.entry().balanced()) {
+            faults.add(new Fault(Kind.HANG, ACTIVE_BALANCER));
+        }
+        platform.database().ifPresent(_ -> faults.add(new Fault(Kind.HANG, PRIMARY)));
+        for (Kind kind : List.of(Kind.NETWORK, Kind.SLOW_DISK, Kind.FULL_DISK, Kind.MACHINE)) {
+            platform.machines().keySet().forEach(name -> faults.add(new Fault(kind, name)));
+        }
         if (platform.link().isPresent()) {
             faults.add(new Fault(Kind.SITE, ""));
             faults.add(new Fault(Kind.SITE, FAILBACK));

@@ -31,6 +31,7 @@ public record Report(
      * @param sessions empty unless the balancers move database sessions, and all have answered
      * @param recoveryMs the time until every part was in service again
      * @param problem what had not recovered when the drill gave up, or empty
+     * @param violations the {@link Invariants} that did not hold
      */
     public record Trial(
             String kind,
@@ -40,7 +41,34 @@ public record Report(
             Optional<Writes> fileWrites,
             Optional<Sessions> sessions,
             long recoveryMs,
-            String problem) {
+            String problem,
+            List<String> violations) {
+        /** Copies the list. */
+        public Trial {
+            violations = List.copyOf(violations);
+        }
+
+        /** Returns a copy with other violations. */
+        public Trial withViolations(List<String> found) {
+            return new Trial(
+                    kind,
+                    event,
+                    requests,
+                    writes,
+                    fileWrites,
+                    sessions,
+                    recoveryMs,
+                    problem,
+                    found);
+        }
+
+        /** Returns whether the platform recovered, and kept all its promises. */
+        public boolean passed() {
+            return problem.isEmpty()
+                    && violations.isEmpty()
+                    && allWrites().allMatch(each -> each.unannounced() == 0);
+        }
+
         Stream<Writes> allWrites() {
             return Stream.concat(writes.stream(), fileWrites.stream());
         }
@@ -119,12 +147,8 @@ public record Report(
         return trials.stream().flatMap(Trial::allWrites).mapToLong(Writes::unannounced).sum();
     }
 
-    /**
-     * Returns whether the platform recovered from every event, and lost no acknowledged write
-     * without announcing it.
-     */
+    /** Returns whether every trial has passed. */
     public boolean passed() {
-        return unannouncedLosses() == 0
-                && trials.stream().allMatch(each -> each.problem().isEmpty());
+        return trials.stream().allMatch(Trial::passed);
     }
 }

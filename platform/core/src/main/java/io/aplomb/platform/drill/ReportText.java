@@ -109,6 +109,8 @@ public final class ReportText {
                                                             sessions.closed())));
             announcement("database", each.writes()).ifPresent(lines::add);
             announcement("shared files", each.fileWrites()).ifPresent(lines::add);
+            each.violations()
+                    .forEach(text -> lines.add("After '%s': %s.".formatted(each.event(), text)));
             if (!each.problem().isEmpty()) {
                 lines.add("No recovery from '%s': %s.".formatted(each.event(), each.problem()));
             }
@@ -141,7 +143,11 @@ public final class ReportText {
                                     : "");
         }
         if (!report.passed()) {
-            return "FAILED: the platform did not recover.";
+            return report.trials().stream()
+                    .flatMap(each -> each.violations().stream())
+                    .findFirst()
+                    .map(text -> "FAILED: " + text + ".")
+                    .orElse("FAILED: the platform did not recover.");
         }
         boolean wrote =
                 report.trials().stream().flatMap(Report.Trial::allWrites).findAny().isPresent();

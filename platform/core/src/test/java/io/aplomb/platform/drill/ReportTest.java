@@ -19,7 +19,8 @@ class ReportTest {
                         Optional.empty(),
                         Optional.of(Report.Sessions.NONE),
                         1500,
-                        "");
+                        "",
+                        List.of());
         Report.Trial outage =
                 new Report.Trial(
                         "machine",
@@ -29,7 +30,8 @@ class ReportTest {
                         Optional.empty(),
                         Optional.of(new Report.Sessions(7, 1)),
                         20_000,
-                        problem);
+                        problem,
+                        List.of());
         return new Report(
                 "portal", "2026-01-01T00:00:00Z", 900, List.of(quiet, outage), List.of("the site"));
     }
@@ -54,6 +56,19 @@ class ReportTest {
     }
 
     @Test
+    void violation_failsTheDrill() {
+        Report.Trial trial =
+                report(0, "").trials().getLast().withViolations(List.of("two writers"));
+        Report report =
+                new Report("portal", "2026-01-01T00:00:00Z", 900, List.of(trial), List.of());
+
+        assertThat(report.passed()).isFalse();
+        assertThat(ReportText.of(report))
+                .contains("After 'cut n1': two writers.")
+                .endsWith("FAILED: two writers.\n");
+    }
+
+    @Test
     void lostWriteOrMissingRecovery_failsTheDrill() {
         assertThat(ReportText.of(report(3, "")))
                 .contains("FAILED: 3 acknowledged write(s) were lost.");
@@ -73,7 +88,8 @@ class ReportTest {
                         Optional.of(new Report.Writes(90, 9000, lostInFiles, announced)),
                         Optional.empty(),
                         20_000,
-                        "");
+                        "",
+                        List.of());
         return new Report("progres", "2026-01-01T00:00:00Z", 900, List.of(trial), List.of());
     }
 

@@ -21,7 +21,8 @@ import io.aplomb.platform.node.ApplyLock;
 import io.aplomb.platform.plan.Observed;
 import io.aplomb.platform.plan.Plan;
 import io.aplomb.platform.trial.Drill;
-import io.aplomb.platform.trial.Power;
+import io.aplomb.platform.trial.LabControl;
+import io.aplomb.platform.trial.RandomDrill;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -44,7 +45,7 @@ import picocli.CommandLine.ParseResult;
  */
 public record PlatformCommands(
         Map<String, String> environment,
-        Function<Path, Power> labs,
+        Function<Path, LabControl> labs,
         InputStream in,
         PrintStream out,
         PrintStream err) {
@@ -259,18 +260,25 @@ public record PlatformCommands(
     }
 
     private int drill(ParseResult command) throws IOException, InterruptedException {
+        Optional<RandomOptions> random = RandomOptions.of(command);
         Source source = source(command);
         Set<Fault.Kind> kinds = kinds(PlatformSpec.values(command, PlatformSpec.ONLY));
         if (ownSite(source.contents()).isEmpty()
                 && !command.hasMatchedOption(PlatformSpec.LAB_DIRECTORY)) {
             return remote().drill(command, source);
         }
+        Drill drill = prepareDrill(command, source);
+        List<String> pages = PlatformSpec.values(command, PlatformSpec.PAGE);
+        random.ifPresent(each -> out.println("Seed " + each.seed()));
         Report report =
-                prepareDrill(command, source)
-                        .run(
-                                kinds,
-                                PlatformSpec.values(command, PlatformSpec.SKIP),
-                                PlatformSpec.values(command, PlatformSpec.PAGE));
+                random.isEmpty()
+                        ? drill.run(kinds, PlatformSpec.values(command, PlatformSpec.SKIP), pages)
+                        : new RandomDrill(drill, source)
+                                .run(
+                                        random.get().seed(),
+                                        random.get().first(),
+                                        random.get().last(),
+                                        pages);
         out.print("\n" + ReportText.of(report));
         if (command.hasMatchedOption(PlatformSpec.JSON)) {
             Files.writeString(
@@ -287,7 +295,7 @@ public record PlatformCommands(
 
     private Drill prepareDrill(ParseResult command, Source source) throws IOException {
         if (command.hasMatchedOption(PlatformSpec.LAB_DIRECTORY)) {
-            Power power =
+            LabControl power =
                     labs.apply(Path.of(command.matchedOptionValue(PlatformSpec.LAB_DIRECTORY, "")));
             Platform site = source.contents().main();
             Optional<Platform> recovery = source.contents().recovery();
@@ -311,7 +319,7 @@ public record PlatformCommands(
                     "the drill kills the servers of the real platform\n  to accept that, add: --confirm "
                             + site.name());
         }
-        return new Drill(cluster, Optional.empty(), compile(source, site), out::println);
+        return new Drill(cluster, compile(source, site), out::println);
     }
 
     private static Set<Fault.Kind> kinds(List<String> labels) throws IOException {
@@ -324,7 +332,7 @@ public record PlatformCommands(
             }
         }
         return Arrays.stream(Fault.Kind.values())
-                .filter(each -> labels.isEmpty() || labels.contains(each.label()))
+                .filter(each -> labels.isEmpty() ? each.isDefault() : labels.contains(each.label()))
                 .collect(Collectors.toSet());
     }
 }

@@ -48,6 +48,9 @@ public final class PlatformSpec {
     static final String ONLY = "--only";
     static final String SKIP = "--skip";
     static final String PAGE = "--page";
+    static final String RANDOM = "--random";
+    static final String SEED = "--seed";
+    static final String ROUNDS = "--rounds";
     static final String JSON = "--json";
     static final String HTML = "--html";
     static final String REBOOT = "--reboot";
@@ -203,6 +206,11 @@ public final class PlatformSpec {
                                                 .map(Fault.Kind::label)
                                                 .collect(Collectors.joining(", "))
                                         + "."))
+                .addOption(CliOptions.flag(RANDOM, "In a lab: cause random faults that overlap."))
+                .addOption(CliOptions.text(SEED, "N", "The seed of --random (default: a new one)."))
+                .addOption(
+                        CliOptions.text(
+                                ROUNDS, "N|FIRST-LAST", "The rounds of --random (default: 10)."))
                 .addOption(list(SKIP, "NAME", "Do not fail this instance or machine."))
                 .addOption(
                         list(

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +57,13 @@ public record MachineClient(Transport transport, String machine) {
     static final Operation<Long, Report.Sessions> SESSIONS =
             new Operation<>("platform.sessions", Long.class, Report.Sessions.class);
     static final Operation<Integer, Empty> KILL = Operation.of("platform.kill", Integer.class);
+    static final Operation<Hang, Empty> HANG = Operation.of("platform.hang", Hang.class);
+    static final Operation<Integer, Empty> DRILL_COMMIT =
+            Operation.of("platform.drill-commit", Integer.class);
+    static final Operation<Empty, Integer[]> DRILL_NUMBERS =
+            new Operation<>("platform.drill-numbers", Empty.class, Integer[].class);
+    static final Operation<Empty, Empty> DRILL_FORGET =
+            Operation.of("platform.drill-forget", Empty.class);
     static final Operation<DrillLine, Empty> DRILL_APPEND =
             Operation.of("platform.drill-append", DrillLine.class);
     static final Operation<DrillFile, String> DRILL_READ =
@@ -103,6 +111,8 @@ public record MachineClient(Transport transport, String machine) {
     record Page(URI address, String host) {}
 
     record Problem(Optional<String> text) {}
+
+    record Hang(int port, long durationMs) {}
 
     record DrillFile(Path mount, String writer) {
         DrillFile(SharedFiles files, String writer) {
@@ -230,6 +240,30 @@ public record MachineClient(Transport transport, String machine) {
      */
     public void kill(int port) throws IOException {
         transport.run(machine, KILL, port);
+    }
+
+    /**
+     * Suspends the processes that {@link #kill} would kill, and their descendants. They resume
+     * after the duration, or after a minute if that is shorter, even if the caller and the daemon
+     * end.
+     */
+    public void hang(int port, Duration duration) throws IOException {
+        transport.run(machine, HANG, new Hang(port, duration.toMillis()));
+    }
+
+    /** Adds a number to those of a drill in the cluster's state, and waits for the commit. */
+    public void commitDrillNumber(int number) throws IOException {
+        transport.run(machine, DRILL_COMMIT, number);
+    }
+
+    /** Returns those numbers, with every one that was accepted before the call. */
+    public Set<Integer> drillNumbers() throws IOException {
+        return Set.of(transport.call(machine, DRILL_NUMBERS, EMPTY));
+    }
+
+    /** Removes those numbers. */
+    public void removeDrillNumbers() throws IOException {
+        transport.run(machine, DRILL_FORGET, EMPTY);
     }
 
     /** Returns the database sessions that the machine's timeline counts in the last period. */

@@ -1,19 +1,16 @@
 package io.aplomb.platform.node;
 
-import io.aplomb.api.event.EventKind;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.daemon.capability.DaemonContext;
 import io.aplomb.daemon.capability.DaemonService;
 import io.aplomb.doctor.facts.FileCheck;
 import io.aplomb.host.events.EventHistory;
-import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.drill.Report;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /** The service that answers a {@link MachineClient}. Thread-safe. */
@@ -23,7 +20,6 @@ public final class PlatformService implements DaemonService {
         Path state = daemon.state();
         JournalStore journal = new JournalStore(state, daemon.node());
         Releases releases = new Releases(Path.of(Artifact.RELEASES));
-        DrillLogs logs = new DrillLogs();
         operations
                 .on(MachineClient.STATE, _ -> journal.state())
                 .onVoid(MachineClient.RECORD, bytes -> journal.record(MachineClient.decode(bytes)))
@@ -53,8 +49,22 @@ public final class PlatformService implements DaemonService {
                                 new MachineClient.Problem(
                                         LocalSystem.check(page.address(), page.host())))
                 .on(MachineClient.CONNECTIONS, TcpSockets::connections)
-                .on(MachineClient.SESSIONS, PlatformService::sessions)
-                .onVoid(MachineClient.KILL, PlatformService::kill)
+                .on(MachineClient.SESSIONS, PlatformService::sessions);
+        addDrillHandlers(operations, journal);
+    }
+
+    private static void addDrillHandlers(Operations operations, JournalStore journal) {
+        DrillLogs logs = new DrillLogs();
+        operations
+                .onVoid(MachineClient.KILL, ServerFaults::kill)
+                .onVoid(
+                        MachineClient.HANG,
+                        hang -> ServerFaults.hang(hang.port(), hang.durationMs()))
+                .onVoid(
+                        MachineClient.DRILL_COMMIT,
+                        number -> new DrillNumbers(journal.node()).add(number))
+                .on(MachineClient.DRILL_NUMBERS, _ -> new DrillNumbers(journal.node()).all())
+                .onVoid(MachineClient.DRILL_FORGET, _ -> new DrillNumbers(journal.node()).remove())
                 .onVoid(
                         MachineClient.DRILL_APPEND,
                         request ->
@@ -89,19 +99,5 @@ public final class PlatformService implements DaemonService {
                 .filter(event -> event.at().wallMs() >= startMs)
                 .map(Report.Sessions::of)
                 .reduce(Report.Sessions.NONE, Report.Sessions::plus);
-    }
-
-    /**
-     * Kills the server that listens on a port, and records an event. The timeline shows the event
-     * as the cause of what follows.
-     */
-    private static void kill(int port) throws IOException {
-        try (EventJournal events = EventJournal.open(System.getenv(), "drill")) {
-            String title =
-                    "aplomb drill kills the server on %s:%d"
-                            .formatted(EventJournal.nodeName(System.getenv()), port);
-            events.emit(EventKind.ACT, title, "", Map.of());
-            TcpSockets.killListeners(port);
-        }
     }
 }

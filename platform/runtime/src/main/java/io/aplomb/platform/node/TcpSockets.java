@@ -44,10 +44,12 @@ final class TcpSockets {
     }
 
     /**
-     * Kills the processes that listen on a port. The daemon and systemd hold listening sockets on
-     * behalf of others, and are spared.
+     * Returns the processes that listen on a port. The daemon and systemd hold listening sockets on
+     * behalf of others, and are left out.
+     *
+     * @throws IOException if there is none
      */
-    static void killListeners(int port) throws IOException {
+    static List<ProcessHandle> listeners(int port) throws IOException {
         Set<String> sockets =
                 inodes(port, LISTENING).stream()
                         .map(inode -> "socket:[" + inode + "]")
@@ -60,7 +62,7 @@ final class TcpSockets {
         if (listeners.isEmpty()) {
             throw new IOException("no process listens on port " + port);
         }
-        listeners.forEach(ProcessHandle::destroyForcibly);
+        return listeners;
     }
 
     private static boolean holds(long pid, Set<String> sockets) {

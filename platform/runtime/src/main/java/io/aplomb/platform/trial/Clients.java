@@ -97,7 +97,8 @@ final class Clients implements AutoCloseable {
                 fileWrites,
                 sessions,
                 recoveryMs,
-                String.join("; ", problems));
+                String.join("; ", problems),
+                List.of());
     }
 
     private Optional<Report.Writes> finish(Optional<WriteLoad> load, List<String> problems)

@@ -19,27 +19,28 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * A drill of the active site. It causes one event at a time, and only on a platform that has its
  * full redundancy.
  *
- * @param power empty on a real platform
+ * @param lab empty on a real platform
  * @param recovery the recovery site, if the lab has one
  * @param out receives the lines of the progress
  */
 public record Drill(
         Cluster cluster,
-        Optional<Power> power,
+        Optional<LabControl> lab,
         Desired desired,
         Optional<Desired> recovery,
         Consumer<String> out) {
     private static final Duration READY_LIMIT = Duration.ofSeconds(30);
 
-    /** Creates a drill that fails no site. */
-    public Drill(Cluster cluster, Optional<Power> power, Desired desired, Consumer<String> out) {
-        this(cluster, power, desired, Optional.empty(), out);
+    /** Creates a drill of a real platform. */
+    public Drill(Cluster cluster, Desired desired, Consumer<String> out) {
+        this(cluster, Optional.empty(), desired, Optional.empty(), out);
     }
 
     /**
@@ -52,14 +53,10 @@ public record Drill(
      */
     public Report run(Set<Fault.Kind> kinds, List<String> skipped, List<String> paths)
             throws IOException, InterruptedException {
-        requireReady(site().pages(paths));
         String startedAt = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
         List<String> notTried = new ArrayList<>();
         List<Fault> faults = select(kinds, skipped, notTried);
-        Clients.Work work = new Clients.Work(paths, table(), files());
-        for (DrillData each : work.data()) {
-            each.create(site());
-        }
+        Clients.Work work = begin(paths);
         List<Report.Trial> trials = new ArrayList<>();
         for (Fault fault : faults) {
             String number = "[%d/%d] ".formatted(trials.size() + 1, faults.size());
@@ -76,19 +73,29 @@ public record Drill(
                 desired.platform().name(), startedAt, RequestLoad.SLOW_MS, trials, notTried);
     }
 
-    private DrillSite site() {
-        return new DrillSite(desired, cluster, power);
+    /** Waits for a healthy platform, and prepares its storage for the clients. */
+    Clients.Work begin(List<String> paths) throws IOException, InterruptedException {
+        requireReady(site().pages(paths));
+        Clients.Work work = new Clients.Work(paths, table(), files());
+        for (DrillData each : work.data()) {
+            each.create(site());
+        }
+        return work;
+    }
+
+    DrillSite site() {
+        return new DrillSite(desired, cluster, lab.map(Power.class::cast));
     }
 
     private Optional<DrillSite> recoverySite() {
-        return power.flatMap(
-                lab ->
+        return lab.flatMap(
+                power ->
                         recovery.map(
                                 each ->
                                         new DrillSite(
                                                 each,
-                                                lab.cluster(each.platform().nodes().getFirst()),
-                                                power)));
+                                                power.cluster(each.platform().nodes().getFirst()),
+                                                Optional.of(power))));
     }
 
     private void requireReady(List<Page> pages) throws IOException, InterruptedException {
@@ -131,41 +138,58 @@ public record Drill(
                 faults.stream()
                         .map(Fault::kind)
                         .distinct()
-                        .filter(kind -> !kinds.contains(kind))
+                        .filter(kind -> kind.isDefault() && !kinds.contains(kind))
                         .map(Fault.Kind::label)
                         .toList();
         if (!others.isEmpty()) {
             notTried.add("these kinds of events, as requested: " + String.join(", ", others));
         }
         faults.removeIf(each -> !kinds.contains(each.kind()));
-        if (power.isEmpty() && faults.removeIf(each -> each.kind() == Fault.Kind.MACHINE)) {
+        if (lab.isEmpty() && faults.removeIf(each -> each.kind() == Fault.Kind.NETWORK)) {
+            notTried.add("the loss of the network, which only a lab can cause");
+        }
+        if (faults.stream().anyMatch(each -> each.kind().needsDisks())
+                && (lab.isEmpty() || !lab.get().hasDisks())) {
+            faults.removeIf(each -> each.kind().needsDisks());
+            notTried.add("slow and full disks, which need aplomb lab up --disks");
+        }
+        if (lab.isEmpty() && faults.removeIf(each -> each.kind() == Fault.Kind.MACHINE)) {
             notTried.add("the loss of a machine, which only a lab can cause");
         }
         if (recoverySite().isEmpty() && faults.removeIf(each -> each.kind() == Fault.Kind.SITE)) {
             notTried.add("the loss of the site, which only a lab can cause; see aplomb site drill");
         }
         if (faults.isEmpty()) {
-            throw new IOException("no such event applies to this platform");
+            throw new IOException(
+                    "no such event applies to this platform"
+                            + notTried.stream()
+                                    .map(each -> "\n  not tried: " + each)
+                                    .collect(Collectors.joining()));
         }
         return faults;
     }
 
     private Report.Trial attempt(Fault fault, Clients.Work work, Consumer<String> announce)
             throws InterruptedException {
-        try (Trial trial = new Trial(sites(fault), work)) {
+        try (Trial trial = new Trial(sites(fault), work, lab)) {
             return trial.run(fault, announce);
         } catch (IOException failed) {
             String label = fault.kind().label();
-            return new Report.Trial(
-                    label,
-                    (label + " " + fault.subject()).strip(),
-                    new Report.Requests(0, 0, 0, 0, 0, ""),
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    0,
-                    "the drill could not measure it: " + failed.getMessage());
+            return unmeasured(label, (label + " " + fault.subject()).strip(), failed);
         }
+    }
+
+    static Report.Trial unmeasured(String kind, String event, IOException failed) {
+        return new Report.Trial(
+                kind,
+                event,
+                new Report.Requests(0, 0, 0, 0, 0, ""),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                0,
+                "the drill could not measure it: " + failed.getMessage(),
+                List.of());
     }
 
     private List<DrillSite> sites(Fault fault) {
@@ -191,7 +215,7 @@ public record Drill(
         return desired.platform().files().map(_ -> new DrillFiles(writers, new WriteLedger()));
     }
 
-    private void remove(DrillData data) {
+    void remove(DrillData data) {
         try {
             data.remove(site());
         } catch (IOException failed) {

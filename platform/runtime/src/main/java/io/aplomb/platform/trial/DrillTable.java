@@ -1,6 +1,7 @@
 package io.aplomb.platform.trial;
 
 import io.aplomb.base.net.IpAddress;
+import io.aplomb.platform.drill.Tenures;
 import io.aplomb.platform.drill.WriteLedger;
 import io.aplomb.platform.model.Database;
 import java.io.IOException;
@@ -23,6 +24,7 @@ final class DrillTable implements DrillData {
     private static final long INTERVAL_MS = 50;
 
     private final WriteLedger ledger = new WriteLedger();
+    private final Tenures writers = new Tenures();
     private final Database database;
     private final String password;
 
@@ -39,6 +41,11 @@ final class DrillTable implements DrillData {
     @Override
     public WriteLedger ledger() {
         return ledger;
+    }
+
+    /** Returns the periods in which a server acknowledged every write of one connection. */
+    Tenures writers() {
+        return writers;
     }
 
     @Override
@@ -87,11 +94,19 @@ final class DrillTable implements DrillData {
         return new Writer() {
             @Override
             public boolean write(int number) throws IOException {
-                return sql(() -> insert(connection, number));
+                long startMs = System.currentTimeMillis();
+                boolean written = sql(() -> insert(connection, number));
+                if (written) {
+                    writers.confirm(machine, startMs, System.currentTimeMillis());
+                } else {
+                    writers.interrupt(machine);
+                }
+                return written;
             }
 
             @Override
             public void close() throws IOException {
+                writers.interrupt(machine);
                 try {
                     connection.close();
                 } catch (SQLException failed) {

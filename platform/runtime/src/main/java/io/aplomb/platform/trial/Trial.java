@@ -8,6 +8,7 @@ import io.aplomb.platform.apply.Cluster;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.drill.Fault;
+import io.aplomb.platform.drill.Injection;
 import io.aplomb.platform.drill.Report;
 import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.Entry;
@@ -36,6 +37,10 @@ final class Trial implements AutoCloseable {
     /** Each status queries all machines, so frequent ones slow down the recovery of a large lab. */
     private static final long STATUS_PAUSE_MS = 800;
 
+    /** Longer than the default {@code hang-timeout} of a database. */
+    private static final Duration HOLD = Duration.ofSeconds(30);
+
+    private final Optional<LabControl> lab;
     private final List<DrillSite> sites;
     private final DrillSite site;
     private final Cluster cluster;
@@ -49,20 +54,31 @@ final class Trial implements AutoCloseable {
      *
      * @param sites the active site, and then the other one if the event moves the service there
      */
-    Trial(List<DrillSite> sites, Clients.Work work) {
+    Trial(List<DrillSite> sites, Clients.Work work, Optional<LabControl> lab) {
+        this.lab = lab;
         this.sites = sites;
         this.site = sites.getFirst();
         this.cluster = site.cluster();
         this.clients = new Clients(work, sites);
     }
 
+    /** The source of an event, which may depend on the state of the platform. */
+    interface EventSource {
+        Event get() throws IOException;
+    }
+
     Report.Trial run(Fault fault, Consumer<String> announce)
+            throws IOException, InterruptedException {
+        return run(fault.kind().label(), () -> event(fault), announce);
+    }
+
+    Report.Trial run(String kind, EventSource source, Consumer<String> announce)
             throws IOException, InterruptedException {
         if (sites.size() > 1) {
             awaitFreshCopies();
         }
         cluster.await(SERVICE_LIMIT, clients::problem);
-        Event event = event(fault);
+        Event event = source.get();
         announce.accept(event.description());
         long startMs = cluster.nowMs();
         Optional<String> problem = event.cause().run();
@@ -72,7 +88,7 @@ final class Trial implements AutoCloseable {
                         sites.size() > 1 ? SITE_RECOVERY_LIMIT : RECOVERY_LIMIT,
                         this::recoveryProblem);
         return clients.finish(
-                fault.kind().label(),
+                kind,
                 event.description(),
                 sessionsSince(startMs),
                 healthySinceMs - startMs,
@@ -124,11 +140,7 @@ final class Trial implements AutoCloseable {
                             "move the address from " + site.entryMachine(),
                             () -> cluster.change(new ClusterChange.Move(Desired.ADDRESS)));
             case APPLICATION -> {
-                Instance instance =
-                        site.desired().instances().stream()
-                                .filter(each -> each.id().equals(fault.subject()))
-                                .findFirst()
-                                .orElseThrow();
+                Instance instance = instance(fault.subject());
                 yield kill("kill " + instance.id(), site.location(instance.id()), instance.port());
             }
             case BALANCER ->
@@ -141,6 +153,10 @@ final class Trial implements AutoCloseable {
                             "kill the primary on " + site.primary(),
                             site.primary(),
                             site.platform().database().orElseThrow().port());
+            case HANG -> hang(fault.subject());
+            case NETWORK -> hold(Injection.Kind.ISOLATION, fault.subject());
+            case SLOW_DISK -> hold(Injection.Kind.SLOW_DISK, fault.subject());
+            case FULL_DISK -> hold(Injection.Kind.FULL_DISK, fault.subject());
             case MACHINE ->
                     new Event(
                             "cut the power of " + fault.subject() + roles(fault.subject()),
@@ -150,6 +166,50 @@ final class Trial implements AutoCloseable {
                 yield site.platform().isRecoverySite() ? events.failback() : events.loss();
             }
         };
+    }
+
+    private Instance instance(String id) {
+        return site.desired().instances().stream()
+                .filter(each -> each.id().equals(id))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private Event hang(String server) throws IOException {
+        return switch (server) {
+            case Fault.PRIMARY ->
+                    hang(server, site.primary(), site.platform().database().orElseThrow().port());
+            case Fault.ACTIVE_BALANCER -> hang(server, site.entryMachine(), Entry.HTTP_PORT);
+            default -> hang(server, site.location(server), instance(server).port());
+        };
+    }
+
+    private Event hang(String server, String machine, int port) {
+        return new Event(
+                new Injection(Injection.Kind.HANG_SERVER, machine, server, port).description(),
+                () -> {
+                    cluster.machine(machine).hang(port, HOLD);
+                    Thread.sleep(HOLD);
+                    return Optional.empty();
+                });
+    }
+
+    /** Returns the event in which a fault that only the lab can cause lasts for a fixed time. */
+    private Event hold(Injection.Kind kind, String machine) throws IOException {
+        Injection fault = new Injection(kind, machine);
+        LabControl control = lab.orElseThrow();
+        return new Event(
+                fault.description() + roles(machine),
+                () -> {
+                    try {
+                        control.inject(fault);
+                        Thread.sleep(HOLD);
+                    } finally {
+                        control.heal();
+                        control.repair(machine);
+                    }
+                    return Optional.empty();
+                });
     }
 
     private String roles(String machine) throws IOException {

@@ -57,6 +57,23 @@ class PlatformCommandsTest {
     }
 
     @Test
+    void randomDrill_withBadOptionsOrWithoutALab_isRefused() {
+        Map<String, String> errors =
+                Map.of(
+                        "--random", "it needs a lab",
+                        "--seed 1", "need --random",
+                        "--random --seed x", "'x' is not a seed",
+                        "--random --rounds 5-3", "'5-3' names no rounds",
+                        "--random --only machine", "leave out --only");
+
+        errors.forEach(
+                (options, error) -> {
+                    assertThat(run("", "drill", options.split(" ", -1))).isOne();
+                    assertThat(printed()).contains(error);
+                });
+    }
+
+    @Test
     void init_asksUntilTheAnswersAreValid_andPlanReadsItsFile() throws IOException {
         String answers =
                 "Shop!\nshop\na=192.0.2.1 b=192.0.2.2, c=192.0.2.3\n192.0.2.100\n\nserver --motd 'a: b'\n\n\n\n\n/health\n\n\n";

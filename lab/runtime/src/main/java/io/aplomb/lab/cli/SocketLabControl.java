@@ -1,0 +1,118 @@
+package io.aplomb.lab.cli;
+
+import io.aplomb.base.net.IpAddress;
+import io.aplomb.host.events.EventJournal;
+import io.aplomb.host.process.StateDirectory;
+import io.aplomb.host.rpc.Json;
+import io.aplomb.lab.cli.LabControlProtocol.LabReply;
+import io.aplomb.platform.apply.Cluster;
+import io.aplomb.platform.apply.DaemonCluster;
+import io.aplomb.platform.drill.Injection;
+import io.aplomb.platform.trial.LabControl;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The control of the lab in a directory, which all its machines can see. Thread-safe. */
+record SocketLabControl(Path lab) implements LabControl {
+    StateDirectory state(String machine) {
+        return new StateDirectory(lab.resolve(machine).resolve("root" + StateDirectory.DEFAULT));
+    }
+
+    @Override
+    public Cluster cluster(String machine) {
+        return new DaemonCluster(
+                Map.of(
+                        StateDirectory.VARIABLE,
+                        state(machine).path().toString(),
+                        EventJournal.NODE,
+                        machine),
+                _ -> {});
+    }
+
+    @Override
+    public void off(String machine) throws IOException {
+        tell("kill", machine);
+    }
+
+    @Override
+    public void on(String machine) throws IOException {
+        tell("start", machine);
+    }
+
+    @Override
+    public Path sharedDirectory() {
+        return lab.resolve("shared-disk");
+    }
+
+    @Override
+    public boolean hasDisks() throws IOException {
+        return Boolean.parseBoolean(ask(List.of("has-disks")));
+    }
+
+    @Override
+    public void inject(Injection fault) throws IOException {
+        String machine = fault.machine();
+        String daemon = machine + "/" + PlatformTopology.DAEMON;
+        switch (fault.kind()) {
+            case POWER -> off(machine);
+            case PAUSE -> tell("pause", machine);
+            case ISOLATION -> tell("cut", machine);
+            case PARTITION -> tell("cut", machine, fault.subject());
+            case ONE_WAY -> tell("cut", machine, fault.subject(), LabSpec.ONE_WAY);
+            case KILL_DAEMON -> tell("kill", daemon);
+            case HANG_DAEMON -> tell("pause", daemon);
+            case SLOW_DISK -> tell("slow-disk", machine);
+            case FULL_DISK -> tell("fill-disk", machine);
+            case BLACKOUT, KILL_SERVER, HANG_SERVER ->
+                    throw new IllegalArgumentException(fault.description());
+        }
+    }
+
+    @Override
+    public void repair(String machine) throws IOException {
+        tell("repair", machine);
+    }
+
+    @Override
+    public void heal() throws IOException {
+        tell("heal");
+    }
+
+    @Override
+    public void wipe(String machine) throws IOException {
+        tell("wipe", machine);
+    }
+
+    @Override
+    public List<Sighting> observe(IpAddress address) throws IOException {
+        return List.of(Json.read(ask(List.of("observe", address.toString())), Sighting[].class));
+    }
+
+    @Override
+    public Optional<String> run(String machine, List<String> arguments) throws IOException {
+        List<String> request = new ArrayList<>(List.of("run", machine));
+        request.addAll(arguments);
+        return Optional.of(ask(request)).filter(failure -> !failure.isEmpty());
+    }
+
+    @Override
+    public void saveLogs(Path directory) throws IOException {
+        tell("save-logs", directory.toString());
+    }
+
+    private void tell(String... request) throws IOException {
+        String _ = ask(List.of(request));
+    }
+
+    String ask(List<String> request) throws IOException {
+        LabReply reply = LabControlProtocol.ask(LabDirectories.socket(lab), request);
+        if (reply.exitCode() != 0) {
+            throw new IOException(reply.text());
+        }
+        return reply.text();
+    }
+}

@@ -1,0 +1,189 @@
+package io.aplomb.platform.drill;
+
+import io.aplomb.platform.compile.DataOperations;
+import io.aplomb.platform.drill.Injection.Kind;
+import io.aplomb.platform.drill.Round.Task;
+import io.aplomb.platform.model.Application;
+import io.aplomb.platform.model.Entry;
+import io.aplomb.platform.model.Platform;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The rounds of a random drill. Each is a function of these components and of its number alone, so
+ * it can be repeated without the earlier ones. Immutable.
+ *
+ * @param platform as its file has it, with any backups
+ * @param disks whether the machines have disks that can be slowed, filled and replaced
+ * @param releases whether the drill can make a new release of an application
+ */
+public record RandomRounds(long seed, Platform platform, boolean disks, boolean releases) {
+    /** A takeover begins after 3 s, so the next fault can come before, during or after it. */
+    private static final long MAX_GAP_MS = 5_000;
+
+    private static final long MIN_HOLD_MS = 500;
+    private static final long SHORT_HOLD_MS = 10_000;
+
+    /** Beyond the default {@code hang-timeout} and {@code daemon-timeout}. */
+    private static final long LONG_HOLD_MS = 40_000;
+
+    /** One round in this many holds its faults for long. */
+    private static final int LONG_HOLD_ODDS = 5;
+
+    /** More than the rounds of any drill, so that no two seeds share a round. */
+    private static final long SEED_STRIDE = 1_000_003;
+
+    /** Returns the round with a number. */
+    public Round round(int number) {
+        SplittableRandom random = new SplittableRandom(seed * SEED_STRIDE + number);
+        List<Task> tasks = tasks();
+        Optional<Task> task =
+                tasks.isEmpty() || random.nextBoolean()
+                        ? Optional.empty()
+                        : Optional.of(pick(tasks, Task::kind, random));
+        long atMs = task.map(each -> random.nextLong(durationMs(each.kind()))).orElse(0L);
+        List<Round.Timed> faults = new ArrayList<>();
+        List<Injection> possible = faults();
+        for (int left = random.nextInt(2, 4); left > 0 && !possible.isEmpty(); left--) {
+            atMs += faults.isEmpty() ? 0 : random.nextLong(MAX_GAP_MS);
+            Injection fault = pickFault(possible, random);
+            faults.add(new Round.Timed(atMs, fault));
+            possible = possible.stream().filter(each -> canFollow(fault, each)).toList();
+        }
+        long holdMs = random.nextInt(LONG_HOLD_ODDS) == 0 ? LONG_HOLD_MS : SHORT_HOLD_MS;
+        Map<String, Long> repairsMs = new HashMap<>();
+        for (String machine : platform.machines().keySet()) {
+            repairsMs.put(machine, atMs + random.nextLong(MIN_HOLD_MS, holdMs));
+        }
+        return new Round(
+                number, task, faults, repairsMs, atMs + random.nextLong(MIN_HOLD_MS, holdMs));
+    }
+
+    /** Returns about the time that a task takes in a lab. */
+    private static long durationMs(Task.Kind kind) {
+        return switch (kind) {
+            case SWITCHOVER -> 2_000;
+            case BACKUP -> 8_000;
+            case APPLY -> 20_000;
+            case REPLACEMENT -> 40_000;
+        };
+    }
+
+    /** Picks a kind and then one of its members, so that a kind's odds do not depend on those. */
+    private static <T> T pick(List<T> all, Function<T, ?> kindOf, SplittableRandom random) {
+        List<?> kinds = all.stream().map(kindOf).distinct().toList();
+        return pickOfKind(all, kindOf, kinds.get(random.nextInt(kinds.size())), random);
+    }
+
+    private static <T> T pickOfKind(
+            List<T> all, Function<T, ?> kindOf, Object kind, SplittableRandom random) {
+        List<T> members = all.stream().filter(each -> kindOf.apply(each).equals(kind)).toList();
+        return members.get(random.nextInt(members.size()));
+    }
+
+    private static Injection pickFault(List<Injection> possible, SplittableRandom random) {
+        List<Kind> weighted =
+                possible.stream()
+                        .map(Injection::kind)
+                        .distinct()
+                        .flatMap(kind -> Stream.generate(() -> kind).limit(weight(kind)))
+                        .toList();
+        Kind kind = weighted.get(random.nextInt(weighted.size()));
+        return pickOfKind(possible, Injection::kind, kind, random);
+    }
+
+    private static int weight(Kind kind) {
+        return switch (kind) {
+            case POWER -> 4;
+            case KILL_SERVER -> 3;
+            case BLACKOUT, ISOLATION, HANG_SERVER, KILL_DAEMON, SLOW_DISK, FULL_DISK -> 2;
+            case PAUSE, PARTITION, ONE_WAY, HANG_DAEMON -> 1;
+        };
+    }
+
+    /** Returns whether a fault has an effect, and can be caused, while an earlier one lasts. */
+    static boolean canFollow(Injection earlier, Injection next) {
+        if (earlier.kind().isNetwork() || next.kind().isNetwork()) {
+            return earlier.kind().isNetwork() != next.kind().isNetwork();
+        }
+        if (earlier.kind() == Kind.BLACKOUT || earlier.equals(next)) {
+            return false;
+        }
+        if (!earlier.machine().equals(next.machine())) {
+            return true;
+        }
+        // A machine's daemon kills and hangs its servers.
+        return switch (earlier.kind()) {
+            case POWER -> false;
+            case PAUSE -> next.kind() == Kind.POWER;
+            case KILL_DAEMON, HANG_DAEMON -> next.kind() == Kind.POWER || next.kind().isDisk();
+            default -> next.port() == 0 || next.port() != earlier.port();
+        };
+    }
+
+    private List<Injection> faults() {
+        List<Injection> faults = new ArrayList<>(List.of(new Injection(Kind.BLACKOUT, "")));
+        for (String machine : platform.machines().keySet()) {
+            Stream.of(
+                            Kind.POWER,
+                            Kind.PAUSE,
+                            Kind.ISOLATION,
+                            Kind.KILL_DAEMON,
+                            Kind.HANG_DAEMON,
+                            Kind.SLOW_DISK,
+                            Kind.FULL_DISK)
+                    .filter(kind -> disks || !kind.isDisk())
+                    .forEach(kind -> faults.add(new Injection(kind, machine)));
+            for (String other : platform.machines().keySet()) {
+                if (!other.equals(machine)) {
+                    faults.add(new Injection(Kind.PARTITION, machine, other, 0));
+                    faults.add(new Injection(Kind.ONE_WAY, machine, other, 0));
+                }
+            }
+        }
+        platform.database()
+                .ifPresent(it -> faults.addAll(server("the database", it.on(), it.port())));
+        faults.addAll(server("the balancer", platform.entry().balancers(), Entry.HTTP_PORT));
+        for (Application each : platform.applications()) {
+            faults.addAll(server(each.name(), each.on(), each.port()));
+        }
+        return faults;
+    }
+
+    private static List<Injection> server(String name, List<String> machines, int port) {
+        return machines.stream()
+                .flatMap(
+                        machine ->
+                                Stream.of(Kind.KILL_SERVER, Kind.HANG_SERVER)
+                                        .map(kind -> new Injection(kind, machine, name, port)))
+                .toList();
+    }
+
+    private List<Task> tasks() {
+        List<Task> tasks = new ArrayList<>();
+        for (String node : platform.nodes()) {
+            if (releases) {
+                tasks.add(new Task(Task.Kind.APPLY, node, ""));
+            }
+            if (platform.backups().isPresent()) {
+                new DataOperations(platform)
+                        .backupJobs("")
+                        .forEach(job -> tasks.add(new Task(Task.Kind.BACKUP, node, job.name())));
+            }
+            platform.database().stream()
+                    .flatMap(database -> database.on().stream())
+                    .forEach(server -> tasks.add(new Task(Task.Kind.SWITCHOVER, node, server)));
+            // Without a third voter, no machine takes over from a lost one.
+            platform.machines().keySet().stream()
+                    .filter(lost -> disks && platform.machines().size() > 2 && !lost.equals(node))
+                    .forEach(lost -> tasks.add(new Task(Task.Kind.REPLACEMENT, node, lost)));
+        }
+        return tasks;
+    }
+}

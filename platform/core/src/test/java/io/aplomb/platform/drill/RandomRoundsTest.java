@@ -1,0 +1,108 @@
+package io.aplomb.platform.drill;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.base.Diagnostics;
+import io.aplomb.platform.drill.Injection.Kind;
+import io.aplomb.platform.drill.Round.Task;
+import io.aplomb.platform.file.PlatformReader;
+import io.aplomb.platform.model.Platform;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Tests the schedule of a random drill. */
+class RandomRoundsTest {
+    private static final String BARE =
+            """
+            name: portal
+            machines: {node1: 192.0.2.11, node2: 192.0.2.12, node3: 192.0.2.13}
+            witness: node3
+            entry: {address: 192.0.2.100}
+            applications:
+              web: {on: [node1, node2], command: serve}
+            """;
+    private static final String FULL =
+            BARE
+                    + """
+                    database: {engine: postgresql, on: [node1, node2]}
+                    files: {on: [node1, node2], disk: /srv, root-disk: true, mount: /srv/documents}
+                    backups: {to: /mnt/backups}
+                    """;
+
+    private static List<Round> rounds(long seed, String file, boolean disksAndReleases) {
+        Platform platform =
+                PlatformReader.read("platform.yaml", file, _ -> true, new Diagnostics())
+                        .orElseThrow()
+                        .main();
+        RandomRounds rounds = new RandomRounds(seed, platform, disksAndReleases, disksAndReleases);
+        return IntStream.rangeClosed(1, 300).mapToObj(rounds::round).toList();
+    }
+
+    private static Stream<Injection> faults(List<Round> rounds) {
+        return rounds.stream().flatMap(each -> each.faults().stream()).map(Round.Timed::fault);
+    }
+
+    @Test
+    void rounds_dependOnTheSeedAlone() {
+        assertThat(rounds(1, FULL, true))
+                .isEqualTo(rounds(1, FULL, true))
+                .isNotEqualTo(rounds(2, FULL, true));
+    }
+
+    /** The documented runs name their seeds. */
+    @Test
+    void round_staysTheSameInEveryBuild() {
+        assertThat(rounds(1, FULL, true).getFirst().description())
+                .isEqualTo(
+                        "round 1: cut the power of node3, hang the balancer on node1, during the backup 'database'");
+    }
+
+    @Test
+    void everyRound_hasTwoOrThreeFaults_whichBeginBeforeAnyRepair() {
+        for (Round round : rounds(1, FULL, true)) {
+            List<Long> startsMs = round.faults().stream().map(Round.Timed::atMs).toList();
+
+            assertThat(startsMs).hasSizeBetween(2, 3).isSorted();
+            assertThat(round.healMs()).isGreaterThan(startsMs.getLast());
+            assertThat(round.repairsMs().values())
+                    .hasSize(3)
+                    .allMatch(each -> each > startsMs.getLast());
+        }
+    }
+
+    @Test
+    void longDrill_hasEveryKindOfFaultAndTask() {
+        List<Round> rounds = rounds(1, FULL, true);
+
+        assertThat(faults(rounds).map(Injection::kind)).contains(Kind.values());
+        assertThat(rounds.stream().flatMap(each -> each.task().stream()))
+                .noneMatch(
+                        each ->
+                                each.kind() == Task.Kind.REPLACEMENT
+                                        && each.machine().equals(each.subject()))
+                .extracting(Task::kind)
+                .contains(Task.Kind.values());
+    }
+
+    @Test
+    void rounds_leaveOutWhatThePlatformAndTheLabLack() {
+        List<Round> rounds = rounds(1, BARE, false);
+
+        assertThat(rounds).allMatch(each -> each.task().isEmpty());
+        assertThat(faults(rounds))
+                .noneMatch(each -> each.kind().isDisk() || each.subject().equals("the database"));
+    }
+
+    @Test
+    void noFault_hitsAMachineThatIsOff_orNeedsADaemonThatIsDown() {
+        Injection server = new Injection(Kind.KILL_SERVER, "node1", "web", 8080);
+
+        for (Kind kind : List.of(Kind.POWER, Kind.PAUSE, Kind.KILL_DAEMON, Kind.HANG_DAEMON)) {
+            assertThat(RandomRounds.canFollow(new Injection(kind, "node1"), server)).isFalse();
+            assertThat(RandomRounds.canFollow(new Injection(kind, "node2"), server)).isTrue();
+        }
+        assertThat(RandomRounds.canFollow(new Injection(Kind.BLACKOUT, ""), server)).isFalse();
+    }
+}

@@ -1,0 +1,106 @@
+package io.aplomb.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.testkit.RequiredTool;
+import io.aplomb.testkit.SystemTest;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Shows that the random drill finds a missing {@code fsync}. The defects are planted in the lab's
+ * machines, because Aplomb has no option that turns a sync off. It needs the package {@code
+ * eatmydata}.
+ */
+@SystemTest
+@Timeout(1800)
+class UnsyncedWritesSoak {
+    /**
+     * This round cuts the power of all machines after 8 s. The sync at its start protects what the
+     * drill has prepared, so that only the clients' writes are at risk.
+     */
+    private static final String DRILL =
+            """
+            aplomb drill --lab --random --seed 161 --rounds 1 2>&1 |
+              while IFS= read -r line; do echo "$line"; case $line in 'round 1: '*s) sync ;; esac; done
+            """;
+
+    private static final String POSTGRESQL_WITHOUT_FSYNC =
+            """
+            cd /usr/lib/postgresql; cd "$(ls | sort -n | tail -n 1)"; mkdir unsafe; mv bin/postgres unsafe
+            printf '#!/bin/sh\\n[ "$1" != -D ] || set -- "$@" -c fsync=off\\nexec %s "$@"\\n' "$PWD/unsafe/postgres" >bin/postgres
+            chmod +x bin/postgres
+            """;
+
+    private static final String DAEMON_WITHOUT_FSYNC =
+            """
+            printf '#!/bin/sh\\nexec eatmydata /usr/local/bin/aplomb "$@"\\n' >/usr/local/sbin/aplomb
+            chmod +x /usr/local/sbin/aplomb
+            """;
+
+    private PlatformLab lab;
+
+    @BeforeEach
+    void build(@TempDir Path directory) throws Exception {
+        RequiredTool.path("eatmydata");
+        lab = new PlatformLab(directory);
+        lab.copy("examples/platforms/portal/web", ".");
+        lab.must("grep -vE '^(files|backups):' faults.yaml >platform.yaml");
+        lab.must("aplomb lab up platform.yaml --disks");
+    }
+
+    @AfterEach
+    void removeLab() throws Exception {
+        if (lab != null) {
+            lab.run("aplomb lab down");
+        }
+    }
+
+    /** Runs a script on each machine, reboots them all, and waits until they have recovered. */
+    private void plant(String script) throws Exception {
+        lab.must(
+                """
+                cat >plant.sh <<'END'
+                %sEND
+                set -e
+                for each in node1 node2 node3; do aplomb lab exec $each sh -e "$PWD/plant.sh"; aplomb lab stop $each; done
+                for each in node1 node2 node3; do aplomb lab start $each & done; wait
+                """
+                        .formatted(script));
+    }
+
+    /** Runs the round, as soon as the platform is healthy. */
+    private String drill() throws Exception {
+        String output = lab.must(DRILL);
+        for (int tries = 1; tries < 5 && !output.contains("round 1: "); tries++) {
+            output = lab.must(DRILL);
+        }
+        assertThat(output).contains("cut the power of all machines");
+        return output;
+    }
+
+    @Test
+    void powerFailure_losesRows_onlyIfPostgresqlDoesNotSync() throws Exception {
+        assertThat(drill()).contains("\nPassed: ");
+
+        plant(POSTGRESQL_WITHOUT_FSYNC);
+
+        assertThat(drill())
+                .containsPattern("FAILED: \\d+ acknowledged write\\(s\\) were lost")
+                .contains("Round 1 of seed 161 has failed");
+        lab.must("test -s drill-161-1/node1/aplomb.log");
+    }
+
+    @Test
+    void powerFailure_losesCommits_ifTheStoreDoesNotSync() throws Exception {
+        plant(DAEMON_WITHOUT_FSYNC);
+
+        assertThat(drill())
+                .containsPattern("the cluster's state lost \\d+ commit")
+                .contains("FAILED");
+    }
+}
