@@ -28,6 +28,11 @@ public record SharedFiles(
         return !on.isEmpty();
     }
 
+    /** Returns the empty file without which an unused directory could not be backed up. */
+    public String firstFile() {
+        return mount + "/.aplomb-platform";
+    }
+
     /** Returns the directory in which an application keeps its files. */
     public String directory(Application application) {
         return owner.isPresent() ? mount : mount + "/" + application.name();

@@ -126,7 +126,7 @@ record DataSteps(Draft draft) {
         draft.perform(
                 new Operation.CreateFile(
                         platform().applicationMachines().getFirst(),
-                        files.mount() + "/.aplomb-platform"));
+                        files.firstFile()));
     }
 
     /** Returns whether it has added the step. What has been deleted by hand is created again. */

@@ -10,6 +10,7 @@ import io.aplomb.platform.compile.DataOperations;
 import io.aplomb.platform.drill.Invariants;
 import io.aplomb.platform.drill.Round.Task;
 import io.aplomb.platform.model.Database;
+import io.aplomb.platform.model.SharedFiles;
 import io.aplomb.platform.plan.Health;
 import io.aplomb.storage.backup.DestinationSpec;
 import io.aplomb.storage.backup.JobSpec;
@@ -76,6 +77,10 @@ final class Administrator {
     void scheduleBackups() throws IOException, InterruptedException {
         if (source.contents().main().backups().isEmpty()) {
             return;
+        }
+        for (SharedFiles files : site.platform().files().stream().toList()) {
+            site.machine(site.platform().applicationMachines().getFirst())
+                    .createFile(files.firstFile());
         }
         String location = lab.sharedDirectory().resolve("backups").toString();
         try {
