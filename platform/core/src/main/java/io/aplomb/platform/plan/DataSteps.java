@@ -125,8 +125,7 @@ record DataSteps(Draft draft) {
     private void firstFile(SharedFiles files) {
         draft.perform(
                 new Operation.CreateFile(
-                        platform().applicationMachines().getFirst(),
-                        files.firstFile()));
+                        platform().applicationMachines().getFirst(), files.firstFile()));
     }
 
     /** Returns whether it has added the step. What has been deleted by hand is created again. */

@@ -4,7 +4,7 @@ import io.aplomb.platform.apply.Cluster;
 import java.io.IOException;
 
 /** The control that a lab has over its machines. */
-public interface Power {
+interface Power {
     /** Returns the cluster as a machine that is on sees it. */
     Cluster cluster(String machine);
 
