@@ -42,7 +42,7 @@ class RandomDrillSoak {
                                             System.getProperty("aplomb.faults.seed", "1"),
                                             System.getProperty("aplomb.faults.rounds", "10")));
 
-            assertThat(report).contains("\nPassed: ");
+            assertThat(report).contains("\nPassed: ").doesNotContain(" 0 run(s) of jobs");
         } finally {
             lab.run("aplomb lab down");
         }

@@ -162,7 +162,11 @@ final class Administrator {
     List<String> checkBackups(boolean all) throws IOException {
         List<String> violations = new ArrayList<>();
         ClusterOverview cluster = site.cluster().snapshot().cluster();
-        for (BackupStatus job : cluster == null ? List.<BackupStatus>of() : cluster.backups()) {
+        List<BackupStatus> jobs = cluster == null ? List.of() : cluster.backups();
+        if (jobs.isEmpty() && source.contents().main().backups().isPresent()) {
+            violations.add("the cluster reports no backups");
+        }
+        for (BackupStatus job : jobs) {
             Long newestMs = job.verified().lastAtMs();
             if (!newestMs.equals(restoredMs.put(job.name(), newestMs)) || all) {
                 Optional<String> failure =
