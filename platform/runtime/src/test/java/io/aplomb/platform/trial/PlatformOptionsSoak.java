@@ -9,6 +9,8 @@ import io.aplomb.testkit.SystemTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,41 +50,47 @@ class PlatformOptionsSoak {
     @TempDir private Path directory;
     private OperatedLab lab;
 
-    @Test
-    void mysql_isBackedUpToSftpAndS3_restored_andItsFailoverIsMailed() throws Exception {
+    @BeforeEach
+    void startLab() throws Exception {
         RequiredPrivileges.root();
         List.of("restic", "sshd", "python3").forEach(RequiredTool::path);
         List.of(MYSQL.resolve("mysqld"), RCLONE).forEach(RequiredTool::built);
         lab = new OperatedLab(directory, PLATFORM);
-        try {
-            for (String each : List.of("node1", "node2", "node3")) {
-                lab.prepare(each, each);
-                lab.must(lab.on(each, "ln -sf %s/mysql* /usr/sbin".formatted(MYSQL)));
-            }
-            lab.must(lab.on("node3", SERVERS));
-            apply("");
-            lab.must(
-                    lab.on(
-                            "node1",
-                            "aplomb secret set ssh <user; printf access:password | aplomb secret set s3"));
-            sql("CREATE TABLE marks (n int PRIMARY KEY); INSERT INTO marks VALUES (41)");
+    }
 
-            backUpAndRestore(
-                    "sftp:root@192.0.2.13:2222:%s/sftp".formatted(directory), "ssh", "sftp");
-            backUpAndRestore("s3:http://192.0.2.13:9000/vault", "s3", "s3/vault");
-
-            lab.must("aplomb lab kill node2");
-            Path mail = directory.resolve("mail.log");
-            Polling.await(
-                    "the mail",
-                    () ->
-                            Files.readString(mail)
-                                    .matches("(?s).*ops@example.org.*Subject: [^\n]*node2.*"),
-                    () -> "");
-        } finally {
+    @AfterEach
+    void printLogsAndRemoveLab() throws Exception {
+        if (lab != null) {
             lab.sh("cat mail.log s3.log");
             lab.printLogsAndRemove();
         }
+    }
+
+    @Test
+    void mysql_isBackedUpToSftpAndS3_restored_andItsFailoverIsMailed() throws Exception {
+        for (String each : List.of("node1", "node2", "node3")) {
+            lab.prepare(each, each);
+            lab.must(lab.on(each, "ln -sf %s/mysql* /usr/sbin".formatted(MYSQL)));
+        }
+        lab.must(lab.on("node3", SERVERS));
+        apply("");
+        lab.must(
+                lab.on(
+                        "node1",
+                        "aplomb secret set ssh <user; printf access:password | aplomb secret set s3"));
+        sql("CREATE TABLE marks (n int PRIMARY KEY); INSERT INTO marks VALUES (41)");
+
+        backUpAndRestore("sftp:root@192.0.2.13:2222:%s/sftp".formatted(directory), "ssh", "sftp");
+        backUpAndRestore("s3:http://192.0.2.13:9000/vault", "s3", "s3/vault");
+
+        lab.must("aplomb lab kill node2");
+        Path mail = directory.resolve("mail.log");
+        Polling.await(
+                "the mail",
+                () ->
+                        Files.readString(mail)
+                                .matches("(?s).*ops@example.org.*Subject: [^\n]*node2.*"),
+                () -> "");
     }
 
     private void apply(String more) throws Exception {

@@ -9,6 +9,8 @@ import io.aplomb.testkit.SystemTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,8 +50,8 @@ class SiteReplacementSoak {
     @TempDir private Path directory;
     private OperatedLab lab;
 
-    @Test
-    void lostMainSite_isUnlinked_andReplaced() throws Exception {
+    @BeforeEach
+    void startLab() throws Exception {
         RequiredPrivileges.root();
         List.of("psql", "glusterd", "python3", "rsync", "curl").forEach(RequiredTool::path);
         lab =
@@ -57,14 +59,21 @@ class SiteReplacementSoak {
                         directory,
                         FirstYearSoak.PLATFORM.replace(
                                 "2.13}", "2.13, annex1: 192.0.2.21, arbiter: 192.0.2.31}"));
-        try {
-            buildTwoSites();
-            loseMainSite();
-            unlink();
-            addSuccessor();
-        } finally {
+    }
+
+    @AfterEach
+    void printLogsAndRemoveLab() throws Exception {
+        if (lab != null) {
             lab.printLogsAndRemove();
         }
+    }
+
+    @Test
+    void lostMainSite_isUnlinked_andReplaced() throws Exception {
+        buildTwoSites();
+        loseMainSite();
+        unlink();
+        addSuccessor();
     }
 
     private void buildTwoSites() throws Exception {

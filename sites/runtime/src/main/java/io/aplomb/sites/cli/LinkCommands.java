@@ -90,7 +90,8 @@ final class LinkCommands {
         try {
             member.endLease(arbitration.get());
         } catch (RefusedException changed) {
-            throw CommandFailure.because(changed.getMessage(), "  see: aplomb site status");
+            throw CommandFailure.because(
+                    String.valueOf(changed.getMessage()), "  see: aplomb site status");
         }
     }
 
