@@ -35,12 +35,12 @@ record SocketLabControl(Path lab) implements LabControl {
 
     @Override
     public void off(String machine) throws IOException {
-        tell("kill", machine);
+        send("kill", machine);
     }
 
     @Override
     public void on(String machine) throws IOException {
-        tell("start", machine);
+        send("start", machine);
     }
 
     @Override
@@ -59,14 +59,14 @@ record SocketLabControl(Path lab) implements LabControl {
         String daemon = machine + "/" + PlatformTopology.DAEMON;
         switch (fault.kind()) {
             case POWER -> off(machine);
-            case PAUSE -> tell("pause", machine);
-            case ISOLATION -> tell("cut", machine);
-            case PARTITION -> tell("cut", machine, fault.subject());
-            case ONE_WAY -> tell("cut", machine, fault.subject(), LabSpec.ONE_WAY);
-            case KILL_DAEMON -> tell("kill", daemon);
-            case HANG_DAEMON -> tell("pause", daemon);
-            case SLOW_DISK -> tell("slow-disk", machine);
-            case FULL_DISK -> tell("fill-disk", machine);
+            case PAUSE -> send("pause", machine);
+            case ISOLATION -> send("cut", machine);
+            case PARTITION -> send("cut", machine, fault.subject());
+            case ONE_WAY -> send("cut", machine, fault.subject(), LabSpec.ONE_WAY);
+            case KILL_DAEMON -> send("kill", daemon);
+            case HANG_DAEMON -> send("pause", daemon);
+            case SLOW_DISK -> send("slow-disk", machine);
+            case FULL_DISK -> send("fill-disk", machine);
             case BLACKOUT, KILL_SERVER, HANG_SERVER ->
                     throw new IllegalArgumentException(fault.description());
         }
@@ -74,17 +74,17 @@ record SocketLabControl(Path lab) implements LabControl {
 
     @Override
     public void repair(String machine) throws IOException {
-        tell("repair", machine);
+        send("repair", machine);
     }
 
     @Override
     public void heal() throws IOException {
-        tell("heal");
+        send("heal");
     }
 
     @Override
     public void wipe(String machine) throws IOException {
-        tell("wipe", machine);
+        send("wipe", machine);
     }
 
     @Override
@@ -101,10 +101,10 @@ record SocketLabControl(Path lab) implements LabControl {
 
     @Override
     public void saveLogs(Path directory) throws IOException {
-        tell("save-logs", directory.toString());
+        send("save-logs", directory.toString());
     }
 
-    private void tell(String... request) throws IOException {
+    private void send(String... request) throws IOException {
         String _ = ask(List.of(request));
     }
 
