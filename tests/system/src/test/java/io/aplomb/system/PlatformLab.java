@@ -128,7 +128,7 @@ final class PlatformLab {
         must(
                 """
                 set -e; cd labs/%s/%s; mv root former; mkdir -p root/etc/aplomb
-                cp -a former/etc/lab root/etc; cp -a former/etc/aplomb/token root/etc/aplomb
+                cp -a former/etc/lab former/etc/resolv.conf root/etc; cp -a former/etc/aplomb/token root/etc/aplomb
                 cp -a former/usr root || true; aplomb lab start %2$s
                 """
                         .formatted(lab, machine));

@@ -105,6 +105,9 @@ public final class PlatformTopology {
         files.add(
                 new PlacedFile(
                         "/etc/aplomb/token", new FileSource.Text("a secret of this lab alone\n")));
+        // Each of Gluster's many lookups would otherwise wait for the computer's name server.
+        files.add(
+                new PlacedFile("/etc/resolv.conf", new FileSource.Text("nameserver 127.0.0.1\n")));
         if (site.entry().tls().orElse(null) instanceof Entry.Certificate(String path)) {
             files.add(new PlacedFile(path, new FileSource.Resource("common/site.pem")));
         }

@@ -148,7 +148,7 @@ final class OperatedLab {
         must(
                 """
                 set -e; cd labs/portal/%1$s; old=former-$$; mv root "$old"
-                mkdir -p root/etc/aplomb; cp -a "$old/etc/lab" root/etc; cp -a "$old/etc/aplomb/token" root/etc/aplomb
+                mkdir -p root/etc/aplomb; cp -a "$old/etc/lab" "$old/etc/resolv.conf" root/etc; cp -a "$old/etc/aplomb/token" root/etc/aplomb
                 cp -a "$old/usr" root || true; rm -f root/usr/local/sbin/aplomb; aplomb lab start %1$s
                 """
                         .formatted(computer));
