@@ -144,6 +144,10 @@ class StoreTimingsTest {
         try (StoreCluster cluster = StoreCluster.of(root, 3, WITHOUT_TIMERS)) {
             StoreNode leader = cluster.leader();
             get(leader.submit("a=1"));
+            // Without timers, nothing would repeat an election that a lagging follower has lost.
+            for (StoreNode each : cluster.others(leader)) {
+                cluster.await("the entry", () -> "1".equals(each.machine().get("a")));
+            }
 
             leader.store().handOverLeadership();
             leader.close();
