@@ -41,7 +41,7 @@ class WordPressTest {
     private static void replaceSecondMachine(PlatformLab lab) throws Exception {
         lab.reinstall("trial", "node2", "node1");
         lab.must("aplomb lab exec node1 env -C \"$PWD\" aplomb machine replace node2");
-        lab.must("grep 'an upload' labs/trial/node2/root/srv/files/brick/blog/*/*/note.txt");
+        lab.must("aplomb lab exec node2 grep -r 'an upload' /srv/files/brick/blog");
         lab.switchOver("node2");
     }
 }
