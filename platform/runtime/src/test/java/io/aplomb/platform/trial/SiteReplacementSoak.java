@@ -8,6 +8,7 @@ import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -95,7 +96,14 @@ class SiteReplacementSoak {
 
     private void loseMainSite() throws Exception {
         lab.must("for each in node1 node2 node3; do aplomb lab kill $each & done; wait");
-        lab.must(lab.on("annex1", "aplomb site failover --force"));
+        // The command refuses while the other site's last report is recent.
+        String failover = lab.on("annex1", "aplomb site failover --force");
+        Polling.await(
+                "the takeover",
+                Duration.ofMinutes(3),
+                1_000,
+                () -> lab.sh(failover).status() == 0,
+                () -> "");
         assertVisits("192.0.2.101", 2);
     }
 
