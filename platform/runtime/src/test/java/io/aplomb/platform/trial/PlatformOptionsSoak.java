@@ -37,6 +37,15 @@ class PlatformOptionsSoak {
             alerts: {mail: ops@example.org, mail-server: "192.0.2.13:2525"}
             """;
 
+    /** Through a link, the server would look for its plugins and character sets in /usr. */
+    private static final String INSTALLATION =
+            """
+            cd %s; for each in mysql*; do
+              rm -f /usr/sbin/$each; printf '#!/bin/sh\\nexec %%s "$@"\\n' $PWD/$each >/usr/sbin/$each; chmod +x /usr/sbin/$each
+            done
+            """
+                    .formatted(MYSQL);
+
     private static final String SERVERS =
             """
             for key in host user; do ssh-keygen -q -t ed25519 -N '' -f $key; done; mkdir -p /run/sshd s3/vault
@@ -70,7 +79,7 @@ class PlatformOptionsSoak {
     void mysql_isBackedUpToSftpAndS3_restored_andItsFailoverIsMailed() throws Exception {
         for (String each : List.of("node1", "node2", "node3")) {
             lab.prepare(each, each);
-            lab.must(lab.on(each, "ln -sf %s/mysql* /usr/sbin".formatted(MYSQL)));
+            lab.must(lab.on(each, INSTALLATION));
         }
         lab.must(lab.on("node3", SERVERS));
         apply("");
@@ -95,7 +104,7 @@ class PlatformOptionsSoak {
 
     private void apply(String more) throws Exception {
         Files.writeString(directory.resolve("platform.yaml"), PLATFORM + more);
-        lab.must(lab.on("node1", "aplomb apply"));
+        lab.must(lab.on("node1", "aplomb apply --confirm backups"));
     }
 
     private void backUpAndRestore(String location, String secret, String repository)
