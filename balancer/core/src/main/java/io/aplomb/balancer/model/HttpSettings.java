@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
  * @param bufferRequest {@code option http-buffer-request}
  * @param ignoreProbes {@code option http-ignore-probes}
  * @param idleCloseOnResponse whether a soft stop leaves idle connections open for one more request
- * @param noDelay {@code option http-no-delay}
  * @param upgradesToHttp2 whether a connection that starts with the HTTP/2 preface is served as
  *     HTTP/2; false with {@code option disable-h2-upgrade}
  * @param pretendsKeepAlive {@code option http-pretend-keepalive}
@@ -35,7 +34,6 @@ public record HttpSettings(
         boolean ignoreProbes,
         boolean idleCloseOnResponse,
         boolean useProxyHeader,
-        boolean noDelay,
         boolean abortOnClose,
         boolean upgradesToHttp2,
         boolean pretendsKeepAlive,

@@ -15,7 +15,6 @@ import java.util.Optional;
  * @param upAfterMs minimum outage duration for an upalert
  * @param limit maximum alerts per outage, or 0 for no limit
  * @param uncoupled {@code no_comp_alerts}: send an upalert even if no alert preceded it
- * @param uncounted {@code alerts_dont_count}: exclude these alerts from the displayed count
  * @param exits the exit statuses to which the period applies
  */
 public record AlertPeriod(
@@ -27,7 +26,6 @@ public record AlertPeriod(
         long upAfterMs,
         int limit,
         boolean uncoupled,
-        boolean uncounted,
         Optional<ExitRange> exits) {
 
     public AlertPeriod {

@@ -27,7 +27,6 @@ final class PeriodDraft {
     private long upAfterMs;
     private int limit;
     private boolean uncoupled;
-    private boolean uncounted;
     private Optional<ExitRange> exits = Optional.empty();
 
     PeriodDraft(String label, TimePeriod when) {
@@ -51,7 +50,6 @@ final class PeriodDraft {
             case "upalertafter" -> upAfterMs = entry.timeMs();
             case "numalerts" -> limit = entry.number();
             case "no_comp_alerts" -> uncoupled = true;
-            case "alerts_dont_count" -> uncounted = true;
             case "alertexitrange" -> exits = Optional.of(entry.exits(entry.value().strip()));
             default -> alerts.add(alert(entry));
         }
@@ -107,6 +105,6 @@ final class PeriodDraft {
 
     AlertPeriod period() {
         return new AlertPeriod(
-                label, when, alerts, every, after, upAfterMs, limit, uncoupled, uncounted, exits);
+                label, when, alerts, every, after, upAfterMs, limit, uncoupled, exits);
     }
 }

@@ -17,7 +17,6 @@ enum Flag {
     ADJUST_CASE_FOR_SERVER("h1-case-adjust-bogus-server"),
     HTTP_PRETEND_KEEPALIVE("http-pretend-keepalive"),
     HTTP_IGNORE_PROBES("http-ignore-probes"),
-    HTTP_NO_DELAY("http-no-delay"),
     HTTP_USE_PROXY_HEADER("http-use-proxy-header"),
     IDLE_CLOSE_ON_RESPONSE("idle-close-on-response"),
     LOG_HEALTH_CHECKS("log-health-checks"),

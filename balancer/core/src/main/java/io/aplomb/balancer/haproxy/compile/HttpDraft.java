@@ -63,7 +63,6 @@ final class HttpDraft {
                 flags.contains(Flag.HTTP_IGNORE_PROBES),
                 flags.contains(Flag.IDLE_CLOSE_ON_RESPONSE),
                 flags.contains(Flag.HTTP_USE_PROXY_HEADER),
-                flags.contains(Flag.HTTP_NO_DELAY),
                 flags.contains(Flag.ABORT_ON_CLOSE),
                 !flags.contains(Flag.DISABLE_H2_UPGRADE),
                 flags.contains(Flag.HTTP_PRETEND_KEEPALIVE),
