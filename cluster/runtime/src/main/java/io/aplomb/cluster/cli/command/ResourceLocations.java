@@ -4,6 +4,7 @@ import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.schedule.ClusterStatus;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -15,6 +16,8 @@ import java.util.TreeSet;
  */
 record ResourceLocations(Map<String, TreeSet<String>> running) {
 
+    private static final String PROMOTED = "promoted";
+
     /** Returns the locations of a primitive, or of all members of a group or clone. */
     static ResourceLocations of(Element cib, OffsetDateTime now, String resource) {
         Map<String, TreeSet<String>> running = new TreeMap<>();
@@ -22,7 +25,7 @@ record ResourceLocations(Map<String, TreeSet<String>> running) {
             if (concerns(cib, resource, copy)) {
                 String role =
                         copy.promoted()
-                                ? "promoted"
+                                ? PROMOTED
                                 : promotable(cib, copy) ? "unpromoted" : "running";
                 copy.nodes()
                         .forEach(
@@ -55,7 +58,7 @@ record ResourceLocations(Map<String, TreeSet<String>> running) {
     }
 
     private static Iterable<Element> groups(Element top) {
-        return top.is("group") ? java.util.List.of(top) : top.children("group");
+        return top.is("group") ? List.of(top) : top.children("group");
     }
 
     private static boolean promotable(Element cib, ClusterStatus.ResourceInstance copy) {
@@ -75,6 +78,18 @@ record ResourceLocations(Map<String, TreeSet<String>> running) {
 
     boolean isEmpty() {
         return running.isEmpty();
+    }
+
+    /**
+     * Returns whether the resource runs on a node.
+     *
+     * @param node empty for any node
+     * @param promoted whether only a promoted instance counts
+     */
+    boolean includes(String node, boolean promoted) {
+        return running.entrySet().stream()
+                .filter(each -> !promoted || each.getKey().equals(PROMOTED))
+                .anyMatch(each -> node.isEmpty() || each.getValue().contains(node));
     }
 
     /** Returns a sentence such as {@code resource 'vip' is running on node 'node1'}. */

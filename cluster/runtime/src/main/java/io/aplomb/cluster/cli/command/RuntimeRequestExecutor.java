@@ -197,12 +197,7 @@ final class RuntimeRequestExecutor {
         ClusterWait.untilIdle(call.cluster().node(), move.timeoutSeconds());
         ResourceLocations stayed =
                 ResourceLocations.of(call.cluster().node().state().cib(), now(), move.resource());
-        boolean arrived =
-                move.node().isEmpty()
-                        ? !locations.isEmpty()
-                        : locations.running().values().stream()
-                                .anyMatch(nodes -> nodes.contains(move.node()));
-        if (!arrived) {
+        if (!locations.includes(move.node(), move.promoted())) {
             throw CommandFailure.because(
                     "Unable to move resource '%s'%s: %s"
                             .formatted(
