@@ -114,18 +114,16 @@ public record Requirement(
                     install(on, "podman", "podman");
                     install(on, "catatonit", "/usr/libexec/podman/catatonit");
                 }
-                case Program.Service(String unit) -> {
+                case Program.Service it -> {
                     String file =
-                            "/systemd/system/"
-                                    + unit.replaceFirst("\\.service$", "").replaceFirst("@.*", "@")
-                                    + ".service";
+                            "/systemd/system/" + it.name().replaceFirst("@.*", "@") + ".service";
                     add(
                             on,
-                            "the service " + unit,
+                            "the service " + it.unit(),
                             "/etc" + file,
                             "/usr/lib" + file,
                             "/lib" + file,
-                            "/etc/init.d/" + unit);
+                            "/etc/init.d/" + it.unit());
                 }
                 case Program.Agent it ->
                         add(

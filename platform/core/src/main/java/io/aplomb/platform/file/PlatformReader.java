@@ -11,9 +11,11 @@ import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.Entry;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.PlatformFile;
+import io.aplomb.platform.model.Program;
 import io.aplomb.platform.model.SharedFiles;
 import io.aplomb.platform.model.SiteLink;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -135,9 +137,24 @@ public final class PlatformReader {
                         "several instances need a balancer",
                         "remove 'instances'");
             }
+            applications.forEach(other -> checkService(each.getValue(), application, other));
             applications.add(application);
         }
         return applications;
+    }
+
+    /** Refuses a unit that two applications would start and stop independently. */
+    private void checkService(Value value, Application application, Application earlier) {
+        if (application.program() instanceof Program.Service service
+                && earlier.program() instanceof Program.Service other
+                && service.name().equals(other.name())
+                && !Collections.disjoint(application.on(), earlier.on())) {
+            yaml.error(
+                    value.at("service"),
+                    "%s and %s would both control the service %s"
+                            .formatted(earlier.name(), application.name(), service.name()),
+                    "describe it as one application, or put them on different machines");
+        }
     }
 
     /**

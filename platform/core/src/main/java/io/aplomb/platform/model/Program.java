@@ -89,7 +89,12 @@ public sealed interface Program {
     }
 
     /** A systemd unit or an init script. */
-    record Service(String unit) implements Program {}
+    record Service(String unit) implements Program {
+        /** Returns the unit's name without the optional suffix {@code .service}. */
+        public String name() {
+            return unit.replaceFirst("\\.service$", "");
+        }
+    }
 
     /**
      * An OCF resource agent.

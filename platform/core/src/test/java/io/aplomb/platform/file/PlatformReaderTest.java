@@ -92,6 +92,7 @@ class PlatformReaderTest {
                     command: server | command: a, spare: w | w does not run web
                     command: server | command: a, health: "/a\\nb" | is not valid for 'health'
                     command: server} | command: a};  api: {on: n1, command: b, port: 1} | web and api would receive the same requests
+                    command: server} | service: a};  api: {on: n1, service: a.service, port: 1, path: /m} | web and api would both control the service a
                     command: server} | command: a};  mysql: {on: n1, command: b, port: 1, path: /m} | the database name 'mysql' is reserved
                     command: server} | command: a};  cev: {on: n1, command: b, port: 1, path: /m} | the accounts of web and cev would have the same number
                     command: server | service: a, database: b | 'database' applies only to tomcat, command, php, image, agent
