@@ -32,11 +32,6 @@ final class Session implements AutoCloseable {
 
     private static final String SOCKET_PROPERTY = "aplombSocket";
 
-    static {
-        // The driver would log each refused connection of a loop that waits for the server.
-        System.setProperty("mariadb.logging.disable", "true");
-    }
-
     private final Connection connection;
 
     /**

@@ -82,6 +82,8 @@ public final class Logging extends ContextAwareBase implements Configurator {
         }
         // Ratis warns continuously while a node is down; the store logs what is relevant.
         context.getLogger("org.apache.ratis").setLevel(setup.details() ? Level.WARN : Level.ERROR);
+        // MariaDB's driver logs each error that it also throws, such as a refused connection.
+        context.getLogger("org.mariadb").setLevel(Level.OFF);
         context.resetTurboFilterList();
         if (!setup.details()) {
             context.addTurboFilter(new ClosingStoreFilter());
