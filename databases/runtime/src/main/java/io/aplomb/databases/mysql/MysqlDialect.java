@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** MySQL 8.4 and later. Thread-safe. */
 record MysqlDialect(Installation installation, DataDirectory data) implements Dialect {
@@ -90,13 +89,9 @@ record MysqlDialect(Installation installation, DataDirectory data) implements Di
                 """
                                 .formatted(administrator));
         List<String> start = new ScratchServer(installation, directory).command(commonOptions());
-        installation
-                .account()
-                .run(
-                        Stream.concat(start.stream(), Stream.of("--init-file=" + script)).toList(),
-                        Map.of(),
-                        "",
-                        Instance.LONG_LIMIT);
+        // Without the plugin, the script would stop before SHUTDOWN, and the server would run on.
+        start.addAll(List.of("--auth-socket=FORCE", "--init-file=" + script));
+        installation.account().run(start, Map.of(), "", Instance.LONG_LIMIT);
         installation.account().run("rm", script.toString());
     }
 
