@@ -120,10 +120,12 @@ class PacemakerToolsSoak {
         awaitStatus("stops\\s.*Started", "freezes\\s.*Started", "\\* Promoted: ");
 
         lab.runOrFail(lab.machine("n2"), "crm_ticket", "--ticket", "t", "--revoke", "--force");
-        awaitStatus(
-                "stops\\s.*Stopped",
-                "freezes\\s.*Started.*(blocked|unmanaged)",
-                "Unpromoted: \\[( n\\d){3} ]");
+        awaitStatus("stops\\s.*Stopped", "freezes\\s.*Started", "Unpromoted: \\[( n\\d){3} ]");
+        // As in Pacemaker, the status does not say that the resource is no longer managed.
+        lab.pcs(first, "resource disable freezes");
+        lab.runOrFail(first, "crm_resource", "--wait");
+        assertThat(ClusterLab.status(first)).containsPattern("freezes\\s.*Started.*disabled");
+        lab.pcs(first, "resource enable freezes");
 
         lab.pcs(first, "ticket grant t");
         lab.pcs(first, "ticket grant u");
