@@ -12,14 +12,17 @@ import io.aplomb.cluster.store.Store;
 import io.aplomb.cluster.store.StoreListener;
 import io.aplomb.cluster.store.StoreStatus;
 import java.io.IOException;
+import java.nio.channels.OverlappingFileLockException;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -105,9 +108,20 @@ final class StoreSupervisor implements AutoCloseable {
         replacing.lock();
         try {
             this.opened = open();
+        } catch (IOException failed) {
+            if (isLockedByThisProcess(failed)) {
+                owner.halt(new IllegalStateException("the former store is still open", failed));
+            }
+            throw failed;
         } finally {
             replacing.unlock();
         }
+    }
+
+    /** Returns whether an earlier node of this process could not close the same store. */
+    private static boolean isLockedByThisProcess(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .anyMatch(OverlappingFileLockException.class::isInstance);
     }
 
     private Opened open() throws IOException {

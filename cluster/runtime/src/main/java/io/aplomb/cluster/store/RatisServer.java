@@ -1,5 +1,6 @@
 package io.aplomb.cluster.store;
 
+import io.aplomb.cluster.store.ratis.CacheEviction;
 import io.aplomb.cluster.store.ratis.RatisProcess;
 import java.io.Closeable;
 import java.io.IOException;
@@ -322,6 +323,7 @@ final class RatisServer implements Closeable {
         try {
             peerClient.close();
         } finally {
+            CacheEviction.stop(division);
             server.close();
         }
     }

@@ -1,6 +1,7 @@
 package io.aplomb.cluster.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Command;
@@ -15,6 +16,7 @@ import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.SystemTest;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -47,6 +49,7 @@ class StoreSupervisorTest {
 
     @TempDir Path directory;
     private final List<Node> nodes = new ArrayList<>();
+    private final CompletableFuture<Throwable> halted = new CompletableFuture<>();
 
     @SuppressWarnings("NullAway.Init") // set by start
     private ClusterAuthority authority;
@@ -111,12 +114,21 @@ class StoreSupervisorTest {
         try {
             node.store.submitLater(new Command.AlertsDelivered(Map.of()));
 
-            await("the halt", node.halted::isDone);
+            await("the halt", halted::isDone);
             assertThat(node.store.problem()).contains("commits nothing");
             assertThat(node.store.hasLeaderContact()).isFalse();
         } finally {
             released.complete(null);
         }
+    }
+
+    @Test
+    void storeThatThisProcessHasNotClosed_haltsTheProcess() throws Exception {
+        start(Member.Kind.VOTER);
+
+        assertThatThrownBy(() -> open("node1")).isInstanceOf(IOException.class);
+
+        assertThat(halted.getNow(new Error())).hasMessage("the former store is still open");
     }
 
     @Test
@@ -257,7 +269,6 @@ class StoreSupervisorTest {
         final List<Boolean> quorum = new CopyOnWriteArrayList<>();
         final List<ClusterState> published = new CopyOnWriteArrayList<>();
         final List<Command> commands = new CopyOnWriteArrayList<>();
-        final CompletableFuture<Throwable> halted = new CompletableFuture<>();
 
         /** Runs once, on the store's thread, when the next command is applied. */
         final AtomicReference<Runnable> onApply = new AtomicReference<>(() -> {});

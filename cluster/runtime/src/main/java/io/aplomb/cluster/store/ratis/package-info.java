@@ -25,6 +25,8 @@
  *       needs the transport's own class.
  *   <li>{@code ListenerTimer}: the class of the timer thread, and that a listener does not need it.
  *       Remove this once Ratis promotes a listener without waiting under its monitor.
+ *   <li>{@code CacheEviction}: the field of the log that holds that thread. Remove this once Ratis
+ *       closes its log without waiting under the lock.
  *   <li>{@code RatisProcess}: {@code ExitUtils} is the only way in which Ratis exits the process or
  *       replaces the uncaught exception handler. The fields of the shaded Netty's {@code
  *       BouncyCastleUtil}.

@@ -160,6 +160,21 @@ class RatisInternalsTest {
     }
 
     @Test
+    void cacheEviction_whenStopped_leavesNoThreadThatTheClosingLogWouldAwait() throws Exception {
+        RaftServer.Division division = start(peers.getFirst()).division();
+        String name = division.getMemberId() + "-cacheEviction";
+        List<Thread> threads =
+                Thread.getAllStackTraces().keySet().stream()
+                        .filter(each -> each.getName().startsWith(name))
+                        .toList();
+        assertThat(threads).hasSize(1);
+
+        CacheEviction.stop(division);
+
+        assertThat(threads).noneMatch(Thread::isAlive);
+    }
+
+    @Test
     void entries_forAnotherMemberAtTheSameAddress_areRefused_althoughRatisAcceptsThem()
             throws Exception {
         RaftServer former = start(peers.getLast()).server();
