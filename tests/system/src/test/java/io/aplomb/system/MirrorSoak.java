@@ -211,7 +211,7 @@ class MirrorSoak {
 
         lab.pcs(a, "node unstandby " + second.name());
         lab.bootAgain(first);
-        lab.startDaemons(List.of(first));
+        lab.awaitStatus(a, "Online: [ a b c ]");
         awaitStatus("following");
     }
 
