@@ -331,11 +331,11 @@ class PostgresqlSoak {
         String halfway =
                 "$real \"$@\"; rm -r %1$s/base; touch %1$s.halfway; exec sleep 600".formatted(DATA);
         lab.db("set main replica-timeout=600");
-        try (var _ = wrap(old, "pg_rewind", halfway)) {
-            try (var _ = PortFilter.block(old, PORT, lab.replicas())) {
-                beginWaitingWrite(old, -25);
-                lab.signalServer(old, "KILL");
-            }
+        // The filter outlasts the server, because the kernel would still deliver its last write.
+        try (var _ = wrap(old, "pg_rewind", halfway);
+                var _ = PortFilter.block(old, PORT, lab.replicas())) {
+            beginWaitingWrite(old, -25);
+            lab.signalServer(old, "KILL");
             lab.cluster()
                     .await("the rewind is halfway", () -> old.hasFile(Path.of(DATA + ".halfway")));
         } finally {
