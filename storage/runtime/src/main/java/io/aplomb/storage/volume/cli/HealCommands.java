@@ -5,6 +5,7 @@ import io.aplomb.base.Suggestions;
 import io.aplomb.base.TextTable;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.storage.gluster.FileCopy;
+import io.aplomb.storage.gluster.Gluster;
 import io.aplomb.storage.volume.Brick;
 import io.aplomb.storage.volume.BrickReport;
 import io.aplomb.storage.volume.Conflict;
@@ -19,6 +20,7 @@ import java.util.Set;
 
 /** The subcommands {@code heal} and {@code resolve}. */
 final class HealCommands {
+    private static final Duration START_LIMIT = Duration.ofSeconds(30);
     private static final Duration HEAL_LIMIT = Duration.ofDays(7);
     private static final int CHECKSUM_DIGITS = 16;
     private static final String OVERWRITE = "--overwrite";
@@ -37,10 +39,26 @@ final class HealCommands {
         if (call.arguments().has(OVERWRITE)) {
             reset(call, call.observe(name), call.required(OVERWRITE));
         } else {
-            call.gluster(call.whole(name)).startHeal(name);
+            start(call, name);
         }
         awaitHealed(call, name);
         return call.finish(name);
+    }
+
+    /** Starts the heals. Gluster refuses until the self-heal daemons have joined a new glusterd. */
+    private static void start(VolumeCall call, String name)
+            throws CommandFailure, IOException, InterruptedException {
+        call.await(
+                START_LIMIT,
+                () -> {
+                    Gluster gluster = call.gluster(call.whole(name));
+                    try {
+                        gluster.startHeal(name);
+                        return Optional.empty();
+                    } catch (IOException refused) {
+                        return Optional.of(String.valueOf(refused.getMessage()));
+                    }
+                });
     }
 
     /**
