@@ -1,6 +1,7 @@
 package io.aplomb.system.storage;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import java.io.IOException;
 import java.security.MessageDigest;
@@ -13,7 +14,6 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
@@ -23,7 +23,8 @@ import java.util.stream.Collectors;
  */
 public final class FileChecker implements AutoCloseable {
     private static final int LINES = 500;
-    private static final long PAUSE_MS = 200;
+    private static final long FIRST_PAUSE_MS = 200;
+    private static final long MAX_PAUSE_MS = 2_000;
 
     private final String directory;
     private final Queue<Write> acknowledged = new ConcurrentLinkedQueue<>();
@@ -48,7 +49,7 @@ public final class FileChecker implements AutoCloseable {
 
     private void write(String writer, Shell shell) {
         try {
-            for (int number = 0; !closed.await(PAUSE_MS, TimeUnit.MILLISECONDS); number++) {
+            for (int number = 0; !closed.await(pauseMs(number), MILLISECONDS); number++) {
                 Write write =
                         new Write(
                                 writer,
@@ -66,6 +67,11 @@ public final class FileChecker implements AutoCloseable {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Returns a pause that grows, so that a long test need not heal thousands of files. */
+    private static long pauseMs(int number) {
+        return Math.min(MAX_PAUSE_MS, Math.max(FIRST_PAUSE_MS, 2L * number));
     }
 
     /** Returns the number of acknowledged writes that a writer began after a time. */
