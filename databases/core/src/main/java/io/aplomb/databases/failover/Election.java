@@ -171,11 +171,14 @@ final class Election implements Candidates {
 
     /**
      * Returns whether the member is a voter, or the target of a completed handover. The log of any
-     * other node may have diverged, so its position cannot be compared.
+     * other node may have diverged, so its position cannot be compared. An administrator can name
+     * another target during the election, so the target must also have followed in this epoch.
      */
     private boolean isInCurrentHistory(Member member) {
         return set.voters().nodes().contains(member.node())
-                || (hasHandedOver() && member.node().equals(phase.preferred()));
+                || (hasHandedOver()
+                        && member.node().equals(phase.preferred())
+                        && member.status().epoch() == set.epoch());
     }
 
     private Comparator<Member> preference() {

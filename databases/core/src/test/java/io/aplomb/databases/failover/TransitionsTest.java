@@ -229,4 +229,17 @@ class TransitionsTest {
         assertThat(set.primary()).isEqualTo("b");
         assertThat(set.phase()).isEqualTo(new Phase.Serving());
     }
+
+    @Test
+    void failover_afterAHandover_doesNotTrustTheLogOfANodeThatHasNotFollowed() throws Exception {
+        apply(new Change.SetVoters(1, Set.of("b"), true));
+        set = set.withMember("c", each -> each.with(new Member.Status(State.JOINING, 1, 0, "")));
+        apply(new Change.Switchover("b", 0, false));
+        apply(new Change.HandedOver(1, new Position(9, "", 0)));
+        freeze("c", 12);
+
+        apply(new Change.Failover(1, "c", false));
+
+        assertThat(set.primary()).isEqualTo("a");
+    }
 }
