@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.aplomb.base.RefusedException;
 import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.GtidDomain;
+import io.aplomb.databases.model.HistoryEntry;
+import io.aplomb.databases.model.HistoryEntry.Kind;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Member.State;
+import io.aplomb.databases.model.Option;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
 import io.aplomb.databases.model.ReplicaSet;
@@ -238,6 +241,14 @@ class GaleraTest {
     }
 
     @Test
+    void runningServerThatIsMissingFromAView_isStillAwaited() throws RefusedException {
+        apply(view("a", "b"));
+        report("a", 7);
+        report("b", 7);
+        assertThat(set.phase()).isInstanceOf(Phase.Electing.class);
+    }
+
+    @Test
     void viewFromBeforeAReturn_isIgnored() throws RefusedException {
         apply(new Change.Report("c", 1, State.STOPPED, ""));
         Change outdated = view("a", "b");
@@ -280,5 +291,149 @@ class GaleraTest {
         apply(new Change.Synced("c", 1));
         assertThat(set.primary()).isEqualTo("c");
         assertThat(set.component().generation()).isEqualTo(1);
+    }
+
+    @Test
+    void bootstrap_disregardsDataThatIsToBeReplaced() throws RefusedException {
+        apply(new Change.Request("c", Member.Request.CLONE));
+        report("a", 7);
+        report("b", 6);
+        report("c", 9);
+
+        assertThat(set.primary()).isEqualTo("a");
+        assertThat(set.member("a").status()).isEqualTo(new Member.Status(State.JOINING, 1, 2, ""));
+        assertThat(set.member("b").state()).isEqualTo(State.STOPPED);
+    }
+
+    @Test
+    void bootstrap_afterTooManyFailoversAndBootstraps_waitsUntilItIsRequested()
+            throws RefusedException {
+        for (int i = 0; i < set.settings().number(Option.MAX_FAILOVERS); i++) {
+            set = set.withEvent(0, i % 2 == 0 ? Kind.FAILOVER : Kind.BOOTSTRAP, "a", "");
+        }
+        report("a", 7);
+        report("b", 7);
+        report("c", 7);
+        assertThat(set.epoch()).isEqualTo(1);
+
+        apply(new Change.Failover(1, "c", false));
+        assertThat(set.primary()).isEqualTo("c");
+    }
+
+    @Test
+    void serverThatIsOfflineOrHasNoData_isNotBootstrappedOnRequest() throws RefusedException {
+        apply(new Change.Left("c"));
+        report("b", -1);
+        report("c", 9);
+
+        assertThat(((Phase.Electing) set.phase()).frozen()).containsOnlyKeys("b");
+        for (boolean force : List.of(false, true)) {
+            assertThatThrownBy(() -> apply(new Change.Failover(1, "b", force)))
+                    .hasMessageContaining("has reported data");
+        }
+        assertThatThrownBy(() -> apply(new Change.Failover(1, "", true)))
+                .hasMessageContaining("has reported data");
+    }
+
+    @Test
+    void candidates_areASyncedServer_orTheHighestOnceAllHaveReported() throws RefusedException {
+        apply(new Change.PrimaryFailed(1, "its server has exited"));
+        assertThat(safe((Phase.Electing) set.phase())).containsExactly("");
+
+        report("b", 7);
+        report("c", 9);
+        Phase.Electing phase = (Phase.Electing) set.phase();
+        assertThat(safe(phase)).isEmpty();
+        assertThat(Candidates.of(set, phase, 0).mostAdvancedReplica()).contains("c");
+        assertThat(safe(phase.withFrozen("a", new Position(8, "", 0)))).containsExactly("", "c");
+    }
+
+    private List<String> safe(Phase.Electing phase) {
+        return Stream.of("", "a", "b", "c").filter(Candidates.of(set, phase, 0)::isSafe).toList();
+    }
+
+    @Test
+    void loss_includesAcknowledgedWrites_onlyIfTheWriterIsAhead() throws RefusedException {
+        report("a", 8);
+        report("b", 7);
+        Phase.Electing phase = (Phase.Electing) set.phase();
+
+        assertThat(Explanation.loss(set, phase, "b"))
+                .contains(
+                        "The data of b ends at uuid:7.",
+                        "Writes that a has acknowledged may be lost.");
+        assertThat(Explanation.loss(set, phase, "a"))
+                .anyMatch(line -> line.startsWith("a has all that the last writer has"));
+    }
+
+    @Test
+    void switchover_reliesOnBothWriters_untilTheNewOneServes() throws RefusedException {
+        apply(new Change.Switchover("b", 0, false));
+        apply(new Change.HandedOver(1, Position.START));
+        apply(new Change.Opened(1));
+        assertThat(set.primary()).isEqualTo("b");
+        assertThat(set.component().writers()).containsExactly("a", "b");
+        assertThat(set.roles()).containsOnlyKeys("a", "c");
+
+        apply(new Change.Opened(2));
+        assertThat(set.component().writers()).containsExactly("b");
+    }
+
+    @Test
+    void switchover_targetIsNoLongerSynced_keepsTheWriter() throws RefusedException {
+        apply(new Change.Switchover("b", 0, false));
+        apply(new Change.Report("b", 1, State.JOINING, ""));
+        apply(new Change.HandedOver(1, Position.START));
+
+        assertThat(set.primary()).isEqualTo("a");
+        assertThat(set.phase()).isEqualTo(new Phase.Promoting());
+    }
+
+    @Test
+    void maintenance_writerIsLost_nothingHappens() throws RefusedException {
+        assertThat(Transitions.apply(set, new Change.Advance(), new Facts(Map.of(), true, 0, 0)))
+                .isEqualTo(set);
+    }
+
+    @Test
+    void blockingWithoutAReplica_isRefused() {
+        assertThatThrownBy(() -> apply(new Change.SetOption(Option.ON_LAST_REPLICA_LOST, "block")))
+                .hasMessageContaining("does not apply");
+    }
+
+    @Test
+    void resume_afterALostTicket_needsAnElection() throws RefusedException {
+        apply(new Change.Suspend(false));
+        apply(new Change.Resume());
+
+        assertThat(set.phase()).isInstanceOf(Phase.Electing.class);
+    }
+
+    @Test
+    void protection_needsThreeMembersAndASuccessor_andEachChangeIsAnnouncedOnce()
+            throws RefusedException {
+        int known = set.history().size();
+        apply(new Change.Report("b", 1, State.JOINING, "slow"));
+        apply(new Change.Report("c", 1, State.STOPPED, ""));
+        assertThat(Stream.of("a", "b", "c").filter(set::isVoter)).containsExactly("b");
+        apply(new Change.Report("b", 1, State.STREAMING, ""));
+        assertThat(set.isProtected()).isFalse();
+        apply(new Change.Report("c", 1, State.STREAMING, ""));
+        apply(new Change.Report("b", 1, State.JOINING, ""));
+        apply(new Change.Report("c", 1, State.JOINING, ""));
+
+        assertThat(set.history().stream().skip(known).map(HistoryEntry::kind))
+                .containsExactly(Kind.PROBLEM, Kind.ALONE, Kind.PROTECTED, Kind.ALONE);
+    }
+
+    @Test
+    void domain_followsOnlyTheEarlierDomainsOfTheSameSet() {
+        GtidDomain domain = new GtidDomain(3, false);
+        GtidDomain earlier = new GtidDomain(2, false);
+
+        assertThat(domain.follows("uuid", "uuid")).isTrue();
+        assertThat(domain.follows(earlier.clusterUuid("uuid"), "uuid")).isTrue();
+        assertThat(domain.follows(earlier.clusterUuid("other"), "uuid")).isFalse();
+        assertThat(domain.follows(domain.clusterUuid("uuid"), "uuid")).isFalse();
     }
 }

@@ -20,23 +20,31 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests single decisions of a set with the primary {@code a} and the voters {@code b} and {@code
  * c}.
  */
 class TransitionsTest {
+    private static final Member.Tags UNPROMOTABLE = new Member.Tags(false, true, true, 0);
+
     private final Map<String, Long> sessions = new HashMap<>(Map.of("a", 1L, "b", 1L, "c", 1L));
     private boolean paused;
     private long ageMs;
-    private ReplicaSet set =
-            ReplicaSet.create(
-                            new Settings("db", Engine.POSTGRESQL, Map.of()),
-                            "a",
-                            Stream.of("a", "b", "c").map(TransitionsTest::streaming).toList())
-                    .with(new Voters(Set.of("b", "c"), true, Position.START))
-                    .with(new Phase.Serving());
+    private ReplicaSet set = serving();
+
+    static ReplicaSet serving() {
+        return ReplicaSet.create(
+                        new Settings("db", Engine.POSTGRESQL, Map.of()),
+                        "a",
+                        Stream.of("a", "b", "c").map(TransitionsTest::streaming).toList())
+                .with(new Voters(Set.of("b", "c"), true, Position.START))
+                .with(new Phase.Serving());
+    }
 
     private static Member streaming(String node) {
         return new Member(
@@ -56,7 +64,31 @@ class TransitionsTest {
     }
 
     private void freeze(String node, long sequence) throws RefusedException {
-        apply(new Change.Frozen(node, set.epoch(), new Position(sequence, "at " + sequence, 0)));
+        apply(new Change.Frozen(node, set.epoch(), at(sequence)));
+    }
+
+    private static Position at(long sequence) {
+        return new Position(sequence, "at " + sequence, 0);
+    }
+
+    private static Phase.Electing electing(Position b, Position c) {
+        return new Phase.Electing(Phase.Cause.FAILURE, "", "", Map.of("b", b, "c", c), false);
+    }
+
+    private void assertIgnored(Change... changes) throws RefusedException {
+        ReplicaSet before = set;
+        for (Change change : changes) {
+            apply(change);
+            assertThat(set).as("after %s", change).isEqualTo(before);
+        }
+    }
+
+    private void assertRefused(String reason, Change... changes) {
+        for (Change change : changes) {
+            assertThatThrownBy(() -> apply(change), "%s", change)
+                    .isInstanceOf(RefusedException.class)
+                    .hasMessageContaining(reason);
+        }
     }
 
     @Test
@@ -241,5 +273,212 @@ class TransitionsTest {
         apply(new Change.Failover(1, "c", false));
 
         assertThat(set.primary()).isEqualTo("a");
+    }
+
+    @Test
+    void failover_keepsTheOtherVoter_whichAloneGetsReads() throws Exception {
+        lose("a");
+        freeze("b", 8);
+        freeze("c", 7);
+
+        assertThat(set.voters()).isEqualTo(new Voters(Set.of("c"), true, at(8)));
+        assertThat(set.roles()).isEqualTo(Map.of("c", Route.Role.UNPROMOTED));
+        assertThat(set.member("a").state()).isEqualTo(State.OFFLINE);
+        assertThat(set.member("b").status()).isEqualTo(new Member.Status(State.JOINING, 1, 2, ""));
+        assertThat(set.history().getLast().kind()).isEqualTo(HistoryEntry.Kind.FAILOVER);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"continue, false, ALONE", "block, true, FAILOVER"})
+    void failover_replicaThatIsNoVoter_neitherWinsNorVotesNorGetsReads(
+            String onLastReplicaLost, boolean synchronous, HistoryEntry.Kind last)
+            throws Exception {
+        apply(new Change.SetOption(Option.ON_LAST_REPLICA_LOST, onLastReplicaLost));
+        apply(new Change.SetVoters(1, Set.of("b"), true));
+        lose("a");
+        freeze("c", 9);
+        freeze("b", 7);
+
+        assertThat(set.primary()).isEqualTo("b");
+        assertThat(set.voters()).isEqualTo(new Voters(Set.of(), synchronous, at(7)));
+        assertThat(set.roles()).isEmpty();
+        assertThat(set.history().getLast().kind()).isEqualTo(last);
+    }
+
+    @Test
+    void election_onlyAnUnpromotableVoterHasEveryWrite_waits() throws Exception {
+        apply(new Change.SetTags("b", UNPROMOTABLE));
+        lose("a");
+        freeze("b", 8);
+        freeze("c", 7);
+
+        assertThat(set.epoch()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"7, a, 2", "8, c, 0"})
+    void election_voterIsLostAfterItsReport_isNotPromoted_butItsPositionCounts(
+            long other, String primary, int voters) throws Exception {
+        lose("a");
+        freeze("b", 8);
+        lose("b");
+        freeze("c", other);
+
+        assertThat(set.primary()).isEqualTo(primary);
+        assertThat(set.voters().nodes()).hasSize(voters);
+    }
+
+    @Test
+    void election_votersAreOnlineButSilent_restartsThePrimaryOnlyAfterATimeout() throws Exception {
+        apply(new Change.PrimaryFailed(1, "it has exited"));
+        ageMs = Election.REPORT_TIMEOUT_MS - 1;
+        apply(new Change.Restartable(1));
+        assertThat(set.epoch()).isEqualTo(1);
+
+        ageMs++;
+        apply(new Change.Advance());
+        assertThat(set.epoch()).isEqualTo(2);
+        assertThat(set.primary()).isEqualTo("a");
+    }
+
+    @Test
+    void candidates_onlyTheLongestLogIsSafe_andALaterEpochLosesLessThanALongerLog() {
+        Phase.Electing phase = electing(at(7), at(8));
+        Candidates candidates = Candidates.of(set, phase, 0);
+        assertThat(Stream.of("", "a", "b", "c").filter(candidates::isSafe))
+                .containsExactly("", "c");
+        assertThat(candidates.mostAdvancedReplica()).contains("c");
+
+        set = set.withMember("c", each -> each.with(new Member.Status(State.JOINING, 1, 0, "")));
+        assertThat(Candidates.of(set, phase, 0).mostAdvancedReplica()).contains("b");
+    }
+
+    @Test
+    void loss_endsAtTheFirstFailureSinceTheSetServed_andNamesLongerLogs() {
+        set =
+                set.withEvent(1_000, HistoryEntry.Kind.PRIMARY_LOST, "a", "")
+                        .withEvent(2_000, HistoryEntry.Kind.SERVING, "a", "")
+                        .withEvent(3_000, HistoryEntry.Kind.ALONE, "a", "")
+                        .withEvent(20_000, HistoryEntry.Kind.PRIMARY_LOST, "a", "")
+                        .withEvent(30_000, HistoryEntry.Kind.PRIMARY_LOST, "a", "");
+        Phase.Electing phase = electing(new Position(7, "at 7", 17_500), at(8));
+
+        assertThat(Explanation.loss(set, phase, "b"))
+                .anyMatch(line -> line.endsWith("at 1970-01-01T00:00:20Z: up to 3 s of writes."))
+                .contains("The log of c goes on to at 8.");
+        assertThat(Explanation.loss(set, phase, "c"))
+                .contains("The time of its last write is unknown.")
+                .noneMatch(line -> line.contains("goes on"));
+    }
+
+    @Test
+    void switchover_toAReplicaThatIsNoVoter_makesTheFormerPrimaryAVoter() throws Exception {
+        apply(new Change.SetVoters(1, Set.of("b"), true));
+        apply(new Change.Switchover("c", 0, false));
+        apply(new Change.HandedOver(1, at(9)));
+        freeze("b", 9);
+        freeze("c", 9);
+
+        assertThat(set.primary()).isEqualTo("c");
+        assertThat(set.voters().nodes()).containsExactly("a", "b");
+        assertThat(set.history().getLast().kind()).isEqualTo(HistoryEntry.Kind.SWITCHOVER);
+    }
+
+    @Test
+    void switchover_withoutATarget_skipsAnUnpromotableReplica_andIsCancelledOnlyInItsEpoch()
+            throws Exception {
+        apply(new Change.SetTags("b", UNPROMOTABLE));
+        apply(new Change.Switchover("", 0, false));
+        assertThat(set.phase()).isEqualTo(new Phase.SwitchingOver("c", 0, false));
+
+        assertIgnored(new Change.SwitchoverCancelled(0, ""));
+        apply(new Change.SwitchoverCancelled(1, ""));
+        assertThat(set.phase()).isEqualTo(new Phase.Serving());
+    }
+
+    @Test
+    void election_lateReports_changeNothing() throws Exception {
+        lose("a", "b");
+
+        assertIgnored(
+                new Change.SetVoters(1, Set.of("c"), true),
+                new Change.HandedOver(1, at(9)),
+                new Change.SwitchoverCancelled(1, ""),
+                new Change.Opened(1),
+                new Change.Report("b", 1, State.STREAMING, ""),
+                new Change.Started("c", 1),
+                new Change.Resume());
+    }
+
+    @Test
+    void suspendedSet_getsNoPrimaryFromAFailureOrARequest() throws Exception {
+        apply(new Change.Suspend(false));
+        lose("b");
+
+        assertIgnored(new Change.PrimaryFailed(1, ""), new Change.Activate("b", Position.START));
+        assertRefused("not the active one", new Change.Failover(1, "c", true));
+        assertRefused("not serving", new Change.Switchover("a", 0, false));
+        assertRefused("no primary", new Change.Request("c", Member.Request.CLONE));
+    }
+
+    @Test
+    void failover_needsAnElection_andATargetThatHasReported() throws Exception {
+        assertIgnored(new Change.Failover(1, "a", true));
+        assertRefused("has a primary", new Change.Failover(1, "b", true));
+
+        lose("a");
+        assertRefused("has a primary", new Change.Failover(0, "b", true));
+        assertRefused("not a member", new Change.Failover(1, "", true));
+        assertRefused(
+                "has not reported",
+                new Change.Failover(1, "b", true),
+                new Change.Failover(1, "b", false));
+    }
+
+    @Test
+    void maintenance_refusesEveryRequest() {
+        paused = true;
+
+        assertRefused(
+                "db resume",
+                new Change.Failover(1, "b", true),
+                new Change.Request("b", Member.Request.CLONE),
+                new Change.AddMember("d"),
+                new Change.RemoveMember("b"));
+    }
+
+    @Test
+    void clone_outlastsARetry_andIsRefusedWhileTheReplicaMayBeNeeded() throws Exception {
+        Change clone = new Change.Request("b", Member.Request.CLONE);
+        apply(clone);
+        apply(new Change.Request("b", Member.Request.REJOIN));
+        assertThat(set.member("b").request()).isEqualTo(Member.Request.CLONE);
+
+        apply(new Change.Switchover("c", 0, false));
+        assertRefused("no primary", clone);
+        lose("a");
+        assertRefused("no primary", clone);
+        lose("b");
+        assertRefused("is offline", clone);
+    }
+
+    @Test
+    void offlineVoter_ofASetThatBlocks_isNotRemovedWhileAnotherRuns() throws Exception {
+        apply(new Change.SetOption(Option.ON_LAST_REPLICA_LOST, "block"));
+        lose("b");
+
+        assertRefused("no other replica has", new Change.RemoveMember("b"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false, ALONE", "false, true, PROTECTED", "true, true,", "false, false,"})
+    void protection_isAnnouncedWhenItChanges(
+            boolean before, boolean after, HistoryEntry.@Nullable Kind event) throws Exception {
+        set = set.with(new Voters(Set.of("b"), before, Position.START));
+
+        apply(new Change.SetVoters(1, Set.of("b", "c"), after));
+
+        assertThat(set.history().stream().map(HistoryEntry::kind))
+                .isEqualTo(Stream.ofNullable(event).toList());
     }
 }

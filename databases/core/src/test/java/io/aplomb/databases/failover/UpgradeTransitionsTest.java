@@ -162,4 +162,27 @@ class UpgradeTransitionsTest {
 
         assertThat(settings.withFoundVersion("10.11")).isEqualTo(settings);
     }
+
+    @Test
+    void upgrade_isRefusedWhileOneRunsOrIsUnconfirmed_butNotAfterACancelledOne() throws Exception {
+        apply(REQUEST);
+        assertThatThrownBy(() -> apply(REQUEST)).hasMessageContaining("no primary that serves");
+
+        apply(new Change.SwitchoverCancelled(1, ""));
+        upgrade();
+        assertThatThrownBy(() -> apply(REQUEST)).hasMessageContaining("is still kept");
+    }
+
+    @Test
+    void rollback_isRefused_onAnOfflineNodeOrWithAnotherSite() throws Exception {
+        upgrade();
+        apply(new Change.Left("b"));
+        sessions.remove("a");
+        assertThatThrownBy(() -> apply(new Change.RollBack("b")))
+                .hasMessageContaining("b is offline");
+
+        apply(new Change.SetRemoteServers(Map.of("far", "192.0.2.1")));
+        assertThatThrownBy(() -> apply(new Change.RollBack("a")))
+                .hasMessageContaining("other site");
+    }
 }
