@@ -4,17 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.base.RefusedException;
+import io.aplomb.sites.model.Divergence;
 import io.aplomb.sites.model.Lease;
 import io.aplomb.sites.model.Link;
 import io.aplomb.sites.model.Machine;
 import io.aplomb.sites.model.Pairing;
+import io.aplomb.sites.model.Progress;
 import io.aplomb.sites.model.Site;
+import io.aplomb.sites.model.SiteEvent;
+import io.aplomb.sites.model.SiteEvent.Kind;
 import io.aplomb.sites.model.Step;
 import io.aplomb.sites.model.Ticket;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RequestsTest {
 
@@ -51,6 +57,47 @@ class RequestsTest {
         assertThat(Decisions.learned(main.with(handedOver), forced.ticket(), true, 0).ticket())
                 .isEqualTo(forced.ticket());
         assertThat(Decisions.learned(forced, handedOver, true, 0)).isEqualTo(forced);
+    }
+
+    @Test
+    void ticketWithoutALease_supersedesItsEqualWithOne() {
+        Ticket leased = main.nextTicket("cerist", false, Optional.of(new Lease(30, 50)));
+
+        assertThat(main.nextTicket("cerist", false, Optional.empty()).supersedes(leased)).isTrue();
+    }
+
+    @Test
+    void firstTicket_belongsToTheMainSite() {
+        assertThat(List.of(main, recovery)).allMatch(it -> it.ticket().holder().equals("mesrs"));
+    }
+
+    @Test
+    void handOver_stopsTheApplicationFirst_inANewAttempt() throws RefusedException {
+        Pairing first = Requests.handOver(main, true, 0);
+        Pairing second = Requests.handOver(first.with(Progress.of(Step.ACTIVE)), true, 0);
+
+        assertThat(first.step()).isEqualTo(Step.STOPPING);
+        assertThat(second.progress().attempt()).isGreaterThan(first.progress().attempt());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1999, 9000, false",
+        "2000, 1999, false",
+        "2000, 2000, true",
+        "50000, 4999, false",
+        "50000, 5000, true",
+        "900000, 10000, true"
+    })
+    void timeOfTheLastWrite_isCommittedAfterATenthOfTheSilence(
+            long silentMs, long elapsedMs, boolean due) {
+        Pairing stamped = Divergences.stamped(main, 7_000);
+
+        assertThat(
+                        Divergences.stampedIfDue(stamped, silentMs, 7_000 + elapsedMs)
+                                .writes()
+                                .untilMs())
+                .isEqualTo(due ? 7_000 + elapsedMs : 7_000);
     }
 
     @Test
@@ -141,6 +188,40 @@ class RequestsTest {
         assertThat(active.writes().unacknowledged()).isEmpty();
         assertThat(active.history().getLast().text())
                 .isEqualTo("mesrs has set aside data of directory docs: in /x");
+    }
+
+    @Test
+    void dataThatIsSetAside_belongsToTheSitesOwnDatedRecord_untilItTakesOverAgain()
+            throws RefusedException {
+        Pairing active = Requests.force(recovery, 1, 10_000);
+        Pairing undated = Decisions.learned(main, active.ticket(), true, 25_000);
+        Pairing former = meet(undated, active, 26_000);
+        assertThat(meet(undated, recovery, 26_000)).as("after an old report").isEqualTo(undated);
+        assertThat(Divergences.current(undated)).isEmpty();
+        assertThat(Divergences.current(former)).isPresent();
+
+        Pairing again = Requests.force(former, 2, 30_000);
+        Pairing other = Decisions.learned(meet(active, former, 0), again.ticket(), true, 31_000);
+        other = meet(other, again, 32_000);
+        assertThat(Divergences.current(other).map(Divergence::site)).contains("cerist");
+        assertThat(Divergences.current(Requests.force(former, 2, 25_000))).isEmpty();
+        assertThat(Divergences.current(meet(again, other, 0).with(Progress.of(Step.STANDBY))))
+                .isEmpty();
+    }
+
+    @Test
+    void laterFacts_aboutADivergence_areEachAnnouncedOnce() throws RefusedException {
+        Pairing active = Requests.force(recovery, 1, 10_000);
+        Pairing former = meet(Decisions.learned(main, active.ticket(), true, 25_000), active, 0);
+        int known = former.history().size();
+
+        former = Divergences.withPlaces(former, Map.of("directory docs", "in /x"), 0);
+        former = Divergences.acknowledged(former, 0);
+        former = Divergences.withPlaces(former, Map.of("directory mail", "in /y"), 0);
+
+        assertThat(former.history().stream().skip(known).map(SiteEvent::kind))
+                .containsExactly(Kind.SET_ASIDE, Kind.ACKNOWLEDGED, Kind.SET_ASIDE);
+        assertThat(Divergences.current(former).orElseThrow().places()).hasSize(2);
     }
 
     private static Pairing meet(Pairing site, Pairing other, long nowMs) {
