@@ -120,6 +120,50 @@ final class BackupDecisionsTest {
         assertThat(Retention.unneeded(job.imported("main", "vault"), VAULT, all)).isEmpty();
     }
 
+    @Test
+    void unneeded_keepsTwoDescriptions_andWhatAnotherClusterWroteSinceTheImport() {
+        Job job = job(ONLY_ONE);
+        Map<String, String> tags = Snapshot.descriptionTags(job);
+        List<Snapshot> all =
+                List.of(
+                        new Snapshot("second", 2, tags, List.of()),
+                        new Snapshot("first", 1, tags, List.of()),
+                        new Snapshot("third", 3, tags, List.of()),
+                        base(job, "before", "original", START - 1),
+                        base(job, "since", "original", START));
+
+        assertThat(Retention.unneeded(job, VAULT, all))
+                .extracting(Snapshot::id)
+                .containsExactly("first", "before");
+    }
+
+    @Test
+    void retention_backupThatFailedALaterTrial_displacesNoneThatNeverPassed() {
+        Job failed = backedUp(backedUp(job(ONLY_ONE), "a", START, "bad"), "b", START + 5, "bad");
+        List<Backup> all = new ArrayList<>(failed.backups());
+        all.addAll(
+                backedUp(job(ONLY_ONE), "c", START + 9, "").withTrial("c", START, "bad").backups());
+
+        assertThat(Retention.kept(all, failed.settings())).hasSize(3);
+    }
+
+    private static Snapshot log(Job job, long next, long timeMs, String origin) {
+        Archive archive = new Archive(0, next, "", START + next, Attempts.NONE);
+        return new Snapshot(
+                origin, timeMs, Snapshot.logTags(job, VAULT, archive, origin), List.of("/1"));
+    }
+
+    @Test
+    void logChain_keepsEqualNamesOfTwoOrigins_inTheirOrderIfTheClockGoesBack() {
+        Job job = backedUp(job(Map.of()), "b", START, "");
+        List<Snapshot> all = List.of(log(job, 1, 20, "old"), log(job, 2, 10, "new"));
+        OptionalLong endOfTheFirst = OptionalLong.of(START + 1);
+
+        assertThat(Retention.unneeded(job, VAULT, all)).isEmpty();
+        assertThat(LogChain.of(job, job.backups().getFirst(), all, endOfTheFirst).snapshots())
+                .isEqualTo(all);
+    }
+
     private static Job archived(Job job, List<Snapshot> all, boolean continues, String... files) {
         long atMs = START + all.size() * MINUTE;
         Archive next = job.archive().advanced("p" + all.size(), atMs, continues);
@@ -235,6 +279,70 @@ final class BackupDecisionsTest {
                                 .begin(run(Run.Kind.BACKUP, "a"))
                                 .obstacle(run(Run.Kind.ARCHIVE, "a")))
                 .isEmpty();
+    }
+
+    @Test
+    void removal_ofAJobOrADestination_endsOnlyItsOwnRuns() {
+        Destination spare =
+                new Destination(
+                        "spare", VAULT.access(), "me", 0, true, false, Attempts.NONE, false);
+        Run backup = run(Run.Kind.BACKUP, "a");
+        Run cleaning = new Run("id", Run.Kind.CLEAN, "spare", "", "a", 1);
+        Catalog both = catalog(job(Map.of())).add(spare).begin(backup).begin(cleaning);
+
+        assertThat(both.destination("vault")).contains(VAULT);
+        assertThat(both.destination("spare")).contains(spare);
+        assertThat(both.withoutJob("main").runs()).containsExactly(cleaning);
+        assertThat(both.withoutDestination("vault")).isEqualTo(both);
+        assertThat(both.withoutDestination("spare"))
+                .isEqualTo(catalog(job(Map.of())).begin(backup));
+    }
+
+    @Test
+    void secret_isInUseAsAKeyOrAsCredentials() {
+        Catalog catalog = Catalog.EMPTY.add(VAULT);
+
+        assertThat(catalog.encryptedWith("backup-vault-key")).contains(VAULT);
+        assertThat(catalog.encryptedWith("s")).isEmpty();
+        assertThat(catalog.usersOf("backup-vault-key")).containsExactly("vault");
+        assertThat(catalog.usersOf("s")).containsExactly("vault");
+        assertThat(catalog.usersOf("other")).isEmpty();
+    }
+
+    @Test
+    void series_endsWhenItsDatabaseIsReplaced_orArchivingIsSwitchedOff() {
+        Job job = job(Map.of()).with(Archive.NONE.advanced("p", START, false));
+        Catalog catalog = catalog(job);
+
+        assertThat(catalog.restartArchives(new Source.Database("other"))).isEqualTo(catalog);
+        assertThat(catalog.restartArchives(new Source.Database("main")))
+                .isEqualTo(catalog(job(Map.of())));
+        assertThat(job.configured(Map.of("keep", "2"), START).archive()).isEqualTo(job.archive());
+        assertThat(job.configured(Map.of("archive-every", "off"), START).archive())
+                .isEqualTo(Archive.NONE);
+    }
+
+    @Test
+    void series_afterAGap_isALaterOne_evenIfTheClockGoesBack() {
+        Archive archive = Archive.NONE.advanced("p", START, false);
+
+        assertThat(archive.advanced("q", START - HOUR, false).series()).isEqualTo(START + 1);
+    }
+
+    @Test
+    void backup_withoutATrial_isNotVerified() {
+        Backup untried =
+                new Backup("b", "a", 1, 2, 9, 0, 0, Backup.Details.NONE, false, Backup.Trial.NONE);
+
+        assertThat(job(Map.of()).withBackup(untried, List.of()).lastVerified()).isEmpty();
+    }
+
+    @Test
+    void divergedBackup_isNoLongerContinued_butIsRestoredIfThereIsNoOther() {
+        Job lost = backedUp(job(Map.of()), "only", START, "").withLost(Set.of("at-only"));
+
+        assertThat(lost.continuedPositions()).isEmpty();
+        assertThat(lost.baseFor(START + 1).map(Backup::snapshot)).contains("only");
     }
 
     @Test

@@ -1,7 +1,9 @@
 package io.aplomb.storage.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -91,6 +93,28 @@ class RestorePointTest {
     }
 
     @Test
+    void backupWithoutAPosition_isNotComparedWithTheLog() {
+        assertThat(JOB.with(new Archive(1, 1, "p", 200, Attempts.NONE)).continuedPositions())
+                .isEmpty();
+    }
+
+    @Test
+    void logOfAnotherJob_isNoGap() {
+        Map<String, String> tags = new HashMap<>(log(400, 2, 400).tags());
+        tags.put(Snapshot.JOB, "other");
+        Snapshot foreign = new Snapshot("foreign", 400, tags, List.of("/400"));
+
+        assertPoint(List.of(log(1, 1, 200), foreign), OptionalLong.empty(), "", 0, 200);
+    }
+
+    @Test
+    void copyToAnotherRepository_hasOnlyOneBackup_underItsNewIdentifier() {
+        assertThat(JOB.withOnly(BACKUP, id -> "copy-" + id).backups())
+                .extracting(Backup::snapshot, Backup::details)
+                .containsExactly(tuple("copy-base", Backup.Details.NONE));
+    }
+
+    @Test
     void takeOver_keepsOnlyTheWantedJobs_andADestinationThatHasOne() {
         Catalog catalog = Catalog.EMPTY.add(VAULT).add(JOB).add(JOB.imported("other", "vault"));
         JobSpec wanted = new JobSpec("main", "db:main", "vault", Map.of("keep", "3"));
@@ -118,7 +142,13 @@ class RestorePointTest {
                         List.of("--port=1", "--major-version=18", "--program-directory=/new"));
         Snapshot base =
                 new Snapshot("base0", 100, Snapshot.baseTags(JOB, VAULT, atTheBackup), List.of());
-        return RestorePoint.of(upgraded, List.of(base), OptionalLong.of(250))
+        Snapshot later =
+                new Snapshot(
+                        "later",
+                        400,
+                        Snapshot.baseTags(JOB, VAULT, upgraded.definition()),
+                        List.of());
+        return RestorePoint.of(upgraded, List.of(later, base), OptionalLong.of(250))
                 .orElseThrow()
                 .job()
                 .definition();

@@ -7,8 +7,11 @@ import io.aplomb.storage.drbd.DeviceState.Disk;
 import io.aplomb.storage.drbd.DeviceState.Link;
 import io.aplomb.storage.drbd.DeviceState.Role;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DrbdVolumeTest {
     private static final DrbdVolume NEW =
@@ -93,6 +96,43 @@ class DrbdVolumeTest {
                         "the copy on b is outdated since 1970-01-01T00:01:00Z and is not promoted; only a has the later writes");
         assertThat(DrbdTransitions.needsForce(kept, "b", old)).isTrue();
         assertThat(DrbdTransitions.writeAlone(kept, "a", 0)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a, SECONDARY, true", "b, PRIMARY, true", "b, SECONDARY, false"})
+    void observe_outdatesThePeer_onlyOnTheReportOfTheOwnerOrAPrimary(
+            String node, Role role, boolean outdates) {
+        DeviceState ahead = state(role, Disk.UP_TO_DATE, Link.CONNECTING, Disk.OUTDATED);
+
+        assertThat(observe(EQUAL, node, ahead).isOutdated(EQUAL.peer(node))).isEqualTo(outdates);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "a, SECONDARY, UP_TO_DATE, 100",
+        "b, SECONDARY, CONSISTENT, 50",
+        "a, PRIMARY, NONE, 100",
+        "a, SECONDARY, OUTDATED, 0",
+        "a, SECONDARY, INCONSISTENT, 0"
+    })
+    void score_needsAUsableDisk_andPrefersTheOwner(String node, Role role, Disk disk, int score) {
+        DeviceState device = state(role, disk, Link.CONNECTING, Disk.UNKNOWN);
+
+        assertThat(DrbdTransitions.score(EQUAL, node, device).orElse(0)).isEqualTo(score);
+    }
+
+    @Test
+    void keepAndDiscard_outdateTheCopyThatIsGivenUp() {
+        assertThat(DrbdTransitions.keep(NEW, "b", 0).isOutdated("a")).isTrue();
+        assertThat(DrbdTransitions.keep(NEW, "a", 0).outdated()).isEqualTo(NEW.outdated());
+        assertThat(DrbdTransitions.discard(EQUAL, "b", 5).flatMap(DrbdVolume::outdated))
+                .contains(new DrbdVolume.Outdated("b", 5));
+    }
+
+    @Test
+    void primary_isKnownOnlyFromAReportOfTheCurrentSession() {
+        assertThat(EQUAL.reportedIn(Map.of("a", 1L)).primary()).contains("a");
+        assertThat(EQUAL.reportedIn(Map.of("a", 2L)).primary()).isEmpty();
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.aplomb.storage.mirror.MirrorChange.Claim;
 import io.aplomb.storage.mirror.MirrorChange.Completed;
 import io.aplomb.storage.mirror.MirrorChange.Frozen;
 import io.aplomb.storage.mirror.MirrorChange.Switchover;
+import io.aplomb.storage.mirror.MirrorEvent.Kind;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -175,5 +176,105 @@ class MirrorTransitionsTest {
         assertThat(Mark.of(mirror, mirror.source()).problem(mirror, mirror.target())).isPresent();
         assertThat(new Mark("other", 2, 1, 0, 0).problem(mirror, mirror.target())).isPresent();
         assertThat(new Mark("id", 2, 2, 0, 0).problem(mirror, mirror.target())).isPresent();
+    }
+
+    @Test
+    void mark_afterARun_hasItsEpochAndItsStart() {
+        Mark first = Mark.of(mirror, mirror.target()).copied(2, 100, 0);
+
+        assertThat(first).isEqualTo(new Mark("id", 2, 2, 100, 100));
+        assertThat(first.copied(2, 200, 0)).isEqualTo(new Mark("id", 2, 2, 200, 100));
+    }
+
+    private void assertRefused(MirrorChange change, String reason) {
+        assertThatThrownBy(() -> apply(change))
+                .isInstanceOf(RefusedException.class)
+                .hasMessageContaining(reason);
+    }
+
+    private List<Kind> eventsAfter(Mirror before) {
+        return mirror.history().stream()
+                .skip(before.history().size())
+                .map(MirrorEvent::kind)
+                .toList();
+    }
+
+    @Test
+    void switchover_afterACancelledOne_ignoresItsFreeze() throws RefusedException {
+        long cancelled = startSwitchover();
+        apply(new Cancel(cancelled, "timeout"));
+
+        assertThat(startSwitchover()).isGreaterThan(cancelled);
+        apply(new Frozen("a1", cancelled));
+        apply(new Frozen("a2", cancelled));
+        assertThat(mirror.isFrozen(sessions)).isFalse();
+    }
+
+    @Test
+    void switchover_whoseLastRunFindsAMassDeletion_isCancelledAndHeld() throws RefusedException {
+        Mirror before = mirror;
+        long attempt = startSwitchover();
+        apply(new Frozen("a1", attempt));
+        apply(new Frozen("a2", attempt));
+
+        apply(new MirrorChange.Hold(due(), 5000));
+
+        assertThat(mirror.phase()).isEqualTo(new MirrorPhase.Held(5000));
+        assertThat(eventsAfter(before))
+                .containsExactly(Kind.SWITCHOVER_STARTED, Kind.SWITCHOVER_CANCELLED, Kind.HELD);
+    }
+
+    @Test
+    void requests_thatDoNotFitTheState_areRefused() throws RefusedException {
+        assertRefused(new MirrorChange.Resume(5000), "not held");
+        assertRefused(new Switchover("c", 60), "not a node");
+        Mirror following = mirror;
+        startSwitchover();
+        assertRefused(new MirrorChange.TargetReplaced(), "being changed");
+
+        mirror = following.withRemoteEnd(1);
+        assertRefused(new Switchover("b1", 60), "follows the active site");
+        assertRefused(new MirrorChange.Failover(1), "follows the active site");
+
+        mirror = following;
+        sessions.remove("b1");
+        assertRefused(new Switchover("b2", 60), "no node is receiving");
+    }
+
+    @Test
+    void replacedTarget_hasItsFilesSetAside_whichIsAnnounced() throws RefusedException {
+        Mirror before = mirror;
+        apply(new MirrorChange.TargetReplaced());
+        apply(new Completed(due(), 0, 0));
+        apply(new MirrorChange.TargetReplaced());
+        apply(new Completed(due(), 1, 1));
+
+        assertThat(eventsAfter(before))
+                .containsExactly(Kind.REJOINED, Kind.REPAIRED, Kind.DIVERGED, Kind.REJOINED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, SWITCHOVER", "false, FAILOVER"})
+    void direct_announcesWhetherFilesMayBeLost(boolean lossless, Kind kind)
+            throws RefusedException {
+        Mirror before = created().withRemoteEnd(1);
+        mirror = before;
+
+        apply(new MirrorChange.Direct(2, new Direction.Source(lossless)));
+        assertThat(mirror.endOf("b1")).contains(mirror.source());
+        assertThat(mirror.endOf("a1")).isEmpty();
+        apply(new MirrorChange.Direct(3, new Direction.Target(lossless)));
+
+        assertThat(eventsAfter(before)).containsExactly(kind, kind);
+    }
+
+    @Test
+    void lag_isAnnouncedOnceInEachDirection() throws RefusedException {
+        Mirror before = mirror;
+        apply(new MirrorChange.Lagging("slow"));
+        apply(new MirrorChange.Lagging("slow"));
+        apply(new MirrorChange.CaughtUp());
+
+        assertThat(eventsAfter(before)).containsExactly(Kind.LAGGING, Kind.CAUGHT_UP);
     }
 }

@@ -17,6 +17,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class VolumeDecisionsTest {
     private static final Brick A = new Brick("1", "a", "/b", false);
@@ -147,6 +149,53 @@ class VolumeDecisionsTest {
         Volume two = volume(Map.of("cluster.quorum-type", "auto"), A, B);
         assertThat(stop(two, "a")).isNotEmpty();
         assertThat(stop(two, "b")).isEmpty();
+    }
+
+    @Test
+    void stop_lastCopyOrOneWithChangesOfItsOwn_isRefused_evenWithoutAQuorum() {
+        Volume two = volume(Map.of(), A, B);
+        assertThat(stop(with(two, B, STOPPED, 0), "a"))
+                .containsExactly("a has the only good copy of volume v: no other is in service");
+        assertThat(stop(with(with(two, A, ONLINE, 1), B, ONLINE, 1), "a"))
+                .singleElement()
+                .asString()
+                .contains("that another brick lacks");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"none, 0, 1, true", "fixed, 2, 2, true", "fixed, 3, 3, false", "auto, 0, 2, false"})
+    void quorum_ofFourBricks_followsTheOptions(
+            String type, String count, int needed, boolean twoWriters) {
+        Map<String, String> options =
+                Map.of("cluster.quorum-type", type, "cluster.quorum-count", count);
+        Definition four =
+                volume(options, A, B, new Brick("4", "c", "/b", false), ARBITER).definition();
+        List<Brick> set = four.bricks();
+
+        assertThat(four.hasQuorum(set, set.subList(0, needed)::contains)).isTrue();
+        assertThat(four.hasQuorum(set, set.subList(0, needed - 1)::contains)).isFalse();
+        assertThat(four.allowsTwoWriters()).isEqualTo(twoWriters);
+    }
+
+    @Test
+    void stop_inASecondReplicaSet_dependsOnlyOnThatSet() {
+        Brick c = new Brick("4", "c", "/b", false);
+        Brick d = new Brick("5", "d", "/b", false);
+        Definition sets = new Definition("id", true, 2, List.of(A, B, c, d), Map.of());
+        Volume volume = with(volume(Map.of(), A, B, c, d).withDefinition(4, sets), d, STOPPED, 0);
+
+        assertThat(stop(volume, "a")).isEmpty();
+        assertThat(stop(volume, "c")).isNotEmpty();
+    }
+
+    @Test
+    void missingOptions_includeTheSelfHealDaemon_andATimeoutInMinutes() {
+        Map<String, String> options =
+                Map.of("cluster.self-heal-daemon", "off", "network.ping-timeout", "1min");
+
+        assertThat(Safety.pingTimeoutS(volume(options, A, B).definition())).isEqualTo(60);
+        assertThat(Safety.missingOptions(volume(options, A, B, ARBITER).definition()))
+                .containsOnlyKeys(options.keySet());
     }
 
     @Test
