@@ -215,7 +215,9 @@ public final class LabMachine {
     public synchronized void boot() throws IOException {
         Files.createDirectories(directory);
         init = sandbox.open();
-        disk.ifPresent(MachineDisk::attach);
+        if (disk.isPresent()) {
+            disk.get().attach();
+        }
         services.startAll();
     }
 

@@ -136,7 +136,7 @@ public final class MachineDisk {
     }
 
     /** Begins to forward the daemon's socket. The machine has booted. */
-    synchronized void attach() {
+    synchronized void attach() throws IOException {
         forwarder =
                 new SocketForwarder(
                         machine.directory().resolve("root" + SOCKET), machine.file(SOCKET));

@@ -15,16 +15,17 @@ import java.util.concurrent.TimeUnit;
 final class SocketForwarder implements AutoCloseable {
     private static final int PAUSE_MS = 100;
 
-    private final Thread thread;
+    private final ServerSocketChannel listener;
 
-    SocketForwarder(Path socket, Path target) {
-        this.thread = Thread.ofVirtual().start(() -> serve(socket, target));
+    SocketForwarder(Path socket, Path target) throws IOException {
+        Files.deleteIfExists(socket);
+        this.listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
+        Thread.ofVirtual().start(() -> serve(socket, target));
     }
 
-    private static void serve(Path socket, Path target) {
-        try (ServerSocketChannel listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
-            Files.deleteIfExists(socket);
-            while (!Files.exists(target)) {
+    private void serve(Path socket, Path target) {
+        try (listener) {
+            while (listener.isOpen() && !Files.exists(target)) {
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
             }
             Files.createDirectories(Objects.requireNonNull(socket.getParent()));
@@ -57,8 +58,12 @@ final class SocketForwarder implements AutoCloseable {
         }
     }
 
+    /**
+     * Closes the listener. An interrupt would not do: the JDK can then lose a connection that it
+     * has just accepted, whose client would wait forever.
+     */
     @Override
-    public void close() {
-        thread.interrupt();
+    public void close() throws IOException {
+        listener.close();
     }
 }

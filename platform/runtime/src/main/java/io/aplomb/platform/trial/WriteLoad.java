@@ -110,7 +110,10 @@ final class WriteLoad implements AutoCloseable {
             throws IOException, InterruptedException {
         close();
         for (Thread each : writers) {
-            each.join();
+            if (!each.join(Trial.SERVICE_LIMIT)) {
+                writers.forEach(Thread::interrupt);
+                throw new IOException("a write has neither succeeded nor failed");
+            }
         }
         DrillSite site = active.get();
         site.cluster()
