@@ -3,10 +3,12 @@ package io.aplomb.lab.net;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 
 /**
  * A thread in a different network namespace from the rest of the process; the sockets it opens and
@@ -32,19 +34,16 @@ public final class NetworkThread implements AutoCloseable {
         }
     }
 
-    /** Runs a task on the thread and waits for its result. */
+    /**
+     * Runs a task on the thread and waits for its result.
+     *
+     * @throws IOException if the task fails, or the thread is closed before it begins
+     */
     public <T> T call(Callable<T> work) throws IOException {
-        CompletableFuture<T> result = new CompletableFuture<>();
-        executor.execute(
-                () -> {
-                    try {
-                        result.complete(work.call());
-                    } catch (Exception failure) {
-                        result.completeExceptionally(failure);
-                    }
-                });
         try {
-            return result.get();
+            return executor.submit(work).get();
+        } catch (CancellationException | RejectedExecutionException closed) {
+            throw new IOException("the machine is off", closed);
         } catch (ExecutionException failed) {
             throw failed.getCause() instanceof IOException io
                     ? io
@@ -57,6 +56,8 @@ public final class NetworkThread implements AutoCloseable {
 
     @Override
     public void close() {
-        executor.shutdownNow();
+        for (Runnable waiting : executor.shutdownNow()) {
+            ((Future<?>) waiting).cancel(false);
+        }
     }
 }

@@ -21,10 +21,14 @@ final class RoleWatch implements AutoCloseable {
     /** Two holders are found if they overlap for two pauses, and a job if it runs for one. */
     private static final long PAUSE_MS = 100;
 
+    /** The time without an observation after which the checks would prove too little. */
+    private static final long MAX_GAP_MS = 60_000;
+
     private final Desired desired;
     private final LabControl lab;
     private final Map<String, Tenures> roles = new LinkedHashMap<>();
     private final Loop loop;
+    private volatile long observedMs = System.currentTimeMillis();
 
     RoleWatch(Desired desired, LabControl lab) {
         this.desired = desired;
@@ -39,6 +43,7 @@ final class RoleWatch implements AutoCloseable {
         long startMs = System.currentTimeMillis();
         List<LabControl.Sighting> seen = lab.observe(desired.platform().entry().address());
         long endMs = System.currentTimeMillis();
+        observedMs = endMs;
         roles.forEach(
                 (role, tenures) ->
                         tenures.confirmOnly(
@@ -53,6 +58,9 @@ final class RoleWatch implements AutoCloseable {
     /** Returns the violations so far. A worker that is not single has a resource per machine. */
     List<String> violations() {
         List<String> found = new ArrayList<>();
+        if (System.currentTimeMillis() - observedMs > MAX_GAP_MS) {
+            found.add("the lab no longer reports the holders of the address and the processes");
+        }
         if (desired.address().isPresent()) {
             Invariants.exclusive("the holder of the address", tenures(LabControl.ADDRESS))
                     .ifPresent(found::add);
