@@ -182,8 +182,6 @@ final class SiteItems {
         }
         if (!active) {
             source(item);
-            // The copy is made from the periodic report, which may be older.
-            call.awaitReport("the other site's report", report -> report.items().contains(item));
         }
         commit(item);
         if (!active) {

@@ -46,13 +46,8 @@ final class TextCopies {
             State known = states.getOrDefault(item, new State("", 0, OptionalLong.empty(), ""));
             boolean same = known.stamp().equals(theirs + " " + items.stamp(item));
             if (theirs == null) {
-                states.put(
-                        item,
-                        new State(
-                                "",
-                                nowMs,
-                                known.equalAtMs(),
-                                report.site().name() + " has not added it"));
+                // The report may be older than the item. Otherwise the status names the difference.
+                states.put(item, new State("", nowMs, known.equalAtMs(), ""));
             } else if (same && known.problem().isEmpty()) {
                 states.put(item, new State(known.stamp(), nowMs, OptionalLong.of(nowMs), ""));
             } else if (!same || nowMs - known.attemptedAtMs() >= RETRY_MS) {
