@@ -118,10 +118,15 @@ final class StoreSupervisor implements AutoCloseable {
         }
     }
 
-    /** Returns whether an earlier node of this process could not close the same store. */
+    /**
+     * Returns whether an earlier node of this process could not close the same store. The JDK then
+     * throws this exception; Ratis itself throws it for the lock of another process.
+     */
     private static boolean isLockedByThisProcess(Throwable failure) {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .anyMatch(OverlappingFileLockException.class::isInstance);
+                .filter(OverlappingFileLockException.class::isInstance)
+                .flatMap(each -> Arrays.stream(each.getStackTrace()).limit(1))
+                .anyMatch(frame -> "java.base".equals(frame.getModuleName()));
     }
 
     private Opened open() throws IOException {
