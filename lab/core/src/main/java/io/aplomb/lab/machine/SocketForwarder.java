@@ -25,8 +25,11 @@ final class SocketForwarder implements AutoCloseable {
 
     private void serve(Path socket, Path target) {
         try (listener) {
-            while (listener.isOpen() && !Files.exists(target)) {
+            while (!Files.exists(target)) {
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
+                if (!listener.isOpen()) {
+                    return;
+                }
             }
             Files.createDirectories(Objects.requireNonNull(socket.getParent()));
             listener.bind(UnixDomainSocketAddress.of(socket));

@@ -1,6 +1,7 @@
 package io.aplomb.platform.trial;
 
 import io.aplomb.host.time.Loop;
+import io.aplomb.host.time.SystemClock;
 import io.aplomb.platform.compile.Background;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.drill.Invariants;
@@ -28,7 +29,8 @@ final class RoleWatch implements AutoCloseable {
     private final LabControl lab;
     private final Map<String, Tenures> roles = new LinkedHashMap<>();
     private final Loop loop;
-    private volatile long observedMs = System.currentTimeMillis();
+    private volatile long observedMs = SystemClock.nowMs();
+    private volatile long longestGapMs;
 
     RoleWatch(Desired desired, LabControl lab) {
         this.desired = desired;
@@ -43,7 +45,8 @@ final class RoleWatch implements AutoCloseable {
         long startMs = System.currentTimeMillis();
         List<LabControl.Sighting> seen = lab.observe(desired.platform().entry().address());
         long endMs = System.currentTimeMillis();
-        observedMs = endMs;
+        longestGapMs = gapMs();
+        observedMs = SystemClock.nowMs();
         roles.forEach(
                 (role, tenures) ->
                         tenures.confirmOnly(
@@ -55,11 +58,17 @@ final class RoleWatch implements AutoCloseable {
                                 endMs));
     }
 
+    /** Returns the longest time without an observation, including the current one. */
+    private long gapMs() {
+        return Math.max(longestGapMs, SystemClock.nowMs() - observedMs);
+    }
+
     /** Returns the violations so far. A worker that is not single has a resource per machine. */
     List<String> violations() {
         List<String> found = new ArrayList<>();
-        if (System.currentTimeMillis() - observedMs > MAX_GAP_MS) {
-            found.add("the lab no longer reports the holders of the address and the processes");
+        if (gapMs() > MAX_GAP_MS) {
+            found.add(
+                    "the address and the processes were not observed for %d ms".formatted(gapMs()));
         }
         if (desired.address().isPresent()) {
             Invariants.exclusive("the holder of the address", tenures(LabControl.ADDRESS))
