@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 
 /** A server's data directory, and the small files in which Aplomb describes it. Thread-safe. */
@@ -67,6 +68,11 @@ record DataDirectory(Account account, Path path) {
     /** Removes a marker durably. */
     void remove(Marker marker) throws IOException {
         account.system().run(() -> AtomicFile.delete(path.resolve(marker.file())));
+    }
+
+    /** Makes all files durable. The programs that create or copy them do not. */
+    void sync() throws IOException, InterruptedException {
+        account.run(List.of("sync", "-f", path.toString()), Map.of(), "", Instance.LONG_LIMIT);
     }
 
     /** Returns the existing log files that an index file lists, oldest first. */

@@ -46,7 +46,8 @@ final class GaleraJoiner {
             process.end();
             setDataAside(diverged);
         }
-        if (!process.isRunning() || !process.isCurrent()) {
+        boolean starts = !process.isRunning() || !process.isCurrent();
+        if (starts) {
             process.end();
             process.join(position());
         }
@@ -56,6 +57,10 @@ final class GaleraJoiner {
         }
         if (Primary.isWritable(instance.session())) {
             new Primary(instance).endWrites(instance.session());
+        }
+        if (starts) {
+            // It may have received a state transfer.
+            instance.data().sync();
         }
 
         rebuild.removeReplacedData();

@@ -60,6 +60,7 @@ public final class MysqlServer implements DatabaseServer {
             data.account().createDirectory(data.path());
             data.account().own(data.path());
             instance.dialect().createSystemTables(data.path());
+            data.sync();
         }
         if (!data.isInitialized()) {
             throw new IOException(data.path() + " does not hold the data of a server");

@@ -79,7 +79,9 @@ final class Rebuild {
         } finally {
             instance.kill();
         }
-        new DataDirectory(account, copy).write(Marker.IDENTITY, environment.identity());
+        DataDirectory cloned = new DataDirectory(account, copy);
+        cloned.sync();
+        cloned.write(Marker.IDENTITY, environment.identity());
         if (Files.exists(installation.data())) {
             removeReplacedData();
             setAside(installation.sibling("aplomb-replaced"));
