@@ -193,7 +193,7 @@ class MirrorSoak {
         assertThat(sh(a, "cd $D/.aplomb-mirror/diverged/2; cat */late */sub/1"))
                 .isEqualTo("late\nold\n");
         assertThat(mirror("kept NAME diverged")).contains("/late", "/sub/1");
-        awaitAlert("2 files of a:");
+        awaitAlert("2 files were set aside in a:");
     }
 
     @Test
