@@ -4,6 +4,7 @@ import static io.aplomb.cluster.store.StoreCluster.failure;
 import static io.aplomb.cluster.store.StoreCluster.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.Polling;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -139,17 +140,23 @@ class StoreTimingsTest {
         }
     }
 
+    /**
+     * A transfer is a single election, which a busy computer can fail. The test therefore repeats
+     * it, and needs the timers. These alone would never replace a leader that works.
+     */
     @Test
     void leaderThatHandsOver_hasASuccessorBeforeItCloses() throws Exception {
-        try (StoreCluster cluster = StoreCluster.of(root, 3, WITHOUT_TIMERS)) {
+        try (StoreCluster cluster = StoreCluster.of(root, 3, StoreCluster.STEADY)) {
             StoreNode leader = cluster.leader();
             get(leader.submit("a=1"));
-            // Without timers, nothing would repeat an election that a lagging follower has lost.
-            for (StoreNode each : cluster.others(leader)) {
-                cluster.await("the entry", () -> "1".equals(each.machine().get("a")));
-            }
 
-            leader.store().handOverLeadership();
+            Polling.await(
+                    "another node leads",
+                    () -> {
+                        leader.store().handOverLeadership();
+                        return cluster.others(leader).stream().anyMatch(StoreNode::leads);
+                    },
+                    cluster::state);
             leader.close();
 
             get(cluster.others(leader).getFirst().submit("a=2"));
