@@ -82,6 +82,7 @@ class DatabasePoolsSoak {
                 System.out.printf(
                         "%s: %d ok, %d failed%n",
                         name, count(balancer, name, "ok"), failures.get(name));
+                lines(balancer, name, "failed").stream().distinct().forEach(System.out::println);
             }
             assertThat(failures.remove(UNCHECKED)).isGreaterThan(SWITCHOVERS / 2);
             // As the guide says, a connection can be closed in the instant after its check.
@@ -117,9 +118,14 @@ class DatabasePoolsSoak {
     }
 
     private static long count(LabMachine balancer, String name, String result) throws IOException {
+        return lines(balancer, name, result).size();
+    }
+
+    private static List<String> lines(LabMachine balancer, String name, String result)
+            throws IOException {
         return Files.readString(balancer.directory().resolve(name))
                 .lines()
                 .filter(line -> line.startsWith(result))
-                .count();
+                .toList();
     }
 }
