@@ -31,6 +31,12 @@ final class GaleraJoiner {
     private final GaleraProcess process;
     private final Rebuild rebuild;
 
+    /**
+     * Whether the files may come from a state transfer, which does not sync them. An earlier daemon
+     * or an earlier attempt may have started that transfer.
+     */
+    private boolean mayBeUnsynced = true;
+
     GaleraJoiner(Instance instance, GaleraProcess process) {
         this.instance = instance;
         this.environment = instance.environment();
@@ -46,8 +52,8 @@ final class GaleraJoiner {
             process.end();
             setDataAside(diverged);
         }
-        boolean starts = !process.isRunning() || !process.isCurrent();
-        if (starts) {
+        if (!process.isRunning() || !process.isCurrent()) {
+            mayBeUnsynced = true;
             process.end();
             process.join(position());
         }
@@ -58,11 +64,10 @@ final class GaleraJoiner {
         if (Primary.isWritable(instance.session())) {
             new Primary(instance).endWrites(instance.session());
         }
-        if (starts) {
-            // It may have received a state transfer.
+        if (mayBeUnsynced) {
             instance.data().sync();
+            mayBeUnsynced = false;
         }
-
         rebuild.removeReplacedData();
     }
 

@@ -43,6 +43,7 @@ public final class GaleraServer implements DatabaseServer {
     private final Heartbeat barrier;
     private final MysqlServer ordinary;
     private final GaleraStandby standby;
+    private final GaleraJoiner joiner;
 
     private long arbitratorSeenNs = System.nanoTime();
 
@@ -55,6 +56,7 @@ public final class GaleraServer implements DatabaseServer {
         this.barrier = new Heartbeat(instance, Heartbeat.BARRIER_ROW);
         this.ordinary = new MysqlServer(instance);
         this.standby = new GaleraStandby(instance, process);
+        this.joiner = new GaleraJoiner(instance, process);
     }
 
     /**
@@ -329,7 +331,6 @@ public final class GaleraServer implements DatabaseServer {
     public void follow(Step.Follow upstream) throws IOException, InterruptedException {
         if (environment.set().find(upstream.primary()).isEmpty()) {
             standby.leaveCluster(upstream.request());
-
             ordinary.follow(upstream);
             return;
         }
@@ -338,7 +339,7 @@ public final class GaleraServer implements DatabaseServer {
                 && process.isCurrent()) {
             stop();
         }
-        new GaleraJoiner(instance, process).join(upstream.request());
+        joiner.join(upstream.request());
         new SystemTables(instance).upgrade();
     }
 
