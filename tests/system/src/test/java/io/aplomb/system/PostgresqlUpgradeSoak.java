@@ -138,7 +138,6 @@ class PostgresqlUpgradeSoak {
     @Order(2)
     void unsafeUpgrade_isRefusedWithTheReason_beforeThePause() throws Exception {
         long epoch = lab.status().epoch();
-        assertThat(lab.tryDb("upgrade main 15").text()).contains("15 is not newer");
         assertThat(lab.tryDb("upgrade main 17").text())
                 .contains("install the package postgresql-17");
         assertThat(lab.tryDb("upgrade main --rollback").text()).contains("no former version");
@@ -226,6 +225,7 @@ class PostgresqlUpgradeSoak {
         assertThat(lab.tryDb(UPGRADE).text())
                 .contains("version 18 accepts writes")
                 .doesNotContain("Plan");
+        assertThat(lab.tryDb("upgrade main 15").text()).contains("15 is not newer");
         new CommonScenarios(lab).killPrimaryServer();
         assertThat(backups.backup("verify data")).contains("is verified");
         lab.db("add main db3");
