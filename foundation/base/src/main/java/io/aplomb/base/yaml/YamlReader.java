@@ -45,7 +45,11 @@ public final class YamlReader {
             return root;
         } catch (MarkedYamlEngineException invalid) {
             Optional<Mark> mark = invalid.getProblemMark().or(invalid::getContextMark);
-            findings.error(position(mark), 0, "not YAML: " + invalid.getProblem());
+            findings.error(
+                    position(mark),
+                    0,
+                    "not YAML: " + invalid.getProblem(),
+                    "check the indentation, the brackets and the quotes, here and in the lines before");
             return Optional.empty();
         } catch (YamlEngineException invalid) {
             findings.error(SourcePosition.ofFile(file), 0, "not YAML: " + invalid.getMessage());
@@ -88,7 +92,10 @@ public final class YamlReader {
     public Map<String, Entry> entries(Node node, String what) {
         Map<String, Entry> result = new LinkedHashMap<>();
         if (!(node instanceof MappingNode map)) {
-            error(node, what + " must be a map of names and values", "write: name: value");
+            error(
+                    node,
+                    what + " must be a map of names and values",
+                    "check the indentation, or write: name: value");
             return result;
         }
         for (NodeTuple tuple : map.getValue()) {

@@ -84,6 +84,15 @@ record ShapeCheck(YamlReader yaml) {
         if (nodes.isEmpty()) {
             yaml.error(node, what + " is empty", "write " + shape.expected());
         }
+        if (node instanceof ScalarNode scalar
+                && scalar.getValue().contains(",")
+                && !scalar.getValue().matches(shape.pattern())) {
+            yaml.error(
+                    node,
+                    "the list of %s has no brackets".formatted(what),
+                    "write [%s]".formatted(scalar.getValue()));
+            return Optional.empty();
+        }
         Map<String, Value> items = new LinkedHashMap<>();
         for (Node each : nodes) {
             Optional<Value> item = text(what, each, shape);
@@ -108,6 +117,13 @@ record ShapeCheck(YamlReader yaml) {
         }
         Map<String, Value> children = new LinkedHashMap<>();
         for (YamlReader.Entry entry : entries.values()) {
+            if (entry.name().contains(":") && !entry.name().matches(shape.key().pattern())) {
+                yaml.error(
+                        entry.key(),
+                        "'%s' is not valid for a name in %s".formatted(entry.name(), what),
+                        "put a space after the colon");
+                continue;
+            }
             Optional<Value> _ = text("a name in " + what, entry.key(), shape.key());
             child(entry, shape.value()).ifPresent(value -> children.put(entry.name(), value));
         }

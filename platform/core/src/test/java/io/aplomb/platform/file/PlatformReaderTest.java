@@ -121,6 +121,21 @@ class PlatformReaderTest {
                 .contains(message);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    {on: [n1, n2], command: server} | ;    on: n1, n2;    command: a | write [n1, n2]
+                    n2: 192 | n2:192 | put a space after the colon
+                    server} | server};  health: /health | check the indentation
+                    witness: w | witness: w; health: /health | check the indentation
+                    """)
+    void mistakeInYaml_getsAdviceOnItsSyntax(String written, String mistake, String advice) {
+        assertThat(errors(VALID.replace(written, mistake.replace(';', '\n'))).render())
+                .contains(advice);
+    }
+
     @Test
     void anyValueOfAnotherShape_isReportedWithoutAnException() throws IOException {
         List<String> lines =

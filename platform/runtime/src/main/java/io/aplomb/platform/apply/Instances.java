@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -133,13 +134,13 @@ record Instances(Cluster cluster, Consumer<String> progress) {
             cluster.change(new ClusterChange.CleanUp(instance.id()));
         }
         long currentFromMs = cluster.nowMs() + CLEANUP_DELAY.toMillis();
+        AtomicBoolean reported = new AtomicBoolean();
         try {
             cluster.await(
                     Duration.ofSeconds(instance.startTimeoutS()),
                     () -> {
-                        if (cluster.nowMs() >= currentFromMs
-                                && Health.hasHardError(cluster.snapshot(), instance.id())) {
-                            throw new IOException(instance.id() + " cannot start");
+                        if (cluster.nowMs() >= currentFromMs) {
+                            checkStart(instance, reported);
                         }
                         return healthProblem(instance);
                     });
@@ -150,6 +151,19 @@ record Instances(Cluster cluster, Consumer<String> progress) {
                             + "\nto see the output of Tomcat or of a command: aplomb app logs "
                             + instance.application(),
                     unhealthy);
+        }
+    }
+
+    /** Fails if an instance cannot start, and reports the first failure that is retried. */
+    private void checkStart(Instance instance, AtomicBoolean reported) throws IOException {
+        if (Health.hasHardError(cluster.snapshot(), instance.id())) {
+            throw new IOException(instance.id() + " cannot start");
+        }
+        Optional<String> failure = trouble(instance);
+        if (failure.isPresent() && !reported.getAndSet(true)) {
+            progress.accept(
+                    "%s; it has %d s in all to become healthy"
+                            .formatted(failure.get(), instance.startTimeoutS()));
         }
     }
 

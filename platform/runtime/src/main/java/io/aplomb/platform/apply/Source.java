@@ -147,7 +147,11 @@ public record Source(Path file, int author, PlatformFile contents, Map<String, P
             throws IOException {
         Diagnostics diagnostics = new Diagnostics();
         return PlatformReader.read(file, Files.readString(path), exists, diagnostics)
-                .orElseThrow(() -> new IOException(diagnostics.render().stripTrailing()));
+                .orElseThrow(
+                        () ->
+                                new IOException(
+                                        "the platform file is not valid\n"
+                                                + diagnostics.render().stripTrailing()));
     }
 
     private Path path(String name) {

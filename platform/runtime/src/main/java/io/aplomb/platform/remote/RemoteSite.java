@@ -74,7 +74,8 @@ public record RemoteSite(Platform platform, List<RemoteMachine> machines) {
                 "this computer is not a node of the platform, and cannot use its machines:\n  "
                         + String.join("\n  ", problems)
                         + "\nssh must reach them as root, or as an account that can use sudo without a password; see ssh_config(5)."
-                        + "\nWithout machines, use: aplomb plan --offline, or: aplomb lab up FILE");
+                        + "\nWithout machines, use: aplomb plan --offline, or: aplomb lab up FILE"
+                        + "\nIf its lab is running, add --lab.");
     }
 
     private Optional<RemoteMachine> member() {

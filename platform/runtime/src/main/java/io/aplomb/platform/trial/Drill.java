@@ -132,7 +132,7 @@ public record Drill(
                 throw new IOException(
                         "there is no instance or machine '%s' to skip".formatted(name));
             }
-            notTried.add("the loss of %s, as requested".formatted(name));
+            notTried.add("the loss of %s, which was not selected".formatted(name));
         }
         List<String> others =
                 faults.stream()
@@ -142,7 +142,8 @@ public record Drill(
                         .map(Fault.Kind::label)
                         .toList();
         if (!others.isEmpty()) {
-            notTried.add("these kinds of events, as requested: " + String.join(", ", others));
+            notTried.add(
+                    "the kinds of events that were not selected: " + String.join(", ", others));
         }
         faults.removeIf(each -> !kinds.contains(each.kind()));
         if (lab.isEmpty() && faults.removeIf(each -> each.kind() == Fault.Kind.NETWORK)) {

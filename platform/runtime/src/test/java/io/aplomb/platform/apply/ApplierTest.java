@@ -159,6 +159,20 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
     }
 
     @Test
+    void failedStart_isReportedOnce_whileItIsRetried() throws Exception {
+        apply(SMALL);
+
+        assertThatThrownBy(() -> apply(SMALL.replace("./server", "./crashing")))
+                .hasMessageContaining("after 120 s");
+
+        assertThat(printed)
+                .filteredOn(line -> line.contains("exited with status 2"))
+                .singleElement()
+                .asString()
+                .endsWith("it has 120 s in all to become healthy");
+    }
+
+    @Test
     void hardErrorOfTheAgent_endsTheWait() throws Exception {
         apply(SMALL);
         long beforeMs = cluster.nowMs();

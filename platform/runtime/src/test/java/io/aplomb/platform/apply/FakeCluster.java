@@ -311,6 +311,10 @@ final class FakeCluster implements Cluster {
             String trouble = id + " start on n1 returned 'not installed' (no such program)";
             return new ResourceStatus(id, "", "", "Stopped", List.of(), true, trouble);
         }
+        if (xml(instance.definition()).contains("crashing")) {
+            String trouble = id + " start on n1 returned 'error' (exited with status 2)";
+            return new ResourceStatus(id, "", "", "Stopped", List.of(), true, trouble);
+        }
         String machine = instance.machine().isEmpty() ? holder() : instance.machine();
         return started(id, runsResources(machine) ? machine : "");
     }
