@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Shows that the random drill finds a missing {@code fsync}. The defects are planted in the lab's
+ * Shows that the lab and the random drill find a missing sync. The defects are planted in the lab's
  * machines, because Aplomb has no option that turns a sync off. It needs the package {@code
  * eatmydata}.
  */
@@ -42,14 +42,15 @@ class UnsyncedWritesSoak {
             chmod +x /usr/local/sbin/aplomb
             """;
 
+    @TempDir private Path directory;
     private PlatformLab lab;
 
-    @BeforeEach
-    void build(@TempDir Path directory) throws Exception {
-        RequiredTool.path("eatmydata");
+    private void build(String engine) throws Exception {
         lab = new PlatformLab(directory);
         lab.copy("examples/platforms/portal/web", ".");
-        lab.must("grep -vE '^(files|backups):' faults.yaml >platform.yaml");
+        lab.must(
+                "sed -E '/^(files|backups):/d; s/postgresql/%s/' faults.yaml >platform.yaml"
+                        .formatted(engine));
         lab.must("aplomb lab up platform.yaml --disks");
     }
 
@@ -85,6 +86,7 @@ class UnsyncedWritesSoak {
 
     @Test
     void powerFailure_losesRows_onlyIfPostgresqlDoesNotSync() throws Exception {
+        build("postgresql");
         assertThat(drill()).contains("\nPassed: ");
 
         plant(POSTGRESQL_WITHOUT_FSYNC);
@@ -97,10 +99,41 @@ class UnsyncedWritesSoak {
 
     @Test
     void powerFailure_losesCommits_ifTheStoreDoesNotSync() throws Exception {
+        RequiredTool.path("eatmydata");
+        build("postgresql");
         plant(DAEMON_WITHOUT_FSYNC);
 
         assertThat(drill())
                 .containsPattern("the cluster's state lost \\d+ commit")
                 .contains("FAILED");
+    }
+
+    @Test
+    void powerFailure_emptiesTheFilesOfAGaleraTransfer_onlyIfTheyAreNotSynced() throws Exception {
+        build("galera");
+        assertThat(emptyFilesAfterATransfer()).isEmpty();
+
+        plant("ln -sf true /usr/bin/sync\n");
+
+        assertThat(emptyFilesAfterATransfer()).isNotEmpty();
+    }
+
+    /**
+     * Clones node2, cuts the power of all machines, and returns its empty table definitions. They
+     * are listed before it has a majority, and could replace them.
+     */
+    private String emptyFilesAfterATransfer() throws Exception {
+        lab.switchOver("node2"); // waits until both servers have joined
+        lab.switchOver("node1");
+        lab.must(
+                """
+                set -e
+                aplomb lab exec node1 aplomb db clone database node2 --overwrite node2:/var/lib/mysql
+                for each in node2 node1 node3; do aplomb lab kill $each; done
+                aplomb lab start node2
+                aplomb lab exec node2 find /var/lib/mysql -name '*.frm' -empty >empty.txt
+                for each in node1 node3; do aplomb lab start $each & done; wait
+                """);
+        return Files.readString(directory.resolve("empty.txt"));
     }
 }
