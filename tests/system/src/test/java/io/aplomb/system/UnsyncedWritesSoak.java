@@ -128,10 +128,10 @@ class UnsyncedWritesSoak {
         lab.must(
                 """
                 set -e
-                aplomb lab exec node1 aplomb db clone database node2 --overwrite node2:/var/lib/mysql
+                aplomb lab exec node1 aplomb db clone database node2 --overwrite node2:/srv/database/data
                 for each in node2 node1 node3; do aplomb lab kill $each; done
                 aplomb lab start node2
-                aplomb lab exec node2 find /var/lib/mysql -name '*.frm' -empty >empty.txt
+                aplomb lab exec node2 find /srv/database/data -name '*.frm' -empty >empty.txt
                 for each in node1 node3; do aplomb lab start $each & done; wait
                 """);
         return Files.readString(directory.resolve("empty.txt"));
