@@ -318,10 +318,11 @@ class PostgresqlSoak {
         psql(lab.primary(), "CREATE TABLE filler AS SELECT generate_series(1, 300000)");
         lab.awaitHealthy();
 
-        // The log's prefix has the ID of the process that replays.
+        // The log's prefix has the ID of the process that replays. After this message it syncs all
+        // files, which leaves time to suspend it before the server accepts connections.
         new CommonScenarios(lab)
                 .killPrimaryDuringARecovery(
-                        "sed -n 's/.*\\[\\([0-9]*\\)\\].*entering standby mode/\\1/p' | grep .");
+                        "sed -n 's/.*\\[\\([0-9]*\\)\\].*database system was interrupted.*/\\1/p' | grep .");
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.aplomb.databases.admin.SetStatus;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.Signal;
 import io.aplomb.testkit.Polling;
+import java.nio.file.Files;
 
 /**
  * Failures that every engine must survive. Each begins and ends with a healthy set, and ends with
@@ -135,7 +136,8 @@ public record CommonScenarios(DatabaseLab lab) {
                                     && !now.primary().equals(old.name()));
             assertThat(lab.awaitWrite()).isNotIn(old.name(), recovering.name());
             Polling.pause(25_000); // longer than the hang timeout
-            assertThat(recovering.runChecked("cat", "/proc/" + pid + "/status"))
+            assertThat(recovering.run("cat", "/proc/" + pid + "/status").output())
+                    .as("the server's log: %s", Files.readString(DatabaseLab.log(recovering)))
                     .contains("T (stopped)");
             lab.await("it is still shown", now -> isRecovering(now, recovering));
         } finally {
