@@ -7,6 +7,7 @@ import io.aplomb.testkit.SystemTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,8 +46,12 @@ class UnsyncedWritesSoak {
     @TempDir private Path directory;
     private PlatformLab lab;
 
-    private void build(String engine) throws Exception {
+    @BeforeEach
+    void createLab() throws Exception {
         lab = new PlatformLab(directory);
+    }
+
+    private void build(String engine) throws Exception {
         lab.copy("examples/platforms/portal/web", ".");
         lab.must(
                 "sed -E '/^(files|backups):/d; s/postgresql/%s/' faults.yaml >platform.yaml"
@@ -56,9 +61,7 @@ class UnsyncedWritesSoak {
 
     @AfterEach
     void removeLab() throws Exception {
-        if (lab != null) {
-            lab.run("aplomb lab down");
-        }
+        lab.run("aplomb lab down");
     }
 
     /** Runs a script on each machine, reboots them all, and waits until they have recovered. */
