@@ -142,6 +142,13 @@
                                     </includes>
                                 </filter>
                                 <filter>
+                                    <artifact>org.apache.ratis:ratis-common</artifact>
+                                    <excludes>
+                                        <!-- cluster/runtime has a replacement. -->
+                                        <exclude>org/apache/ratis/util/AtomicFileOutputStream.class</exclude>
+                                    </excludes>
+                                </filter>
+                                <filter>
                                     <artifact>*:*</artifact>
                                     <excludes>
                                         <exclude>META-INF/*.SF</exclude>

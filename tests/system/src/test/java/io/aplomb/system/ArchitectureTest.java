@@ -121,9 +121,13 @@ class ArchitectureTest {
 
     private static final Path ROOT = ProjectDirectory.root();
 
-    /** The classes of the product. Reading them takes seconds, so other tests share them. */
+    /**
+     * The classes of the product, except the one that replaces a class of Ratis. Reading them takes
+     * seconds, so other tests share them.
+     */
     static final JavaClasses CLASSES =
             new ClassFileImporter()
+                    .withImportOption(location -> !location.contains("/org/apache/ratis/util/"))
                     .importPaths(
                             ARROWS.keySet().stream().map(ArchitectureTest::classesOf).toList());
 

@@ -204,6 +204,7 @@ final class RatisStateMachine extends SnapshotStateMachine {
     @Override
     public void notifyConfigurationChanged(
             long term, long index, RaftConfigurationProto configuration) {
+        super.notifyConfigurationChanged(term, index, configuration);
         RaftServer.Division of = division();
         if (of != null && configuration.getOldPeersCount() == 0) {
             events.membersChanged(RatisConversions.members(of.getRaftConf()));

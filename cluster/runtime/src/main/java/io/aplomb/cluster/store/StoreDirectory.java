@@ -118,13 +118,14 @@ final class StoreDirectory {
     /**
      * Verifies that the data for an identity exists.
      *
-     * @throws StoreDamagedException if it is missing
+     * @throws StoreDamagedException if it is missing, or if the vote cannot be read
      */
     void checkPresent(StoreIdentity identity) throws IOException {
         if (!Files.exists(files(identity).metadata())) {
             throw new StoreDamagedException(
                     group(identity), "the data of this node is missing", identity);
         }
+        long _ = term(identity);
     }
 
     /**

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.aplomb.cluster.store.ratis.GroupFiles;
 import io.aplomb.cluster.store.ratis.SegmentFile;
 import io.aplomb.host.file.FileTrees;
 import io.aplomb.testkit.SystemTest;
@@ -113,6 +114,42 @@ class StoreDiskTest {
     }
 
     @Test
+    void emptyVote_preventsTheStartWithARemedy(@TempDir Path root) throws Exception {
+        try (StoreCluster cluster = StoreCluster.of(root, 1)) {
+            StoreNode node = cluster.leader();
+            node.close();
+            Files.write(log(node).resolve("raft-meta"), new byte[0]);
+            assertThatThrownBy(node::open)
+                    .isInstanceOf(StoreDamagedException.class)
+                    .hasMessageContaining("aplomb cluster join MEMBER --force");
+        }
+    }
+
+    @Test
+    void membership_thatRatisHasFailedToWrite_isWrittenBeforeASnapshot(@TempDir Path root)
+            throws Exception {
+        try (StoreCluster cluster = StoreCluster.of(root, 1)) {
+            StoreNode node = cluster.leader();
+            get(node.submit("a=1"));
+            Path file = log(node).resolve("raft-meta.conf");
+            byte[] earlier = Files.readAllBytes(file);
+            node.close();
+            node.open();
+            get(cluster.leader().submit("a=2")); // each new leader logs the membership
+            byte[] current = Files.readAllBytes(file);
+            assertThat(current).isNotEqualTo(earlier);
+            Files.write(file, earlier);
+
+            GroupFiles files = new GroupFiles(log(node).resolve(".."));
+            for (int i = 0; i < 1000 && files.latestSnapshot().isEmpty(); i++) {
+                get(node.submit("a=" + i));
+            }
+
+            assertThat(file).hasBinaryContent(current);
+        }
+    }
+
+    @Test
     void directoryOfAnotherNode_isRefused(@TempDir Path root) throws Exception {
         try (StoreCluster cluster = StoreCluster.of(root, 1)) {
             StoreNode node = cluster.leader();
@@ -122,9 +159,7 @@ class StoreDiskTest {
         }
     }
 
-    @Test
-    @SystemTest
-    void diskFull_nodeStopsAndReportsIt_theOthersContinue(@TempDir Path root) throws Exception {
+    private static Path mountSmallDisk(Path root) throws Exception {
         assumeTrue(
                 "root".equals(System.getProperty("user.name")),
                 "a small file system can be mounted by root only");
@@ -132,16 +167,54 @@ class StoreDiskTest {
         assumeTrue(
                 run("mount", "-t", "tmpfs", "-o", "size=3m", "tmpfs", small.toString()) == 0,
                 "tmpfs cannot be mounted here");
+        return small;
+    }
+
+    private static void fill(Path disk) {
+        assertThatThrownBy(() -> Files.write(disk.resolve("filler"), new byte[4 << 20]))
+                .hasMessageContaining("No space");
+    }
+
+    @Test
+    @SystemTest
+    void diskFull_duringAnElection_keepsTheEarlierVote(@TempDir Path root) throws Exception {
+        Path small = mountSmallDisk(root);
+        try (StoreCluster cluster = StoreCluster.of(root, 3)) {
+            StoreNode full = cluster.nodes().getFirst();
+            get(full.submit("before=1"));
+            cluster.settle();
+            fill(small);
+            List<StoreNode> others = cluster.others(full);
+            for (StoreNode other : others) {
+                other.close();
+            }
+            for (StoreNode other : others) {
+                other.open();
+            }
+            long term = full.store().status().term();
+            cluster.await("an election", () -> full.store().status().term() > term);
+
+            full.close();
+            Files.delete(small.resolve("filler"));
+            full.open();
+
+            get(cluster.leader().submit("after=1"));
+            cluster.settle();
+            assertThat(full.machine().get("after")).isEqualTo("1");
+        } finally {
+            run("umount", "-l", small.toString());
+        }
+    }
+
+    @Test
+    @SystemTest
+    void diskFull_nodeStopsAndReportsIt_theOthersContinue(@TempDir Path root) throws Exception {
+        Path small = mountSmallDisk(root);
         try (StoreCluster cluster = StoreCluster.of(root, 3)) {
             StoreNode full = cluster.nodes().getFirst();
             List<StoreNode> others = cluster.others(full);
             get(others.getFirst().submit("before=1"));
-            byte[] filler = new byte[4 << 20];
-            try {
-                Files.write(small.resolve("filler"), filler);
-            } catch (IOException expected) {
-                assertThat(expected).hasMessageContaining("No space");
-            }
+            fill(small);
             String value = "x".repeat(3000);
             for (int i = 0;
                     i < 400

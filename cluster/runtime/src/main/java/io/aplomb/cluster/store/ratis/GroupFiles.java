@@ -1,9 +1,13 @@
 package io.aplomb.cluster.store.ratis;
 
+import io.aplomb.host.file.AtomicFile;
+import io.aplomb.host.file.FileTrees;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
@@ -98,6 +102,28 @@ public record GroupFiles(Path directory) {
                                 .addAllListeners(ProtoUtils.toRaftPeerProtos(listeners)))
                 .build()
                 .toByteArray();
+    }
+
+    /**
+     * Writes a membership to {@link #configuration}, if that has an older one. Ratis goes on after
+     * it has failed to write the file, and a snapshot lets it delete the entry from the log.
+     */
+    void updateConfiguration(LogEntryProto entry) throws IOException {
+        if (LogEntryProto.parseFrom(Files.readAllBytes(configuration())).getIndex()
+                < entry.getIndex()) {
+            AtomicFile.write(configuration(), entry.toByteArray(), AtomicFile.Mode.DEFAULT);
+        }
+    }
+
+    /** Syncs the files that Ratis has received from a leader, and has not yet installed. */
+    void syncReceivedSnapshots() throws IOException {
+        List<Path> received = new ArrayList<>();
+        FileTrees.forEachFile(directory.resolve("tmp"), received::add);
+        for (Path file : received) {
+            try (FileChannel channel = FileChannel.open(file)) {
+                channel.force(true);
+            }
+        }
     }
 
     /** Writes the MD5 file that Ratis expects beside a snapshot. */

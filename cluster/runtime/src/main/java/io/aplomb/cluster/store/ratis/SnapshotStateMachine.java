@@ -1,8 +1,13 @@
 package io.aplomb.cluster.store.ratis;
 
+import io.aplomb.host.file.AtomicFile;
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Objects;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -25,6 +30,10 @@ import org.slf4j.LoggerFactory;
 public abstract class SnapshotStateMachine extends BaseStateMachine {
     private final Logger log = LoggerFactory.getLogger(getClass());
     private final SimpleStateMachineStorage snapshots = new SimpleStateMachineStorage();
+    private volatile @Nullable GroupFiles files;
+
+    /** The last applied entry that has set the membership. */
+    private volatile LogEntryProto configuration = LogEntryProto.getDefaultInstance();
 
     protected SnapshotStateMachine() {}
 
@@ -41,6 +50,7 @@ public abstract class SnapshotStateMachine extends BaseStateMachine {
     public final void initialize(RaftServer server, RaftGroupId groupId, RaftStorage storage)
             throws IOException {
         super.initialize(server, groupId, storage);
+        files = new GroupFiles(storage.getStorageDir().getRoot().toPath());
         getLifeCycle()
                 .startAndTransition(
                         () -> {
@@ -58,15 +68,35 @@ public abstract class SnapshotStateMachine extends BaseStateMachine {
         return true;
     }
 
-    /** Called when a snapshot is about to be installed. {@link #reinitialize} follows. */
+    /** Remembers the membership for the next snapshot. An overriding method must call this one. */
+    @Override
+    public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto members) {
+        configuration =
+                LogEntryProto.newBuilder()
+                        .setTerm(term)
+                        .setIndex(index)
+                        .setConfigurationEntry(members)
+                        .build();
+    }
+
+    /**
+     * Syncs a snapshot that has been received. Ratis does not, although it will now delete the
+     * previous snapshot and the log. {@link #reinitialize} follows.
+     */
     @Override
     public final void pause() {
+        try {
+            Objects.requireNonNull(files).syncReceivedSnapshots();
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
         getLifeCycle().transition(LifeCycle.State.PAUSING);
         getLifeCycle().transition(LifeCycle.State.PAUSED);
     }
 
     @Override
     public final void reinitialize() throws IOException {
+        AtomicFile.syncDirectory(Objects.requireNonNull(files).directory());
         if (load(snapshots.loadLatestSnapshot())) {
             snapshotInstalled(getLastAppliedTermIndex());
         }
@@ -86,6 +116,7 @@ public abstract class SnapshotStateMachine extends BaseStateMachine {
         TermIndex last = getLastAppliedTermIndex();
         File file = snapshots.getSnapshotFile(last.getTerm(), last.getIndex());
         try {
+            Objects.requireNonNull(files).updateConfiguration(configuration);
             writeSnapshot(file.toPath());
             FileInfo info = new FileInfo(file.toPath(), MD5FileUtil.computeAndSaveMd5ForFile(file));
             snapshots.updateLatestSnapshot(new SingleFileSnapshotInfo(info, last));

@@ -14,7 +14,8 @@
  *       raft-meta.conf}, and the names of snapshots. The new version must also read the files that
  *       the old one wrote.
  *   <li>{@code SnapshotStateMachine}: the classes in {@code statemachine.impl}, and the life cycle
- *       states that Ratis expects around a snapshot installation.
+ *       states that Ratis expects around a snapshot installation. Ratis calls {@code pause} when a
+ *       received snapshot is complete, and only logs a failure to write {@code raft-meta.conf}.
  *   <li>{@code EarlyElection}: the private methods that it calls, that the division is the server's
  *       monitor, and that a follower without a leader grants pre-votes.
  *   <li>{@code LeaderChecks}: the private methods that it calls, which may run on any thread that
@@ -27,6 +28,9 @@
  *       Remove this once Ratis promotes a listener without waiting under its monitor.
  *   <li>{@code CacheEviction}: the field of the log that holds that thread. Remove this once Ratis
  *       closes its log without waiting under the lock.
+ *   <li>{@code org.apache.ratis.util.AtomicFileOutputStream}, which this module replaces: its
+ *       callers write small files, and use only the members that the replacement has. Remove it
+ *       once the original keeps the old file after a failed write, and syncs the directory.
  *   <li>{@code RatisProcess}: {@code ExitUtils} is the only way in which Ratis exits the process or
  *       replaces the uncaught exception handler. The fields of the shaded Netty's {@code
  *       BouncyCastleUtil}.
