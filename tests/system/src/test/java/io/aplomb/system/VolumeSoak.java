@@ -206,6 +206,24 @@ class VolumeSoak {
         lab.awaitWrite("fs1");
     }
 
+    /** With write-behind, the child would get the error when it closes the inherited descriptor. */
+    @Test
+    void scenario4b_writeFails_andTheWriterStartsAProcess_errorIsNotLost() throws Exception {
+        String script =
+                """
+                cd %s; exec 3>>full
+                gluster volume set files storage.reserve 1000TB
+                for try in $(seq 30); do dd if=/dev/zero of=probe$try count=1 conv=fsync || break; sleep 1; done; sleep 6
+                python3 -c 'import os; os.write(3, b"lost"); os.system("true"); os.fsync(3); print("acknowledged")' 2>&1 || true
+                gluster volume reset files storage.reserve
+                """;
+
+        assertThat(lab.sh("fs1", script.formatted(MOUNT)))
+                .contains("Errno 28")
+                .doesNotContain("acknowledged");
+        lab.awaitWrite("fs1");
+    }
+
     @Test
     void scenario5_rollingRestart_waitsForTheFirstServer() throws Exception {
         lab.cluster().machine("fs2").powerOff();

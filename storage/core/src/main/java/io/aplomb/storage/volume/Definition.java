@@ -51,7 +51,7 @@ public record Definition(
         return Safety.TLS_OPTIONS.keySet().stream().allMatch(option -> isOn(option, "off"));
     }
 
-    private boolean isOn(String option, String byDefault) {
+    boolean isOn(String option, String byDefault) {
         return !Set.of("off", "disable", "no", "false", "0")
                 .contains(options.getOrDefault(option, byDefault));
     }

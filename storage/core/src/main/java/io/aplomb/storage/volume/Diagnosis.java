@@ -209,6 +209,7 @@ public final class Diagnosis {
                             "clients wait %s for a dead server"
                                     .formatted(timeoutS == 0 ? "for ever" : timeoutS + " s");
                     case Safety.FAVORITE_CHILD -> "diverged copies are discarded automatically";
+                    case Safety.WRITE_BEHIND -> "fsync can succeed although a write has failed";
                     case "cluster.quorum-type" -> "both sides of a partition accept writes";
                     default -> "a returning brick is not brought up to date";
                 };

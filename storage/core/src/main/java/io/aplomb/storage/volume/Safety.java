@@ -28,6 +28,13 @@ public final class Safety {
     static final String PING_TIMEOUT = "network.ping-timeout";
     static final String FAVORITE_CHILD = "cluster.favorite-child-policy";
 
+    /**
+     * The client's cache of writes. It reports a failed write once, to the first process that
+     * closes or syncs the file. If that is a child with an inherited descriptor, the writer's own
+     * {@code fsync} succeeds although the data is lost.
+     */
+    static final String WRITE_BEHIND = "performance.write-behind";
+
     private Safety() {}
 
     /** Returns the options that a volume lacks, with their safe values. */
@@ -45,6 +52,9 @@ public final class Safety {
         }
         if (!volume.healsItself()) {
             missing.put("cluster.self-heal-daemon", "on");
+        }
+        if (volume.isOn(WRITE_BEHIND, "on")) {
+            missing.put(WRITE_BEHIND, "off");
         }
         return missing;
     }

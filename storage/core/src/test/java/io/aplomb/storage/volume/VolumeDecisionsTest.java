@@ -30,6 +30,7 @@ class VolumeDecisionsTest {
 
     private static Volume volume(Map<String, String> options, Brick... bricks) {
         Map<String, String> all = new HashMap<>(Safety.TLS_OPTIONS);
+        all.put(Safety.WRITE_BEHIND, "off");
         all.putAll(options);
         Definition definition = new Definition("id", true, bricks.length, List.of(bricks), all);
         return new Volume("v", VolumeEngine.GLUSTER, 3, definition, Map.of("1", "a"), Map.of())
@@ -79,13 +80,14 @@ class VolumeDecisionsTest {
 
     @Test
     void diagnosis_twoCopiesOnGlustersDefaults_namesEachDanger() {
-        Volume thesis = volume(Map.of(), A, B);
+        Volume thesis = volume(Map.of(Safety.WRITE_BEHIND, "on"), A, B);
         assertThat(status(thesis).problems())
                 .extracting(VolumeProblem::text)
                 .containsExactly(
                         "two copies have no third vote, and diverge if the servers lose contact",
                         "cluster.quorum-type: both sides of a partition accept writes",
-                        "network.ping-timeout: clients wait 42 s for a dead server");
+                        "network.ping-timeout: clients wait 42 s for a dead server",
+                        "performance.write-behind: fsync can succeed although a write has failed");
         assertThat(status(volume(Safety.missingOptions(thesis.definition()), A, B)).problems())
                 .extracting(VolumeProblem::kind)
                 .containsExactly("no-arbiter");
