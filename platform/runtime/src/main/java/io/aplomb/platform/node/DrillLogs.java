@@ -58,13 +58,7 @@ final class DrillLogs {
         Path file = file(directory, machine);
         call(
                 () -> {
-                    if (mounted
-                            && Files.getAttribute(directory, "unix:dev")
-                                    .equals(
-                                            Files.getAttribute(
-                                                    directory.resolve(".."), "unix:dev"))) {
-                        throw new IOException(directory + " is not mounted");
-                    }
+                    checkMounted(directory, mounted);
                     SystemAccount owner = SystemAccount.controlling(directory);
                     try (FileChannel channel = owner.call(() -> openForAppend(file))) {
                         Channels.newOutputStream(channel)
@@ -75,11 +69,25 @@ final class DrillLogs {
                 });
     }
 
-    /** Returns the text of a machine's file, which is empty if there is none. */
-    String read(Path directory, String machine) throws IOException, InterruptedException {
+    private static void checkMounted(Path directory, boolean required) throws IOException {
+        if (required
+                && Files.getAttribute(directory, "unix:dev")
+                        .equals(Files.getAttribute(directory.resolve(".."), "unix:dev"))) {
+            throw new IOException(directory + " is not mounted");
+        }
+    }
+
+    /**
+     * Returns the text of a machine's file, which is empty if there is none.
+     *
+     * @param mounted whether the directory must be a mount point
+     */
+    String read(Path directory, boolean mounted, String machine)
+            throws IOException, InterruptedException {
         Path file = file(directory, machine);
         return call(
                 () -> {
+                    checkMounted(directory, mounted);
                     SystemAccount owner = SystemAccount.controlling(directory);
                     try (InputStream in =
                             Channels.newInputStream(

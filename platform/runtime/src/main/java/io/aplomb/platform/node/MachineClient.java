@@ -114,13 +114,13 @@ public record MachineClient(Transport transport, String machine) {
 
     record Hang(int port, long durationMs) {}
 
-    record DrillFile(Path mount, String writer) {
+    record DrillFile(Path mount, boolean isVolume, String writer) {
         DrillFile(SharedFiles files, String writer) {
-            this(Path.of(files.mount()), writer);
+            this(Path.of(files.mount()), files.isVolume(), writer);
         }
     }
 
-    record DrillLine(DrillFile file, boolean isVolume, String line) {}
+    record DrillLine(DrillFile file, String line) {}
 
     record DrillClearing(DrillFile file, boolean delete) {}
 
@@ -273,10 +273,7 @@ public record MachineClient(Transport transport, String machine) {
 
     /** Appends a line to a writer's drill file in the shared directory, and flushes it to disk. */
     public void appendDrillLog(SharedFiles files, String writer, String line) throws IOException {
-        transport.run(
-                machine,
-                DRILL_APPEND,
-                new DrillLine(new DrillFile(files, writer), files.isVolume(), line));
+        transport.run(machine, DRILL_APPEND, new DrillLine(new DrillFile(files, writer), line));
     }
 
     /** Returns the text of a writer's drill file, which is empty if there is none. */

@@ -70,10 +70,12 @@ public final class PlatformService implements DaemonService {
                         request ->
                                 logs.append(
                                         request.file().mount(),
-                                        request.isVolume(),
+                                        request.file().isVolume(),
                                         request.file().writer(),
                                         request.line()))
-                .on(MachineClient.DRILL_READ, file -> logs.read(file.mount(), file.writer()))
+                .on(
+                        MachineClient.DRILL_READ,
+                        file -> logs.read(file.mount(), file.isVolume(), file.writer()))
                 .onVoid(
                         MachineClient.DRILL_CLEAR,
                         request ->

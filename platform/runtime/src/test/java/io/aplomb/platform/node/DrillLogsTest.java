@@ -23,13 +23,13 @@ class DrillLogsTest {
     void appendedLines_areRead_untilTheFileIsCleared() throws Exception {
         logs.append(shared, false, "n1", "[1]");
         logs.append(shared, false, "n1", "[2]");
-        assertThat(logs.read(shared, "n1")).isEqualTo("[1]\n[2]\n");
+        assertThat(logs.read(shared, false, "n1")).isEqualTo("[1]\n[2]\n");
 
         logs.clear(shared, "n1", false);
         assertThat(shared.resolve(".aplomb-drill-n1")).isEmptyFile();
         logs.clear(shared, "n1", true);
         assertThat(shared).isEmptyDirectory();
-        assertThat(logs.read(shared, "n1")).isEmpty();
+        assertThat(logs.read(shared, false, "n1")).isEmpty();
     }
 
     @Test
@@ -39,7 +39,7 @@ class DrillLogsTest {
 
         assertThatThrownBy(() -> logs.append(shared, false, "n1", "[1]"))
                 .isInstanceOf(IOException.class);
-        assertThatThrownBy(() -> logs.read(shared, "n1")).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> logs.read(shared, false, "n1")).isInstanceOf(IOException.class);
         logs.clear(shared, "n1", false);
         assertThat(secret).hasContent("[7]");
     }
@@ -53,7 +53,7 @@ class DrillLogsTest {
         for (String machine : List.of("n1", "n2")) {
             assertThatThrownBy(() -> logs.append(shared, false, machine, "[1]"))
                     .hasMessageContaining("not a regular file");
-            assertThatThrownBy(() -> logs.read(shared, machine))
+            assertThatThrownBy(() -> logs.read(shared, false, machine))
                     .hasMessageContaining("not a regular file");
         }
     }
@@ -69,11 +69,13 @@ class DrillLogsTest {
 
         assertThat(Files.getAttribute(shared.resolve(".aplomb-drill-n1"), "unix:uid"))
                 .isEqualTo(65_534);
-        assertThat(logs.read(shared, "n1")).isEqualTo("[1]\n[2]\n");
+        assertThat(logs.read(shared, false, "n1")).isEqualTo("[1]\n[2]\n");
     }
 
     @Test
-    void volumeThatIsNotMounted_getsNoWrite() {
+    void volumeThatIsNotMounted_getsNoWrite_andIsNotTakenForEmpty() {
+        assertThatThrownBy(() -> logs.read(shared, true, "n1"))
+                .hasMessageContaining("is not mounted");
         assertThatThrownBy(() -> logs.append(shared, true, "n1", "[1]"))
                 .hasMessageContaining("is not mounted");
         assertThat(shared).isEmptyDirectory();
