@@ -121,6 +121,8 @@ public final class MembershipChanges {
                     "the cluster has %d voters and needs no witness"
                             .formatted(membership.voters()));
         }
+        // An interrupted removal leaves the fingerprint of a predecessor with the same name.
+        others.authenticateSuccessor(host.name(), host.addresses(), call);
         enrolment.ensureUnconfigured(host, false, call);
         Member member;
         try (EnrolChannel channel = others.connect(host.name(), host.addresses())) {

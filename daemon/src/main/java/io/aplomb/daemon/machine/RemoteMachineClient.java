@@ -65,6 +65,32 @@ public final class RemoteMachineClient {
         }
     }
 
+    /**
+     * Authenticates a known host again, if it has another certificate and a token is configured for
+     * it. It must not be a member, whose certificate no token may replace.
+     */
+    public void authenticateSuccessor(String host, List<String> addresses, ToolCall call)
+            throws CommandFailure {
+        try {
+            if (tokens.outgoing(Optional.empty(), host).isPresent()
+                    && hasAnotherCertificate(host, addresses)) {
+                authenticated(host, addresses, Optional.empty(), call).close();
+            }
+        } catch (IOException failed) {
+            throw failure(host, failed);
+        }
+    }
+
+    private boolean hasAnotherCertificate(String host, List<String> addresses) {
+        try {
+            client.connect(host, socketAddress(host, addresses)).close();
+            return false;
+        } catch (IOException failed) {
+            return failed instanceof EnrolException refused
+                    && refused.reason() == EnrolException.Reason.OTHER_MACHINE;
+        }
+    }
+
     /** Authenticates a host and returns the connection, which the caller must close. */
     public EnrolChannel authenticated(
             String host, List<String> addresses, Optional<String> explicitToken, ToolCall call)

@@ -10,6 +10,7 @@ import io.aplomb.system.cluster.MarkerLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -69,6 +70,7 @@ class ClusterMembersTest {
             assertThat(again.output()).contains("already a member of the cluster 'members'");
 
             formerMemberLearnsNewFingerprints(lab);
+            successorIsAddedAfterAnInterruptedRemoval(lab);
             watchdogsOfAllNodesAreReported(lab);
 
             lab.runOrFail(
@@ -105,6 +107,18 @@ class ClusterMembersTest {
         lab.awaitStatus(n1, "Online: [ n1 n2 n3 ]");
 
         lab.pcs(lab.machine("n2"), "cluster enable n3");
+    }
+
+    /** The removal is committed, but n1 still has the fingerprint of an earlier n3. */
+    private void successorIsAddedAfterAnInterruptedRemoval(ClusterLab lab) throws Exception {
+        LabMachine n1 = lab.machine("n1");
+        lab.pcs(n1, "cluster node remove n3");
+        Files.writeString(
+                directory.resolve("n1/state/known-hosts"), "n3 00\n", StandardOpenOption.APPEND);
+
+        lab.pcs(n1, "cluster node add n3 --start addr=" + lab.machine("n3").address());
+
+        lab.awaitStatus(n1, "Online: [ n1 n2 n3 ]");
     }
 
     private static void watchdogsOfAllNodesAreReported(ClusterLab lab) throws Exception {
