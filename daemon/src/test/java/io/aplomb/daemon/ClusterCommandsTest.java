@@ -432,7 +432,7 @@ class ClusterCommandsTest {
                     new LocalMachine(settings(), daemon.lifecycle())
                             .handle(
                                     new EnrolRequest.Prepare(
-                                            none, none, Optional.empty(), none, later),
+                                            none, none, Optional.empty(), List.of(), none, later),
                                     "node2");
 
             assertThat(((EnrolReply.Refused) reply).reason())

@@ -141,7 +141,8 @@ final class ClusterFormation {
             }
         }
         try (EnrolChannel channel = others.connect(member.name(), member.addresses())) {
-            enrolment.prepare(channel, member, membership, authority, ClusterVersion.FIRST);
+            enrolment.prepare(
+                    channel, member, membership, authority, List.of(), ClusterVersion.FIRST);
         } catch (IOException failed) {
             throw RemoteMachineClient.failure(member.name(), failed);
         }

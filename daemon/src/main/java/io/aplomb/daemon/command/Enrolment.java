@@ -137,6 +137,7 @@ final class Enrolment {
             Member member,
             Membership membership,
             ClusterAuthority authority,
+            List<byte[]> rotation,
             int clusterVersion)
             throws CommandFailure, GeneralSecurityException {
         EnrolReply key = RemoteMachineClient.send(channel, new EnrolRequest.NewKey(member.name()));
@@ -155,6 +156,7 @@ final class Enrolment {
                         certificate.getEncoded(),
                         authority.certificate().getEncoded(),
                         Optional.of(authority.encoded()),
+                        rotation,
                         MembershipCodec.encode(membership),
                         clusterVersion));
     }

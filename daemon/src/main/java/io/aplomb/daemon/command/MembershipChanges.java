@@ -165,7 +165,12 @@ public final class MembershipChanges {
             Member member = wanted.apply(now).withDataGeneration(now.generation());
             Membership extended = Networks.reachable(withMember(now, member));
             enrolment.prepare(
-                    channel, member, extended, authority(), node.state().clusterVersion().number());
+                    channel,
+                    member,
+                    extended,
+                    authority(),
+                    new AuthorityRotation(state.path()).export(),
+                    node.state().clusterVersion().number());
             RemoteMachineClient.send(channel, new EnrolRequest.Start());
             if (LiveCluster.await(node.changeMembership(now, extended))
                     instanceof Reply.Refused refused) {
@@ -174,7 +179,7 @@ public final class MembershipChanges {
             }
             enrolment.introduce(extended, List.of(member.name()));
             return member;
-        } catch (GeneralSecurityException failed) {
+        } catch (IOException | GeneralSecurityException failed) {
             throw CommandFailure.because(String.valueOf(failed.getMessage()));
         } finally {
             admitting.unlock();
@@ -248,10 +253,6 @@ public final class MembershipChanges {
 
     private ClusterAuthority authority() throws CommandFailure {
         try {
-            if (new AuthorityRotation(state.path()).isUnfinished()) {
-                throw CommandFailure.because(
-                        "the CA is being replaced; complete that first: aplomb cluster rotate");
-            }
             return ClusterAuthority.load(state.path())
                     .orElseThrow(
                             () ->

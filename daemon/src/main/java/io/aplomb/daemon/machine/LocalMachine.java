@@ -11,6 +11,7 @@ import io.aplomb.cluster.join.EnrolReply;
 import io.aplomb.cluster.join.EnrolRequest;
 import io.aplomb.cluster.join.KnownHosts;
 import io.aplomb.cluster.node.NodeFiles;
+import io.aplomb.cluster.pki.AuthorityRotation;
 import io.aplomb.cluster.pki.CertificateRequest;
 import io.aplomb.cluster.pki.ClusterAuthority;
 import io.aplomb.cluster.pki.ClusterIdentity;
@@ -188,6 +189,7 @@ public final class LocalMachine implements EnrolHandler {
         if (prepare.authorityKey().isPresent()) {
             ClusterAuthority.decoded(prepare.authorityKey().get()).save(state.path());
         }
+        new AuthorityRotation(state.path()).adopt(prepare.rotation());
         pendingKey = null;
         return new EnrolReply.Done();
     }

@@ -2,6 +2,7 @@ package io.aplomb.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.cluster.pki.AuthorityRotation;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.ProgramResult;
 import io.aplomb.system.cluster.AdminSocket;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -109,16 +111,24 @@ class ClusterMembersTest {
         lab.pcs(lab.machine("n2"), "cluster enable n3");
     }
 
-    /** The removal is committed, but n1 still has the fingerprint of an earlier n3. */
+    /**
+     * The removal is committed, but n1 still has the fingerprint of an earlier n3. Only n1 has
+     * taken the first step of a rotation.
+     */
     private void successorIsAddedAfterAnInterruptedRemoval(ClusterLab lab) throws Exception {
         LabMachine n1 = lab.machine("n1");
         lab.pcs(n1, "cluster node remove n3");
         Files.writeString(
                 directory.resolve("n1/state/known-hosts"), "n3 00\n", StandardOpenOption.APPEND);
+        AuthorityRotation rotation = new AuthorityRotation(directory.resolve("n1/state"));
+        Instant now = Instant.now();
+        rotation.perform(
+                AuthorityRotation.Step.TRUST, rotation.successor("members", now), List.of(), now);
 
         lab.pcs(n1, "cluster node add n3 --start addr=" + lab.machine("n3").address());
 
         lab.awaitStatus(n1, "Online: [ n1 n2 n3 ]");
+        assertThat(new AuthorityRotation(directory.resolve("n3/state")).export()).hasSize(2);
     }
 
     private static void watchdogsOfAllNodesAreReported(ClusterLab lab) throws Exception {

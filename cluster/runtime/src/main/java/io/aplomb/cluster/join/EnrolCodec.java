@@ -135,6 +135,7 @@ final class EnrolCodec {
                         .setMembership(ByteString.copyFrom(it.membership()))
                         .setClusterVersion(it.clusterVersion());
         it.authorityKey().map(ByteString::copyFrom).ifPresent(out::setAuthorityKey);
+        it.rotation().forEach(each -> out.addRotation(ByteString.copyFrom(each)));
         return out.build();
     }
 
@@ -145,6 +146,7 @@ final class EnrolCodec {
                 it.hasAuthorityKey()
                         ? Optional.of(it.getAuthorityKey().toByteArray())
                         : Optional.empty(),
+                it.getRotationList().stream().map(ByteString::toByteArray).toList(),
                 it.getMembership().toByteArray(),
                 it.getClusterVersion());
     }

@@ -25,6 +25,7 @@ public sealed interface EnrolRequest {
      * @param authority the cluster's CA certificate, in DER
      * @param authorityKey the CA with its private key ({@code ClusterAuthority.encoded}), for a
      *     node that may admit others
+     * @param rotation the CAs of unfinished rotations ({@code AuthorityRotation.export})
      * @param membership the encoded cluster membership
      * @param clusterVersion the committed cluster version; a machine that does not support it
      *     refuses
@@ -33,6 +34,7 @@ public sealed interface EnrolRequest {
             byte[] certificate,
             byte[] authority,
             Optional<byte[]> authorityKey,
+            List<byte[]> rotation,
             byte[] membership,
             int clusterVersion)
             implements EnrolRequest {}

@@ -43,9 +43,25 @@ public final class AuthorityRotation {
         this.state = state;
     }
 
-    /** Returns whether a rotation has begun on this machine and is not complete. */
-    public boolean isUnfinished() throws IOException {
-        return !involved().isEmpty();
+    /**
+     * Returns the CAs of unfinished rotations, with their keys, for a new member's {@link #adopt}.
+     */
+    public List<byte[]> export() throws IOException, GeneralSecurityException {
+        List<byte[]> encoded = new ArrayList<>();
+        for (ClusterAuthority each : involved()) {
+            encoded.add(each.encoded());
+        }
+        return encoded;
+    }
+
+    /**
+     * Makes a new member trust the same CAs as the one that admits it. The others may have
+     * certificates of any of them.
+     */
+    public void adopt(List<byte[]> exported) throws IOException, GeneralSecurityException {
+        for (byte[] each : exported) {
+            AtomicFile.writeSecret(file(ClusterAuthority.decoded(each)), each);
+        }
     }
 
     /** Creates a CA that is newer than all that this machine knows, whatever its clock says. */

@@ -246,6 +246,7 @@ class EnrolTest {
                             .getEncoded(),
                     authority.certificate().getEncoded(),
                     Optional.of(authority.encoded()),
+                    List.of(),
                     "members".getBytes(UTF_8),
                     1);
         } catch (GeneralSecurityException refused) {

@@ -44,10 +44,31 @@ class AuthorityRotationTest {
         perform(successor(one), 0, STEPS);
 
         for (Path state : List.of(one, two)) {
-            assertThat(new AuthorityRotation(state).isUnfinished()).isFalse();
+            assertThat(new AuthorityRotation(state).export()).isEmpty();
             assertThatThrownBy(() -> check(state, old.identity(subject(), List.of(), NOW)))
                     .isInstanceOf(CertificateException.class);
         }
+    }
+
+    /** The new member takes the place of the first one, while the second one stays. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4, 5})
+    void member_admittedAfterAnInterruption_isTrusted_andTakesPartInTheNextRotation(
+            int done, @TempDir Path admitted) throws Exception {
+        perform(successor(one), 0, done);
+        ClusterAuthority signer = ClusterAuthority.load(two).orElseThrow();
+        signer.identity(subject(), List.of(), NOW).save(admitted);
+        signer.save(admitted);
+
+        new AuthorityRotation(admitted).adopt(new AuthorityRotation(two).export());
+
+        for (Path member : List.of(one, two)) {
+            check(member, ClusterIdentity.load(admitted).orElseThrow());
+            check(admitted, ClusterIdentity.load(member).orElseThrow());
+        }
+        one = admitted;
+        perform(successor(two), 0, STEPS);
+        assertThat(new AuthorityRotation(admitted).export()).isEmpty();
     }
 
     @ParameterizedTest
