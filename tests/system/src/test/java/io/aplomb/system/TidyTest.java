@@ -93,7 +93,8 @@ class TidyTest {
         var directories = new TreeSet<Path>();
         var marked = new TreeSet<Path>();
         for (Path path : ProjectDirectory.files()) {
-            if (isJava(path) && path.toString().contains("src/main/java/")) {
+            // The annotation on a package of a library would also apply to the library's classes.
+            if (isJava(path) && path.toString().contains("src/main/java/io/aplomb/")) {
                 directories.add(path.getParent());
                 if (path.endsWith("package-info.java") && read(path).contains("@NullMarked")) {
                     marked.add(path.getParent());

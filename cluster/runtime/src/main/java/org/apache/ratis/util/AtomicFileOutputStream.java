@@ -4,6 +4,7 @@ import io.aplomb.host.file.AtomicFile;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * The stream with which Ratis writes a node's vote, the membership and the checksums of snapshots.
@@ -11,8 +12,12 @@ import java.io.IOException;
  * write has failed, and does not sync the directory. A full disk could therefore erase the vote,
  * and a power failure could bring back an earlier one.
  *
+ * <p>This class precedes the original on Maven's class paths, and {@code app/pom.xml} omits the
+ * original from the jar.
+ *
  * <p>Nothing is written before {@link #close}. Not thread-safe.
  */
+@NullMarked
 public final class AtomicFileOutputStream extends ByteArrayOutputStream {
     /** The suffix of the temporary files that Ratis deletes or ignores. */
     public static final String TMP_EXTENSION = ".tmp";
