@@ -19,7 +19,6 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
-import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
@@ -31,15 +30,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Ratis's gRPC transport, with entries and snapshots from the leader passed through a {@link
- * LogGate}. Heartbeats and votes bypass the gate.
+ * LogGate}. Heartbeats and the votes of voters bypass the gate.
  *
  * <p>When a partition heals, entries that were buffered in TCP arrive together with a snapshot that
  * the leader sent later. Ratis 3.3.0 installs the snapshot while another thread is writing the
  * entries (SegmentedRaftLogWorker.syncWithSnapshot). The follower then shuts down, or waits forever
  * for a write that was dropped.
  *
- * <p>It also applies {@link ListenerTimer} and {@link VoteRequests}. Ratis instantiates this class
- * by name.
+ * <p>It also applies {@link ListenerTimer}, {@link ListenerVote} and {@link VoteRequests}. Ratis
+ * instantiates this class by name.
  */
 public final class GatedGrpc implements RpcType {
     /** Releases gRPC's threads if the disk hangs. The leader then retries. */
@@ -98,6 +97,16 @@ public final class GatedGrpc implements RpcType {
                 var reply = gate.pass(() -> append(append));
                 return method.getReturnType().isInstance(reply) ? reply : reply.join();
             }
+            if (request instanceof RequestVoteRequestProto vote) {
+                RaftServer.Division division = division(vote.getServerRequest());
+                if (division.getInfo().isListener()) {
+                    return gate.pass(
+                                    () ->
+                                            completedFuture(
+                                                    ListenerVote.answer(division, vote, TIMEOUT)))
+                            .join();
+                }
+            }
             try {
                 return method.invoke(server, arguments);
             } catch (InvocationTargetException failed) {
@@ -121,11 +130,13 @@ public final class GatedGrpc implements RpcType {
         private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request)
                 throws IOException, InterruptedException {
             if (request.getEntriesList().stream().anyMatch(LogEntryProto::hasConfigurationEntry)) {
-                RaftGroupId group =
-                        ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId());
-                ListenerTimer.stop(server.getDivision(group), TIMEOUT);
+                ListenerTimer.stop(division(request.getServerRequest()), TIMEOUT);
             }
             return server.appendEntriesAsync(request);
+        }
+
+        private RaftServer.Division division(RaftRpcRequestProto request) throws IOException {
+            return server.getDivision(ProtoUtils.toRaftGroupId(request.getRaftGroupId()));
         }
     }
 }

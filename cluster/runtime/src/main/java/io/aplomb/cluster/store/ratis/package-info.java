@@ -26,6 +26,8 @@
  *       needs the transport's own class.
  *   <li>{@code ListenerTimer}: the class of the timer thread, and that a listener does not need it.
  *       Remove this once Ratis promotes a listener without waiting under its monitor.
+ *   <li>{@code ListenerVote}: the private methods that set the role, and that a vote holds the
+ *       monitor. Remove this once a listener of Ratis votes when it is asked.
  *   <li>{@code CacheEviction}: the field of the log that holds that thread. Remove this once Ratis
  *       closes its log without waiting under the lock.
  *   <li>{@code org.apache.ratis.util.AtomicFileOutputStream}, which this module replaces: its

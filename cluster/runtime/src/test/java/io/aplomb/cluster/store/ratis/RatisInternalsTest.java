@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,6 +55,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RatisInternalsTest {
     private static final long TERM = 7;
     private static final long INDEX = 41;
+    private static final TimeDuration HOUR = TimeDuration.valueOf(1, TimeUnit.HOURS);
 
     private final RaftGroupId group = RaftGroupId.randomId();
     private final List<RaftPeer> peers = List.of(peer("a"), peer("b"));
@@ -138,7 +140,11 @@ class RatisInternalsTest {
     void promotion_ofAListenerWhoseTimerExpires_doesNotDeadlock() throws Exception {
         RaftPeer self =
                 RaftPeer.newBuilder(peer("c")).setStartupRole(RaftPeerRole.LISTENER).build();
-        Node listener = start(self, List.of(self), TimeDuration.ONE_MILLISECOND);
+        Node listener =
+                start(
+                        self,
+                        configuration(INDEX, peers, List.of(self)),
+                        TimeDuration.ONE_MILLISECOND);
         List<Thread> timers = ListenerTimer.threads(listener.division());
         assertThat(timers).hasSize(1);
         // Keep the server's monitor until the timer waits for it, or has ended.
@@ -157,6 +163,28 @@ class RatisInternalsTest {
 
         assertThat(reply.get(30, SECONDS).getServerReply().getSuccess()).isTrue();
         assertThat(listener.division().getInfo().isListener()).isFalse();
+    }
+
+    /** The only voter has logged the promotion of the listener, and has then stepped down. */
+    @Test
+    void promotion_thatTheListenerHasNotReceived_isCompletedAfterAnElection() throws Exception {
+        RaftPeer self =
+                RaftPeer.newBuilder(peers.getLast()).setStartupRole(RaftPeerRole.LISTENER).build();
+        List<RaftPeer> old = List.of(peers.getFirst());
+        Node listener = start(self, configuration(INDEX, old, List.of(self)), HOUR);
+        LogEntryProto.Builder joint = configuration(INDEX + 1, peers, List.of()).toBuilder();
+        joint.getConfigurationEntryBuilder().addAllOldPeers(ProtoUtils.toRaftPeerProtos(old));
+        Node voter = start(peers.getFirst(), joint.build(), HOUR);
+        assertThat(listener.division().getInfo().isListener()).isTrue();
+
+        assertThat(EarlyElection.start(voter.division())).isTrue();
+
+        voter.machine().leading.get(60, SECONDS);
+        assertThat(listener.files().metadata()).content().contains("votedFor=a");
+        Polling.await(
+                "it is a voter",
+                () -> listener.division().getInfo().isFollower(),
+                () -> "it is still a listener");
     }
 
     @Test
@@ -208,10 +236,17 @@ class RatisInternalsTest {
     }
 
     private Node start(RaftPeer self) throws IOException {
-        return start(self, List.of(), TimeDuration.valueOf(1, TimeUnit.HOURS));
+        return start(self, configuration(INDEX, peers, List.of()), HOUR);
     }
 
-    private Node start(RaftPeer self, List<RaftPeer> listeners, TimeDuration electionTimeout)
+    private static LogEntryProto configuration(
+            long index, List<RaftPeer> voters, List<RaftPeer> listeners) throws IOException {
+        return LogEntryProto.parseFrom(
+                GroupFiles.encodeConfiguration(TERM, index, voters, listeners));
+    }
+
+    /** Starts a server whose snapshot ends with a configuration entry. */
+    private Node start(RaftPeer self, LogEntryProto configuration, TimeDuration electionTimeout)
             throws IOException {
         RatisProcess.disableGlobalSideEffects();
         Path directory = root.resolve(self.getId().toString());
@@ -219,10 +254,9 @@ class RatisInternalsTest {
         Files.createDirectories(files.log());
         Files.createDirectories(files.snapshots());
         Files.write(files.metadata(), GroupFiles.encodeMetadata(TERM));
-        Files.write(
-                files.configuration(),
-                GroupFiles.encodeConfiguration(TERM, INDEX, peers, listeners));
-        GroupFiles.writeChecksum(Files.writeString(files.snapshot(TERM, INDEX), "state"));
+        Files.write(files.configuration(), configuration.toByteArray());
+        GroupFiles.writeChecksum(
+                Files.writeString(files.snapshot(TERM, configuration.getIndex()), "state"));
         Machine machine = new Machine();
         RaftServer server =
                 RaftServer.newBuilder()
@@ -230,7 +264,9 @@ class RatisInternalsTest {
                         .setGroup(
                                 RaftGroup.valueOf(
                                         group,
-                                        Stream.concat(peers.stream(), listeners.stream()).toList()))
+                                        Stream.concat(Stream.of(self), peers.stream())
+                                                .distinct()
+                                                .toList()))
                         .setStateMachine(machine)
                         .setProperties(properties(directory, self, electionTimeout))
                         .setOption(StartupOption.RECOVER)
