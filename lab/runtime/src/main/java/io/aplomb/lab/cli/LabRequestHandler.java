@@ -61,6 +61,7 @@ final class LabRequestHandler {
                 case "enter" -> new LabReply(0, String.join("\0", enterCommand(arguments)));
                 case "logs" -> new LabReply(0, String.join("\0", logs(arguments.getFirst())));
                 case "has-disks" -> new LabReply(0, Boolean.toString(lab.hasDisks()));
+                case "runs" -> new LabReply(0, Boolean.toString(runs(arguments)));
                 case "observe" ->
                         new LabReply(
                                 0,
@@ -83,6 +84,12 @@ final class LabRequestHandler {
         } catch (IOException | IllegalArgumentException refused) {
             return new LabReply(1, String.valueOf(refused.getMessage()));
         }
+    }
+
+    /** Returns whether a service runs. The arguments are the machine and the service. */
+    private boolean runs(List<String> arguments) {
+        return lab.machine(arguments.getFirst()).services().all().stream()
+                .anyMatch(each -> each.plan().name().equals(arguments.getLast()) && each.isAlive());
     }
 
     /** Performs an action and records it in the timeline as the cause of what follows. */

@@ -78,6 +78,11 @@ record SocketLabControl(Path lab) implements LabControl {
     }
 
     @Override
+    public boolean runsDaemon(String machine) throws IOException {
+        return Boolean.parseBoolean(ask(List.of("runs", machine, PlatformTopology.DAEMON)));
+    }
+
+    @Override
     public void heal() throws IOException {
         send("heal");
     }

@@ -32,6 +32,9 @@ public interface LabControl extends Power {
     /** Ends all faults of a machine: it is then on, and its daemon runs. */
     void repair(String machine) throws IOException;
 
+    /** Returns whether a machine has the process of its daemon. */
+    boolean runsDaemon(String machine) throws IOException;
+
     /** Ends all faults of the network. */
     void heal() throws IOException;
 

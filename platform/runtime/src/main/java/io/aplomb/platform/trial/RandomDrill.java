@@ -113,11 +113,13 @@ public final class RandomDrill {
             throws InterruptedException {
         List<DrillSite> sites = List.of(site);
         try (Trial trial = new Trial(sites, work, Optional.of(lab));
-                WriteLoad committing = new WriteLoad(commits, sites, () -> site)) {
+                WriteLoad committing = new WriteLoad(commits, sites, () -> site);
+                DaemonRestarts restarts =
+                        new DaemonRestarts(lab, site.platform().machines().keySet(), note)) {
             Report.Trial result =
                     trial.run(
                             KIND,
-                            () -> new Event(round.description(), () -> cause(round)),
+                            () -> new Event(round.description(), () -> cause(round, restarts)),
                             drill.out());
             List<String> violations = new ArrayList<>(roles.violations());
             if (work.table().orElse(null) instanceof DrillTable table) {
@@ -139,10 +141,12 @@ public final class RandomDrill {
         }
     }
 
-    private Optional<String> cause(Round round) throws IOException, InterruptedException {
+    private Optional<String> cause(Round round, DaemonRestarts restarts)
+            throws IOException, InterruptedException {
         Injector injector = new Injector(site, lab, note);
         if (round.task().isEmpty()) {
             faults += injector.run(round);
+            restarts.start();
             return Optional.empty();
         }
         Round.Task task = round.task().get();
@@ -150,6 +154,7 @@ public final class RandomDrill {
         FutureTask<Optional<String>> command = new FutureTask<>(() -> administrator.attempt(task));
         Thread.ofVirtual().start(command);
         faults += injector.run(round);
+        restarts.start();
         try {
             if (command.get().isEmpty()) {
                 return Optional.empty();
