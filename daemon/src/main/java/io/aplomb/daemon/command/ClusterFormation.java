@@ -71,7 +71,7 @@ final class ClusterFormation {
         }
         Membership membership = Networks.reachable(membership(setup, hosts));
         for (ClusterRequest.Host host : hosts) {
-            enrolment.ensureUnconfigured(host, setup.force(), call);
+            enrolment.ensureUnconfigured(host, _ -> setup.force(), call);
         }
         try {
             ClusterAuthority authority = ClusterAuthority.create(setup.cluster(), clock.instant());

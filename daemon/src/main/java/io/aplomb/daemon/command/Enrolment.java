@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -87,10 +88,12 @@ final class Enrolment {
     }
 
     /**
-     * Ensures that a machine is not in a cluster. With {@code force}, its existing cluster
-     * configuration is destroyed.
+     * Ensures that a machine is not in a cluster.
+     *
+     * @param obsolete decides whether its existing cluster configuration may be destroyed
      */
-    void ensureUnconfigured(ClusterRequest.Host host, boolean force, ToolCall call)
+    void ensureUnconfigured(
+            ClusterRequest.Host host, Predicate<EnrolReply.Status> obsolete, ToolCall call)
             throws CommandFailure {
         boolean here = host.name().equals(machine.name());
         if (!here) {
@@ -100,7 +103,7 @@ final class Enrolment {
         if (status.cluster().isEmpty()) {
             return;
         }
-        if (!force) {
+        if (!obsolete.test(status)) {
             throw CommandFailure.because(
                     "%s: already a member of the cluster '%s'"
                             .formatted(host.name(), status.cluster()),
@@ -112,7 +115,7 @@ final class Enrolment {
     private EnrolReply.Status status(String host, List<String> addresses) throws CommandFailure {
         return call(host, addresses, new EnrolRequest.Status()) instanceof EnrolReply.Status status
                 ? status
-                : new EnrolReply.Status(host, "", "", false, false);
+                : new EnrolReply.Status(host, "", "", "", false, false);
     }
 
     /** Sends a request to a machine, which may be this one. */

@@ -91,26 +91,26 @@ public final class MembershipChanges {
             ToolCall call)
             throws CommandFailure, InterruptedException {
         growth.run(
-                () -> {
-                    Member member =
-                            admit(
-                                    host,
-                                    kind.apply(control.running().state().membership().voters()),
-                                    start,
-                                    call);
-                    if (enable) {
-                        enrolment.send(member, new EnrolRequest.Enable(true));
-                    }
-                    return member;
-                });
+                () ->
+                        admit(
+                                host,
+                                kind.apply(control.running().state().membership().voters()),
+                                start,
+                                enable,
+                                call));
     }
 
     /** Adds a machine as a member. Its node must be running before the others count its vote. */
-    private Member admit(ClusterRequest.Host wanted, Member.Kind kind, boolean start, ToolCall call)
+    private Member admit(
+            ClusterRequest.Host wanted,
+            Member.Kind kind,
+            boolean start,
+            boolean enable,
+            ToolCall call)
             throws CommandFailure, InterruptedException {
         ClusterNode node = control.running();
         ClusterRequest.Host host = Enrolment.resolved(List.of(wanted)).getFirst();
-        Membership membership = node.state().membership();
+        Membership membership = LiveCluster.await(node.currentState()).membership();
         if (membership.find(host.name()).isPresent()) {
             throw CommandFailure.because(
                     "node '%s' is already a member of this cluster".formatted(host.name()),
@@ -123,12 +123,15 @@ public final class MembershipChanges {
         }
         // An interrupted removal leaves the fingerprint of a predecessor with the same name.
         others.authenticateSuccessor(host.name(), host.addresses(), call);
-        enrolment.ensureUnconfigured(host, false, call);
+        // An interrupted admission leaves a machine that takes itself for a member.
+        String generation = LocalMachine.generation(membership);
+        enrolment.ensureUnconfigured(host, status -> status.generation().equals(generation), call);
         Member member;
         try (EnrolChannel channel = others.connect(host.name(), host.addresses())) {
             member =
                     admit(
                             channel,
+                            enable,
                             now ->
                                     new Member(
                                             host.name(),
@@ -154,9 +157,10 @@ public final class MembershipChanges {
 
     /**
      * Admits a machine. Admissions are serialized, so that each extends the membership that the
-     * previous one produced.
+     * previous one produced. The commit is the last step, because nothing repeats an admission that
+     * is interrupted after it.
      */
-    private Member admit(EnrolChannel channel, Function<Membership, Member> wanted)
+    private Member admit(EnrolChannel channel, boolean enable, Function<Membership, Member> wanted)
             throws CommandFailure, InterruptedException {
         admitting.lockInterruptibly();
         try {
@@ -171,13 +175,16 @@ public final class MembershipChanges {
                     authority(),
                     new AuthorityRotation(state.path()).export(),
                     node.state().clusterVersion().number());
+            if (enable) {
+                RemoteMachineClient.send(channel, new EnrolRequest.Enable(true));
+            }
             RemoteMachineClient.send(channel, new EnrolRequest.Start());
+            enrolment.introduce(extended, List.of(member.name()));
             if (LiveCluster.await(node.changeMembership(now, extended))
                     instanceof Reply.Refused refused) {
                 RemoteMachineClient.send(channel, new EnrolRequest.Destroy());
                 throw CommandFailure.because(refused.reason());
             }
-            enrolment.introduce(extended, List.of(member.name()));
             return member;
         } catch (IOException | GeneralSecurityException failed) {
             throw CommandFailure.because(String.valueOf(failed.getMessage()));
@@ -237,6 +244,7 @@ public final class MembershipChanges {
         List<String> addresses = Networks.resolved(join.addresses());
         admit(
                 channel,
+                false,
                 now ->
                         new Member(
                                 join.node(),

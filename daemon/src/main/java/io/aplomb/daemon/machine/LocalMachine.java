@@ -155,12 +155,19 @@ public final class LocalMachine implements EnrolHandler {
 
     /** Returns this machine's version and cluster, and whether its node runs and starts at boot. */
     public EnrolReply.Status status() throws IOException {
+        Optional<Membership> membership = new NodeFiles(state.path()).membership();
         return new EnrolReply.Status(
                 name,
                 version,
-                new NodeFiles(state.path()).membership().map(Membership::cluster).orElse(""),
+                membership.map(Membership::cluster).orElse(""),
+                membership.map(LocalMachine::generation).orElse(""),
                 lifecycle.node().isPresent(),
                 lifecycle.isEnabled());
+    }
+
+    /** Returns the text by which {@link #status} identifies one generation of one cluster. */
+    public static String generation(Membership membership) {
+        return membership.id() + "/" + membership.generation();
     }
 
     private EnrolReply newKey(String node) throws GeneralSecurityException {

@@ -112,12 +112,15 @@ class ClusterMembersTest {
     }
 
     /**
-     * The removal is committed, but n1 still has the fingerprint of an earlier n3. Only n1 has
-     * taken the first step of a rotation.
+     * The removal is committed, but n1 still has the fingerprint of an earlier n3. An interrupted
+     * admission has configured n3. Only n1 has taken the first step of a rotation.
      */
     private void successorIsAddedAfterAnInterruptedRemoval(ClusterLab lab) throws Exception {
         LabMachine n1 = lab.machine("n1");
+        Path membership = directory.resolve("n3/state/membership");
+        byte[] configured = Files.readAllBytes(membership);
         lab.pcs(n1, "cluster node remove n3");
+        Files.write(membership, configured);
         Files.writeString(
                 directory.resolve("n1/state/known-hosts"), "n3 00\n", StandardOpenOption.APPEND);
         AuthorityRotation rotation = new AuthorityRotation(directory.resolve("n1/state"));
@@ -125,10 +128,11 @@ class ClusterMembersTest {
         rotation.perform(
                 AuthorityRotation.Step.TRUST, rotation.successor("members", now), List.of(), now);
 
-        lab.pcs(n1, "cluster node add n3 --start addr=" + lab.machine("n3").address());
+        lab.pcs(n1, "cluster node add n3 --start --enable addr=" + lab.machine("n3").address());
 
         lab.awaitStatus(n1, "Online: [ n1 n2 n3 ]");
         assertThat(new AuthorityRotation(directory.resolve("n3/state")).export()).hasSize(2);
+        assertThat(directory.resolve("n3/state/enabled")).exists();
     }
 
     private static void watchdogsOfAllNodesAreReported(ClusterLab lab) throws Exception {

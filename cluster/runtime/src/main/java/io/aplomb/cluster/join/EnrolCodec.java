@@ -170,6 +170,7 @@ final class EnrolCodec {
                 .setHost(it.host())
                 .setVersion(it.version())
                 .setCluster(it.cluster())
+                .setGeneration(it.generation())
                 .setRunning(it.running())
                 .setEnabled(it.enabled())
                 .build();
@@ -177,7 +178,12 @@ final class EnrolCodec {
 
     private static EnrolReply.Status read(EnrolProto.Status it) {
         return new EnrolReply.Status(
-                it.getHost(), it.getVersion(), it.getCluster(), it.getRunning(), it.getEnabled());
+                it.getHost(),
+                it.getVersion(),
+                it.getCluster(),
+                it.getGeneration(),
+                it.getRunning(),
+                it.getEnabled());
     }
 
     private static EnrolProto.Output write(EnrolReply.Output it) {

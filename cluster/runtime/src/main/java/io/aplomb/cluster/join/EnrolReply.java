@@ -13,10 +13,17 @@ public sealed interface EnrolReply {
      * @param host its name
      * @param version its Aplomb version
      * @param cluster the cluster that it is configured for, or empty for none
+     * @param generation the id and the generation of that cluster, or empty for none
      * @param running whether its node is running
      * @param enabled whether its node starts at boot
      */
-    record Status(String host, String version, String cluster, boolean running, boolean enabled)
+    record Status(
+            String host,
+            String version,
+            String cluster,
+            String generation,
+            boolean running,
+            boolean enabled)
             implements EnrolReply {}
 
     /** A certificate signing request (PKCS #10, DER). */
