@@ -25,7 +25,13 @@ public record Definition(String id, List<Element> elements) {
 
     /** The suffixes of the ids of a resource's constraints. */
     private static final List<String> CONSTRAINTS =
-            List.of("location", "after-files", "with-files", "after-address", "with-address");
+            List.of(
+                    "location",
+                    "ban",
+                    "after-files",
+                    "with-files",
+                    "after-address",
+                    "with-address");
 
     /** The meta attributes that belong to the administrator. */
     private static final Set<String> STATES = Set.of("target-role", "is-managed", "maintenance");
@@ -155,6 +161,17 @@ public record Definition(String id, List<Element> elements) {
                                         each.id().equals(id) && !values.isEmpty()
                                                 ? withChild(each, "instance_attributes", set)
                                                 : each)
+                        .toList());
+    }
+
+    /** Returns a copy with a constraint, which replaces any that has the same id. */
+    Definition with(Definition constraint) {
+        return new Definition(
+                id,
+                Stream.concat(
+                                elements.stream().filter(each -> !each.id().equals(constraint.id)),
+                                constraint.elements.stream())
+                        .sorted(Comparator.comparing(Element::id))
                         .toList());
     }
 

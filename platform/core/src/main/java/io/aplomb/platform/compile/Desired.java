@@ -85,6 +85,11 @@ public record Desired(
                 secrets(platform, instances));
     }
 
+    /** Returns a copy of the entry address's definition that keeps it off some machines. */
+    public static Definition bannedFrom(Definition address, List<String> machines) {
+        return address.with(Resources.addressBan(machines).compile());
+    }
+
     private static Map<String, Map<String, String>> files(Platform platform, LocalFiles local) {
         Entry entry = platform.entry();
         Map<String, Map<String, String>> files = new LinkedHashMap<>();

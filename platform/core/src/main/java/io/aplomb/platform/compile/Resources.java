@@ -77,6 +77,21 @@ record Resources(Platform platform, LocalFiles files) {
                                         .formatted(SharedFiles.VOLUME, onlyRule(machines)))));
     }
 
+    /** Returns the constraint that keeps the entry address off some machines. */
+    static Script addressBan(List<String> machines) {
+        String id = Definition.constraint(ADDRESS, "ban");
+        String rule =
+                machines.stream()
+                        .map(machine -> "#uname eq " + machine)
+                        .collect(Collectors.joining(" or "));
+        return new Script(
+                id,
+                List.of(
+                        Script.split(
+                                "constraint location %s rule constraint-id=%s score=-INFINITY %s"
+                                        .formatted(ADDRESS, id, rule))));
+    }
+
     private static List<String> only(String id, List<String> machines) {
         return Script.split(
                 "constraint location %s rule constraint-id=%s %s"

@@ -6,8 +6,10 @@ import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Operation;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -28,6 +30,9 @@ final class Draft {
     final List<String> obstacles = new ArrayList<>();
     final List<String> notes = new ArrayList<>();
     private final Set<String> wantedKeys = new HashSet<>();
+
+    /** The definitions that the steps so far install, by id. */
+    private final Map<String, Definition> defined = new HashMap<>();
 
     /** The machines of the file that the administrator has asked to replace. */
     final Set<String> replaced;
@@ -127,9 +132,16 @@ final class Draft {
 
     /** Adds the step that installs a definition, unless the cluster has it. */
     void define(String what, Definition definition) {
-        Optional<Definition> known = Definition.find(observed.cib(), definition.id());
-        if (!known.equals(Optional.of(definition))) {
-            changes.add(new Step.Define(what, known, definition));
-        }
+        defining(what, definition).ifPresent(changes::add);
+    }
+
+    /** Returns that step, which the caller must put into the plan ahead of all later ones. */
+    Optional<Step> defining(String what, Definition definition) {
+        Optional<Definition> known =
+                Optional.ofNullable(defined.put(definition.id(), definition))
+                        .or(() -> Definition.find(observed.cib(), definition.id()));
+        return known.equals(Optional.of(definition))
+                ? Optional.empty()
+                : Optional.of(new Step.Define(what, known, definition));
     }
 }

@@ -2,9 +2,12 @@ package io.aplomb.platform.plan;
 
 import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.DatabaseStatus;
+import io.aplomb.platform.compile.Definition;
+import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.compile.Operation;
 import io.aplomb.platform.model.Database;
+import io.aplomb.platform.model.Entry;
 import io.aplomb.sites.model.Item;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,9 +47,30 @@ record RemovalSteps(Draft draft) {
             }
         }
         if (!draft.lost.isEmpty()) {
+            addressBan().ifPresent(steps::add);
             steps.add(new Step.Perform(new Operation.RemoveMachines(draft.lost)));
         }
         return steps;
+    }
+
+    /**
+     * Returns the step that keeps the address off a successor, which gets its balancer only after
+     * its copy of the data. The step for the address, which follows the balancers, ends the ban.
+     */
+    private Optional<Step> addressBan() {
+        Entry entry = draft.desired.platform().entry();
+        List<String> empty =
+                entry.balancers().stream()
+                        .filter(each -> draft.observed.file(each, Desired.HAPROXY).isEmpty())
+                        .toList();
+        if (draft.lost.stream().noneMatch(empty::contains) || empty.equals(entry.balancers())) {
+            return Optional.empty();
+        }
+        String what =
+                "the address %s, so that it stays off %s"
+                        .formatted(entry.address(), String.join(", ", empty));
+        return Definition.find(draft.observed.cib(), Desired.ADDRESS)
+                .flatMap(known -> draft.defining(what, Desired.bannedFrom(known, empty)));
     }
 
     /**

@@ -173,17 +173,23 @@ final class FakeCluster implements Cluster {
     }
 
     private String holder() {
-        Matcher first =
-                Pattern.compile("operation=\"ne\"[^>]*? value=\"([^\"]+)\"")
-                        .matcher(
-                                Definition.find(cib, "entry-address")
-                                        .map(FakeCluster::xml)
-                                        .orElse(""));
-        return first.results()
+        return possibleHolders().stream().findFirst().orElse("");
+    }
+
+    /** Returns the machines to which the cluster may move the address. */
+    List<String> possibleHolders() {
+        List<String> banned = inAddressRules("eq");
+        return inAddressRules("ne").stream()
+                .filter(each -> runsResources(each) && !banned.contains(each))
+                .toList();
+    }
+
+    private List<String> inAddressRules(String operation) {
+        return Pattern.compile("operation=\"%s\"[^>]*? value=\"([^\"]+)\"".formatted(operation))
+                .matcher(Definition.find(cib, "entry-address").map(FakeCluster::xml).orElse(""))
+                .results()
                 .map(each -> each.group(1))
-                .filter(this::runsResources)
-                .findFirst()
-                .orElse("");
+                .toList();
     }
 
     private boolean runsResources(String machine) {
@@ -196,7 +202,7 @@ final class FakeCluster implements Cluster {
         return definition.elements().stream().map(CibWriter::write).collect(Collectors.joining());
     }
 
-    private String balancerText(String machine) {
+    String balancerText(String machine) {
         return files.getOrDefault(machine, Map.of()).getOrDefault(Desired.HAPROXY, "");
     }
 

@@ -39,6 +39,7 @@ class MachineReplacementTest {
                         "check that the shared files are complete without n2",
                         "remove the database server on n2",
                         "stop and remove web-n2-8080",
+                        "change the address 192.0.2.100, so that it stays off n2",
                         "remove n2 from the cluster",
                         "add n2 to the cluster",
                         "replace the cluster's keys",
@@ -50,9 +51,12 @@ class MachineReplacementTest {
                         "restore the shared files on n2",
                         "install haproxy.cfg on n2",
                         "start web-n2-8080",
-                        "update haproxy.cfg on n2");
-        assertThat(platform.printed.subList(0, 15))
+                        "update haproxy.cfg on n2",
+                        "change the address 192.0.2.100");
+        assertThat(cluster.possibleHolders()).containsExactly("n1", "n2");
+        assertThat(platform.printed.subList(0, 18))
                 .as("the plan")
+                .anyMatch(line -> line.endsWith("change the address 192.0.2.100"))
                 .noneMatch(line -> line.startsWith("["));
         platform.assertConverged(FILE);
     }
@@ -81,6 +85,9 @@ class MachineReplacementTest {
                 assertThatThrownBy(() -> platform.apply(yaml, names))
                         .isInstanceOf(FakeCluster.Killed.class);
                 cluster.killedAfter = -1;
+                assertThat(cluster.possibleHolders())
+                        .as("the machines that may get the address after: %s", cluster.log)
+                        .allMatch(each -> cluster.balancerText(each).contains("frontend entry"));
             }
             platform.apply(yaml, names);
             changes = kill < 0 ? cluster.log.size() : changes;
