@@ -6,6 +6,7 @@ import io.aplomb.api.platform.VolumeStatus.VolumeProblem;
 import io.aplomb.api.platform.VolumeStatus.VolumeState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -14,6 +15,9 @@ import java.util.stream.Collectors;
 public final class Diagnosis {
     /** Gluster refuses writes at 99 %. */
     private static final int FULL_PERCENT = 95;
+
+    private static final String SPLIT_BRAIN = "split-brain";
+    private static final String HEAL_STALLED = "heal-stalled";
 
     private final Volume volume;
     private final Definition definition;
@@ -56,6 +60,22 @@ public final class Diagnosis {
                 mountedOn,
                 it.definition.bricks().stream().map(it::status).toList(),
                 it.problems);
+    }
+
+    /**
+     * Returns the problem that makes it pointless to wait for the heals. A stall counts only after
+     * a while, because it can have been reported before the heals were started or became possible.
+     *
+     * @param waitedMs the time since then
+     */
+    public static Optional<VolumeProblem> obstacleToHeals(VolumeStatus status, long waitedMs) {
+        return status.problems().stream()
+                .filter(
+                        each ->
+                                each.kind().equals(SPLIT_BRAIN)
+                                        || (each.kind().equals(HEAL_STALLED)
+                                                && waitedMs >= BrickWatch.STALLED_MS))
+                .findFirst();
     }
 
     private VolumeState state() {
@@ -109,12 +129,12 @@ public final class Diagnosis {
     private void checkHeals() {
         String split = files(BrickReport::splitFiles);
         if (!split.isEmpty()) {
-            add("split-brain", true, "copies have diverged: " + split, "aplomb volume resolve %s");
+            add(SPLIT_BRAIN, true, "copies have diverged: " + split, "aplomb volume resolve %s");
         }
         String stalled = files(BrickReport::stalledFiles);
         if (!stalled.isEmpty()) {
             add(
-                    "heal-stalled",
+                    HEAL_STALLED,
                     false,
                     "healing makes no progress: " + stalled,
                     "aplomb volume heal %s, and see /var/log/glusterfs/glustershd.log");

@@ -79,6 +79,20 @@ class VolumeDecisionsTest {
     }
 
     @Test
+    void waitForHeals_endsAtOnceInSplitBrain_andAtAStallOnlyIfThatLasts() {
+        Volume healing = with(HEALTHY, A, ONLINE, 2);
+        Volume stalled =
+                healing.withReports(List.of(healing.report(A).withFiles(List.of(), List.of("/f"))));
+
+        assertThat(Diagnosis.obstacleToHeals(status(healing), 999_000)).isEmpty();
+        assertThat(Diagnosis.obstacleToHeals(status(stalled), 29_000)).isEmpty();
+        assertThat(Diagnosis.obstacleToHeals(status(stalled), 30_000).map(VolumeProblem::text))
+                .contains("healing makes no progress: /f");
+        assertThat(Diagnosis.obstacleToHeals(status(with(HEALTHY, A, ONLINE, 1, "/f")), 0))
+                .isPresent();
+    }
+
+    @Test
     void diagnosis_twoCopiesOnGlustersDefaults_namesEachDanger() {
         Volume thesis = volume(Map.of(Safety.WRITE_BEHIND, "on"), A, B);
         assertThat(status(thesis).problems())

@@ -4,11 +4,13 @@ import io.aplomb.api.platform.VolumeStatus.VolumeProblem;
 import io.aplomb.base.Suggestions;
 import io.aplomb.base.TextTable;
 import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.host.time.SystemClock;
 import io.aplomb.storage.gluster.FileCopy;
 import io.aplomb.storage.gluster.Gluster;
 import io.aplomb.storage.volume.Brick;
 import io.aplomb.storage.volume.BrickReport;
 import io.aplomb.storage.volume.Conflict;
+import io.aplomb.storage.volume.Diagnosis;
 import io.aplomb.storage.volume.Safety;
 import io.aplomb.storage.volume.Volume;
 import java.io.IOException;
@@ -16,7 +18,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** The subcommands {@code heal} and {@code resolve}. */
 final class HealCommands {
@@ -115,14 +116,17 @@ final class HealCommands {
     /** Waits until nothing is pending, and fails if a brick is lost or the heals are blocked. */
     static void awaitHealed(VolumeCall call, String name)
             throws CommandFailure, IOException, InterruptedException {
+        long startMs = SystemClock.nowMs();
         call.await(
                 HEAL_LIMIT,
                 () -> {
                     Volume volume = call.whole(name);
-                    for (VolumeProblem each : call.store().status(volume).problems()) {
-                        if (Set.of("split-brain", "heal-stalled").contains(each.kind())) {
-                            throw CommandFailure.because(each.text(), "  " + each.advice());
-                        }
+                    Optional<VolumeProblem> obstacle =
+                            Diagnosis.obstacleToHeals(
+                                    call.store().status(volume), SystemClock.nowMs() - startMs);
+                    if (obstacle.isPresent()) {
+                        throw CommandFailure.because(
+                                obstacle.get().text(), "  " + obstacle.get().advice());
                     }
                     long pending =
                             volume.reports().values().stream()
