@@ -87,6 +87,7 @@ final class LiveNode implements ClusterNode {
     private final HardwareWatchdogPublisher hardwareWatchdog = new HardwareWatchdogPublisher(this);
     private final VersionAnnouncer versions;
     private final NodeRejoins rejoins = new NodeRejoins(this);
+    private final MembershipRepair repair = new MembershipRepair();
     private final AlertService alerts;
     private final Consumer<Long> superseded;
     private final AtomicBoolean rejoining = new AtomicBoolean();
@@ -549,6 +550,13 @@ final class LiveNode implements ClusterNode {
                     .ifPresent(inputs::add);
             if (controller.isEstablishedLeader()) {
                 rejoins.poll(stateMachine.state(), controller::isOfThisGeneration);
+                repair.poll(
+                        stateMachine.state().membership(),
+                        status.members(),
+                        store.store(),
+                        controller::isOfThisGeneration);
+            } else {
+                repair.reset();
             }
         }
         return inputs;

@@ -14,8 +14,9 @@ import java.util.concurrent.TimeoutException;
 
 /**
  * Changes the cluster membership one node at a time, so that every majority before a step overlaps
- * every majority after it. A new member is committed first and then added to the store. A departing
- * member is removed from the store first, after its session has ended.
+ * every majority after it. A new member is committed first and then added to the store, if need be
+ * by {@link MembershipRepair}. A departing member is removed from the store first, after its
+ * session has ended.
  */
 final class MembershipSteps {
     /** Timeout of one step, long enough for a new node to catch up. */

@@ -49,22 +49,27 @@ final class NodeRejoins {
      */
     void poll(ClusterState state, Predicate<String> isBack) {
         Membership now = state.membership();
-        if (now.generation() < 2 || System.nanoTime() - notBeforeNs < 0) {
+        if (System.nanoTime() - notBeforeNs < 0) {
             return;
         }
         for (Member member : now.members()) {
             Member returning =
                     member.withDataGeneration(now.generation())
                             .withKind(MemberRoles.forNewNode(now.voters()));
-            boolean leftBehind =
-                    member.kind() == Member.Kind.LISTENER
-                            && !member.identity().equals(returning.identity())
-                            && isBack.test(member.name());
-            if (leftBehind && inProgress.compareAndSet(false, true)) {
+            if (isLeftBehind(member, now)
+                    && isBack.test(member.name())
+                    && inProgress.compareAndSet(false, true)) {
                 Thread.ofVirtual().start(() -> readmit(now, returning));
                 return;
             }
         }
+    }
+
+    /** Returns whether the cluster has continued without a member, and has not readmitted it. */
+    static boolean isLeftBehind(Member member, Membership now) {
+        return now.generation() > 1
+                && member.kind() == Member.Kind.LISTENER
+                && !member.equals(member.withDataGeneration(now.generation()));
     }
 
     private void readmit(Membership now, Member returning) {

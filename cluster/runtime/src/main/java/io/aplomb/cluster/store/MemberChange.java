@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
+import java.util.function.UnaryOperator;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -55,16 +55,8 @@ final class MemberChange {
     }
 
     void changeTo(Members target) throws StoreException, InterruptedException {
-        Members now = members();
-        refuseDemotion(now, target);
-        List<Member> newMembers =
-                target.all().filter(member -> now.find(member.id()).isEmpty()).toList();
-        if (!newMembers.isEmpty()) {
-            set(
-                    new Members(
-                            now.voters(),
-                            Stream.concat(now.listeners().stream(), newMembers.stream()).toList()));
-        }
+        refuseDemotion(members(), target);
+        update(now -> now.withListeners(target.all().toList()));
         for (Member voter : target.voters()) {
             if (!members().votes(voter.id())) {
                 awaitCaughtUp(voter);
@@ -73,6 +65,14 @@ final class MemberChange {
         transferIfLeaving(target);
         promote(target);
         set(target);
+    }
+
+    void add(Member member, boolean votes) throws StoreException, InterruptedException {
+        update(now -> now.withListeners(List.of(member)));
+        if (votes) {
+            awaitCaughtUp(member);
+            update(now -> now.withPromoted(member.id()));
+        }
     }
 
     private static void refuseDemotion(Members now, Members target) throws StoreException {
@@ -170,13 +170,21 @@ final class MemberChange {
     }
 
     private void set(Members next) throws StoreException, InterruptedException {
+        update(_ -> next);
+    }
+
+    /** Applies a function to the current members until it has nothing left to change. */
+    private void update(UnaryOperator<Members> step) throws StoreException, InterruptedException {
         retryUntil(
                 "change the members",
-                leader ->
-                        members().equals(next)
-                                && division.getRaftConf().getPreviousPeers().isEmpty(),
                 leader -> {
-                    RaftClientReply reply = server.setMembers(leader, members(), next);
+                    Members now = members();
+                    return step.apply(now).equals(now)
+                            && division.getRaftConf().getPreviousPeers().isEmpty();
+                },
+                leader -> {
+                    Members now = members();
+                    RaftClientReply reply = server.setMembers(leader, now, step.apply(now));
                     return reply.isSuccess() ? "" : String.valueOf(reply.getException());
                 });
     }

@@ -45,6 +45,20 @@ public record Members(List<Member> voters, List<Member> listeners) {
         return voters.stream().anyMatch(member -> member.id().equals(id));
     }
 
+    /** Returns a copy that also has some members, as listeners if they are new. */
+    Members withListeners(List<Member> wanted) {
+        Stream<Member> added = wanted.stream().filter(member -> find(member.id()).isEmpty());
+        return new Members(voters, Stream.concat(listeners.stream(), added).toList());
+    }
+
+    /** Returns a copy in which a listener is a voter. Any other ID changes nothing. */
+    Members withPromoted(MemberId id) {
+        Stream<Member> promoted = listeners.stream().filter(member -> member.id().equals(id));
+        return new Members(
+                Stream.concat(voters.stream(), promoted).toList(),
+                listeners.stream().filter(member -> !member.id().equals(id)).toList());
+    }
+
     public Stream<Member> all() {
         return Stream.concat(voters.stream(), listeners.stream());
     }

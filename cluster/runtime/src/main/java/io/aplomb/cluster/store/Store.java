@@ -327,6 +327,14 @@ public final class Store implements AutoCloseable {
     }
 
     /**
+     * Adds a member, or gives it its vote, and leaves the others as they are. Unlike {@link
+     * #setMembers}, it may run while another member adds the same one.
+     */
+    public CompletableFuture<Void> addMember(Member member, boolean votes) {
+        return change(change -> change.add(member, votes));
+    }
+
+    /**
      * Transfers leadership to another voter, which must not be a witness. The future completes once
      * it is the leader.
      */

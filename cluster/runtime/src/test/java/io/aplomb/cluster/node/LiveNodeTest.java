@@ -85,6 +85,16 @@ class LiveNodeTest {
         return members;
     }
 
+    /** Prepares the state directory of a machine that joins. */
+    private void enrol(String name, NodeSubject subject, Membership membership) throws Exception {
+        Path state = directory.resolve(name);
+        new NodeFiles(state).write(membership);
+        ClusterAuthority.load(directory.resolve("node1"))
+                .orElseThrow()
+                .identity(subject, List.of(), Instant.now())
+                .save(state);
+    }
+
     private ClusterNode start(String name) throws IOException {
         return new SupervisedNode(
                 directory.resolve(name), NodeSettings.defaults(Path.of("aplomb")));
@@ -341,12 +351,7 @@ class LiveNodeTest {
                         old.storePort());
         Membership after =
                 with(before, List.of(before.members().get(0), before.members().get(1), wiped));
-        Path state = directory.resolve("wiped");
-        new NodeFiles(state).write(after);
-        ClusterAuthority.load(directory.resolve("node1"))
-                .orElseThrow()
-                .identity(new NodeSubject("test", "node3", id), List.of(), Instant.now())
-                .save(state);
+        enrol("wiped", new NodeSubject("test", "node3", id), after);
 
         assertThat(SessionEnd.await(first, "node3", Duration.ZERO).orElseThrow().reason())
                 .contains("aplomb cluster stop node3");
@@ -363,6 +368,38 @@ class LiveNodeTest {
         assertThat(nodes.get(1).stop(Duration.ofSeconds(60))).isTrue();
         assertThat(currentState(first).isUp("node3")).as("the new node votes").isTrue();
         for (ClusterNode node : List.of(rejoined, first)) {
+            node.stop(Duration.ofSeconds(2));
+        }
+    }
+
+    @Test
+    void member_thatWasOnlyCommitted_isAddedToTheStoreByTheLeader() throws Exception {
+        List<ClusterNode> nodes = started(2);
+        ClusterNode first = nodes.getFirst();
+        await(first, now -> now.isUp("node1") && now.isUp("node2"));
+        Membership before = first.state().membership();
+        UUID id = UUID.randomUUID();
+        List<Member> members = new ArrayList<>(before.members());
+        members.add(
+                new Member(
+                        "node3",
+                        3,
+                        id + "/1",
+                        Member.Kind.WITNESS,
+                        List.of("127.0.0.1"),
+                        Ports.free(),
+                        Ports.free()));
+        Membership after = with(before, members);
+        enrol("node3", new NodeSubject("test", "node3", id), after);
+        ClusterNode witness = start("node3");
+
+        assertThat(
+                        first.submit(new Command.ChangeMembership(before, after))
+                                .get(60, TimeUnit.SECONDS))
+                .isInstanceOf(Reply.Accepted.class);
+
+        await(witness, now -> now.isUp("node3"));
+        for (ClusterNode node : List.of(witness, nodes.getLast(), first)) {
             node.stop(Duration.ofSeconds(2));
         }
     }

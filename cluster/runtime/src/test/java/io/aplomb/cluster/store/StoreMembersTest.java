@@ -79,6 +79,25 @@ class StoreMembersTest {
         }
     }
 
+    @Test
+    void addMember_besideAChangeThatAddsTheSameOne_makesItAVoter(@TempDir Path root)
+            throws Exception {
+        try (StoreCluster cluster = new StoreCluster(root, null, StoreCluster.STEADY)) {
+            StoreNode one = cluster.add("n1", "a", Member.ORDINARY);
+            StoreNode two = cluster.add("n2", "a", Member.ORDINARY);
+            StoreNode three = cluster.add("n3", "a", Member.ORDINARY);
+            cluster.bootstrap(List.of(one, two));
+            three.join(1);
+            Members all = members(List.of(one, two, three), List.of());
+
+            CompletableFuture<Void> change = two.store().setMembers(all);
+            get(one.store().addMember(three.member(), true));
+            assertThat(one.store().status().members()).isEqualTo(all);
+            get(change);
+            assertThat(two.store().status().members()).isEqualTo(all);
+        }
+    }
+
     private static int count(StoreNode at, AtomicBoolean enough) {
         int counted = 0;
         while (!enough.get()) {
