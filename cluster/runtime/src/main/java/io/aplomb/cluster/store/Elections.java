@@ -8,8 +8,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * behind or if the others do not suspect the leader yet. They end when there is a leader, or after
  * {@link StoreTimings#electionMin}, when Raft's timers take over.
  *
- * <p>It also runs the {@link LeaderChecks}.
+ * <p>It also runs the {@link LeaderChecks}, and replaces {@link StalledConnections}.
  *
  * <p>Thread-safe. Methods do not block.
  */
@@ -157,8 +159,15 @@ final class Elections implements AutoCloseable {
     }
 
     private void checkPeers() {
+        StalledConnections connections = new StalledConnections();
         while (isOpenAfter(Pauses.aligned(CHECK_INTERVAL))) {
-            connect();
+            Set<RaftPeerId> stalled = connect();
+            if (server.isLeader()) {
+                stalled.addAll(silentFollowers());
+            }
+            for (RaftPeerId peer : connections.takeDue(stalled, System.nanoTime())) {
+                Thread.ofVirtual().start(() -> votes.reconnect(peer));
+            }
             try {
                 LeaderChecks.run(division);
             } catch (IllegalStateException failed) {
@@ -181,17 +190,33 @@ final class Elections implements AutoCloseable {
         }
     }
 
-    private void connect() {
+    /** Returns the members that do not answer this leader. */
+    private List<RaftPeerId> silentFollowers() {
+        long limitMs = timings.electionMax().toMillis();
+        return division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream()
+                .filter(follower -> follower.getLastRpcElapsedTimeMs() > limitMs)
+                .map(follower -> RaftPeerId.valueOf(follower.getId().getId()))
+                .toList();
+    }
+
+    /** Starts connecting to the other voters, and returns those that are not connected yet. */
+    private Set<RaftPeerId> connect() {
+        Set<RaftPeerId> unconnected = new HashSet<>();
         List<MemberId> voters = voters();
         for (MemberId voter : voters) {
             try {
                 if (!voter.equals(self) && voters.contains(self)) {
-                    votes.connect(RatisConversions.peerId(voter));
+                    RaftPeerId peer = RatisConversions.peerId(voter);
+                    votes.connect(peer);
+                    if (!votes.isConnected(peer)) {
+                        unconnected.add(peer);
+                    }
                 }
             } catch (IOException closing) {
                 LOG.debug("cannot connect to {}", voter, closing);
             }
         }
+        return unconnected;
     }
 
     private boolean isOpenAfter(Duration delay) {

@@ -11,6 +11,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -32,6 +33,8 @@ final class Relay implements Closeable {
          * cable is reconnected.
          */
         SILENT,
+        /** New connections are accepted, and are neither answered nor closed later. */
+        HALF_OPEN,
         /** Connections are reset. */
         DEAD
     }
@@ -47,7 +50,8 @@ final class Relay implements Closeable {
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
-    private State state = State.OPEN; // guarded by lock
+    private volatile State state = State.OPEN; // written under the lock
+    private volatile boolean hasHalfOpenConnection;
 
     /**
      * Starts a relay.
@@ -96,6 +100,17 @@ final class Relay implements Closeable {
         sockets.forEach(Relay::reset);
     }
 
+    /** Resets the connections, and treats new ones like a machine that then loses its power. */
+    void halfOpen() {
+        List<Socket> established = List.copyOf(sockets);
+        setState(State.HALF_OPEN);
+        established.forEach(Relay::reset);
+    }
+
+    boolean hasHalfOpenConnection() {
+        return hasHalfOpenConnection;
+    }
+
     private void setState(State next) {
         lock.lock();
         try {
@@ -132,6 +147,10 @@ final class Relay implements Closeable {
     }
 
     private void connect(Socket near) {
+        if (state == State.HALF_OPEN) {
+            hasHalfOpenConnection = true;
+            return;
+        }
         try {
             int port = awaitOpen() ? target.getAsInt() : 0;
             if (port == 0) {

@@ -42,6 +42,24 @@ class StoreElectionTest {
     }
 
     @Test
+    void follower_thatLostPowerDuringAHandshake_receivesEntriesAgain(@TempDir Path root)
+            throws Exception {
+        try (StoreCluster cluster = StoreCluster.of(root, 3, StoreCluster.STEADY)) {
+            StoreNode leader = cluster.leader();
+            StoreNode follower = cluster.others(leader).getFirst();
+            Relay relay = cluster.relay(leader, follower);
+            cluster.settle();
+            relay.halfOpen();
+            cluster.await("a half-open connection", relay::hasHalfOpenConnection);
+            relay.open();
+
+            get(leader.submit("after=1"));
+
+            cluster.await("the entry", () -> follower.machine().all().containsKey("after"));
+        }
+    }
+
+    @Test
     void witness_doesNotLeadWhileAnotherCan(@TempDir Path root) throws Exception {
         try (StoreCluster cluster = new StoreCluster(root, null, StoreCluster.STEADY)) {
             StoreNode one = cluster.add("n1", "a", Member.ORDINARY);

@@ -99,6 +99,20 @@ public final class VoteRequests {
         return channel(peer).getState(true) == ConnectivityState.TRANSIENT_FAILURE;
     }
 
+    /**
+     * Returns whether a connection to a peer is established.
+     *
+     * @throws IOException if the peer is unknown or the server is closed
+     */
+    public boolean isConnected(RaftPeerId peer) throws IOException {
+        return channel(peer).getState(false) == ConnectivityState.READY;
+    }
+
+    /** Replaces the connections to a peer, whose requests in progress fail. Blocks for seconds. */
+    public void reconnect(RaftPeerId peer) {
+        transport.getProxies().resetProxy(peer);
+    }
+
     private ManagedChannel channel(RaftPeerId peer) throws IOException {
         Object client = transport.getProxies().getProxy(peer);
         return (ManagedChannel) PrivateMembers.read(CHANNEL, client);
