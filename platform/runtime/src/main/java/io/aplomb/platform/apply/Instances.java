@@ -3,6 +3,7 @@ package io.aplomb.platform.apply;
 import io.aplomb.api.platform.Action;
 import io.aplomb.api.platform.Action.ServerVerb;
 import io.aplomb.api.platform.ClusterOverview;
+import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.node.MachineClient;
@@ -48,33 +49,72 @@ record Instances(Cluster cluster, Consumer<String> progress) {
         if (installed && !pending) {
             return;
         }
+        List<String> balancers = balancers(instance);
         drain(instance);
-        resume(instance);
+        resume(instance, balancers);
     }
 
     void restart(Instance instance) throws IOException, InterruptedException {
+        List<String> balancers = balancers(instance);
         drain(instance);
         if (Health.location(cluster.snapshot(), instance.id()).isPresent()) {
             cluster.change(new ClusterChange.Restart(instance.id()));
         }
-        resume(instance);
+        resume(instance, balancers);
     }
 
     void drain(Instance instance) throws IOException, InterruptedException {
         cluster.await(PEER_LIMIT, () -> lackOfPeer(instance));
         cluster.local().record(journal -> journal.withPending(instance.id()));
-        set(instance, ServerVerb.MAINTENANCE);
+        set(instance, ServerVerb.MAINTENANCE, _ -> true);
         cluster.poll(
                         DRAIN_LIMIT,
-                        () -> unless(instance, Health.Server::isDrained, "still has requests"))
+                        () ->
+                                unless(
+                                        servers(instance),
+                                        instance,
+                                        Health.Server::isDrained,
+                                        "still has requests"))
                 .ifPresent(problem -> progress.accept(problem + "; they are cut off"));
     }
 
     void resume(Instance instance) throws IOException, InterruptedException {
+        resume(instance, balancers(instance));
+    }
+
+    /**
+     * Returns an instance to the balancers. It stays in the journal while a machine does not
+     * answer, because that may still have it in maintenance.
+     *
+     * @param balancers those that must take it back, even if they do not answer for a while
+     */
+    private void resume(Instance instance, List<String> balancers)
+            throws IOException, InterruptedException {
         run(instance);
-        set(instance, ServerVerb.READY);
-        cluster.await(RETURN_LIMIT, () -> unless(instance, Health.Server::isUp, "is not up"));
-        cluster.local().record(journal -> journal.withoutPending(instance.id()));
+        set(instance, ServerVerb.READY, _ -> true);
+        cluster.await(
+                RETURN_LIMIT,
+                () -> {
+                    set(instance, ServerVerb.READY, Health.Server::isDrained);
+                    return returnProblem(instance, balancers);
+                });
+        if (cluster.snapshot().machines().stream().allMatch(MachineStatus::reachable)) {
+            cluster.local().record(journal -> journal.withoutPending(instance.id()));
+        }
+    }
+
+    private Optional<String> returnProblem(Instance instance, List<String> balancers)
+            throws IOException {
+        List<Health.Server> servers = servers(instance);
+        return balancers.stream()
+                .filter(name -> servers.stream().noneMatch(each -> each.balancer().equals(name)))
+                .map("the balancer on %s does not answer"::formatted)
+                .findFirst()
+                .or(() -> unless(servers, instance, Health.Server::isUp, "is not up"));
+    }
+
+    private List<String> balancers(Instance instance) throws IOException {
+        return servers(instance).stream().map(Health.Server::balancer).toList();
     }
 
     /**
@@ -102,8 +142,13 @@ record Instances(Cluster cluster, Consumer<String> progress) {
                 .filter(_ -> last);
     }
 
-    private void set(Instance instance, ServerVerb verb) throws IOException {
-        for (Health.Server each : Health.servers(cluster.snapshot(), instance)) {
+    private List<Health.Server> servers(Instance instance) throws IOException {
+        return Health.servers(cluster.snapshot(), instance);
+    }
+
+    private void set(Instance instance, ServerVerb verb, Predicate<Health.Server> which)
+            throws IOException {
+        for (Health.Server each : servers(instance).stream().filter(which).toList()) {
             cluster.act(
                     new Action.OfServer(
                             Optional.of(each.balancer()),
@@ -113,10 +158,12 @@ record Instances(Cluster cluster, Consumer<String> progress) {
         }
     }
 
-    private Optional<String> unless(
-            Instance instance, Predicate<Health.Server> wanted, String complaint)
-            throws IOException {
-        return Health.servers(cluster.snapshot(), instance).stream()
+    private static Optional<String> unless(
+            List<Health.Server> servers,
+            Instance instance,
+            Predicate<Health.Server> wanted,
+            String complaint) {
+        return servers.stream()
                 .filter(wanted.negate())
                 .map(
                         each ->

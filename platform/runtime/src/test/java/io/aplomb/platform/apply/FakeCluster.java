@@ -51,6 +51,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -77,6 +78,9 @@ final class FakeCluster implements Cluster {
     final Set<String> lacking = new HashSet<>();
     final Set<String> offline = new HashSet<>();
 
+    /** The machines that work, but do not report their status. */
+    final Set<String> silent = new HashSet<>();
+
     /** The resources that fail their health checks, whatever their definitions. */
     final Set<String> sick = new HashSet<>();
 
@@ -85,6 +89,11 @@ final class FakeCluster implements Cluster {
 
     /** The change after which the command dies, as an index into {@link #log}. */
     int killedAfter = -1;
+
+    /** Receives the description of each change. */
+    Consumer<String> afterChange = _ -> {};
+
+    Runnable afterPause = () -> {};
 
     /** Whether the snapshot has the status of a link. */
     boolean reportsSite = true;
@@ -160,6 +169,7 @@ final class FakeCluster implements Cluster {
         }
         change.make();
         log.add(description);
+        afterChange.accept(description);
         instances = Instance.all(cib);
         boolean nowServing =
                 servers(holder()).stream().anyMatch(each -> each.status().equals("UP"));
@@ -345,7 +355,7 @@ final class FakeCluster implements Cluster {
                 new ProxyStatus(1, List.of(), 0, 0, 0, List.of(), List.of(backend), List.of());
         return new MachineStatus(
                 machine,
-                !offline.contains(machine),
+                !offline.contains(machine) && !silent.contains(machine),
                 "",
                 1,
                 0,
@@ -641,5 +651,6 @@ final class FakeCluster implements Cluster {
     @Override
     public void pause() {
         nowMs += 10_000;
+        afterPause.run();
     }
 }
