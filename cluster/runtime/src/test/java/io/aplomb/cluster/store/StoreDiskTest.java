@@ -231,7 +231,9 @@ class StoreDiskTest {
                                             event ->
                                                     event.startsWith(
                                                             "broken the log could not be written")));
-            assertThat(full.store().status().role()).isEqualTo(StoreStatus.Role.STOPPED);
+            cluster.await(
+                    "the node to stop",
+                    () -> full.store().status().role() == StoreStatus.Role.STOPPED);
             get(others.getFirst().submit("after=1"));
             full.close();
             Files.delete(small.resolve("filler"));
