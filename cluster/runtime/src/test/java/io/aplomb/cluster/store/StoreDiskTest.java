@@ -182,16 +182,17 @@ class StoreDiskTest {
         try (StoreCluster cluster = StoreCluster.of(root, 3)) {
             StoreNode full = cluster.nodes().getFirst();
             get(full.submit("before=1"));
+            long term = full.store().status().term();
             cluster.settle();
             fill(small);
             List<StoreNode> others = cluster.others(full);
             for (StoreNode other : others) {
                 other.close();
             }
+            cluster.await("the loss of the majority", () -> !full.leads());
             for (StoreNode other : others) {
                 other.open();
             }
-            long term = full.store().status().term();
             cluster.await("an election", () -> full.store().status().term() > term);
 
             full.close();
