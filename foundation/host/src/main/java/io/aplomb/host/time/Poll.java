@@ -58,6 +58,29 @@ public final class Poll {
         return true;
     }
 
+    /** A read that may fail for a while. */
+    public interface Read<T> {
+        /** Returns the value. */
+        T get() throws IOException;
+    }
+
+    /**
+     * Repeats a read until it succeeds, and returns its value.
+     *
+     * @throws IOException its last failure, once the deadline has passed
+     */
+    public <T> T repeat(Read<T> read) throws IOException, InterruptedException {
+        while (true) {
+            try {
+                return read.get();
+            } catch (IOException failed) {
+                if (!pause()) {
+                    throw failed;
+                }
+            }
+        }
+    }
+
     /** Returns the time since the wait began. */
     public Duration elapsed() {
         return Duration.ofNanos(System.nanoTime() - startNs);

@@ -1,5 +1,6 @@
 package io.aplomb.platform.trial;
 
+import io.aplomb.host.time.Poll;
 import io.aplomb.platform.drill.Announcement;
 import io.aplomb.platform.drill.Report;
 import java.io.IOException;
@@ -116,14 +117,11 @@ final class WriteLoad implements AutoCloseable {
             }
         }
         DrillSite site = active.get();
-        site.cluster()
-                .poll(
-                        VISIBILITY_LIMIT,
-                        () ->
-                                data.ledger().isComplete(data.read(site))
-                                        ? Optional.empty()
-                                        : Optional.of("writes are missing"));
-        Set<Integer> stored = data.read(site);
+        Set<Integer> stored = read(site);
+        Poll visible = new Poll(VISIBILITY_LIMIT, RECONNECT_MS);
+        while (!data.ledger().isComplete(stored) && visible.pause()) {
+            stored = read(site);
+        }
         synchronized (this) {
             return data.ledger()
                     .settle(
@@ -132,6 +130,11 @@ final class WriteLoad implements AutoCloseable {
                             stored,
                             announcements.apply(data.kind()));
         }
+    }
+
+    /** Reads the stored numbers. A failed read, as during an election, does not show a loss. */
+    private Set<Integer> read(DrillSite site) throws IOException, InterruptedException {
+        return new Poll(Trial.SERVICE_LIMIT, RECONNECT_MS).repeat(() -> data.read(site));
     }
 
     /** Lets the clients end after their current write. */
