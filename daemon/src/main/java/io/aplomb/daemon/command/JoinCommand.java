@@ -2,6 +2,7 @@ package io.aplomb.daemon.command;
 
 import io.aplomb.cluster.cli.Arguments;
 import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.cli.LiveCluster;
 import io.aplomb.cluster.cli.Tool;
 import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.cluster.join.EnrolChannel;
@@ -10,7 +11,9 @@ import io.aplomb.cluster.join.EnrolRequest;
 import io.aplomb.daemon.machine.LocalMachine;
 import io.aplomb.daemon.machine.NodeLifecycle;
 import io.aplomb.daemon.machine.RemoteMachineClient;
+import io.aplomb.host.time.Poll;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +27,9 @@ import java.util.Set;
 public final class JoinCommand implements Tool {
     private static final String ADDRESS = "addr=";
 
+    /** The time for a new node to receive the cluster's state. */
+    private static final Duration CONFIRMATION_LIMIT = Duration.ofMinutes(1);
+
     private final LocalMachine machine;
     private final RemoteMachineClient others;
     private final NodeLifecycle lifecycle;
@@ -35,7 +41,7 @@ public final class JoinCommand implements Tool {
     }
 
     @Override
-    public int run(ToolCall call) throws CommandFailure {
+    public int run(ToolCall call) throws CommandFailure, InterruptedException {
         Arguments arguments =
                 Arguments.of(call.arguments(), Set.of("--enable", "--force"), Set.of("-p"));
         List<String> addresses = new ArrayList<>();
@@ -71,7 +77,7 @@ public final class JoinCommand implements Tool {
     }
 
     private void join(String member, List<String> addresses, Optional<String> token, ToolCall call)
-            throws CommandFailure, IOException {
+            throws CommandFailure, IOException, InterruptedException {
         try (EnrolChannel channel = others.authenticated(member, List.of(), token, call)) {
             List<String> own =
                     addresses.isEmpty()
@@ -96,6 +102,26 @@ public final class JoinCommand implements Tool {
             throw CommandFailure.because(
                     member + " did not complete the admission of this machine; see its log");
         }
+        // The member starts this node before it commits the admission, which can still fail.
+        if (!new Poll(CONFIRMATION_LIMIT).until(this::isMember)) {
+            throw CommandFailure.because(
+                    "the cluster has not confirmed the admission of this machine; see the log of "
+                            + member,
+                    "  to try again: aplomb cluster stop --force, then join with --force");
+        }
         call.print("%s: joined the cluster '%s'%n".formatted(machine.name(), now.cluster()));
+    }
+
+    private boolean isMember() throws InterruptedException {
+        try {
+            var node = lifecycle.node();
+            return node.isPresent()
+                    && LiveCluster.await(node.get().currentState())
+                            .membership()
+                            .find(machine.name())
+                            .isPresent();
+        } catch (CommandFailure _) {
+            return false;
+        }
     }
 }
