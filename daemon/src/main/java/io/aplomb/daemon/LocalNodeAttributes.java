@@ -23,7 +23,7 @@ record LocalNodeAttributes(Supplier<Optional<ClusterNode>> running) implements N
         try {
             LiveCluster.submit(node, new Command.SetAttribute(node.self(), name, value));
         } catch (CommandFailure refused) {
-            throw new IOException(refused.getMessage(), refused);
+            throw new IOException(refused.reason(), refused);
         }
     }
 }

@@ -104,7 +104,7 @@ record AcmeStore(ClusterNode node, SecretCipher cipher) {
         try {
             LiveCluster.submit(node, command);
         } catch (CommandFailure refused) {
-            throw new IOException(refused.getMessage(), refused);
+            throw new IOException(refused.reason(), refused);
         }
     }
 }

@@ -214,7 +214,7 @@ public final class MembershipChanges {
             Thread.currentThread().interrupt();
             return Optional.of("the daemon is shutting down");
         } catch (CommandFailure failure) {
-            return Optional.of(String.join(" ", failure.lines()).replaceFirst("^Error: ", ""));
+            return Optional.of(failure.reason());
         }
     }
 

@@ -69,7 +69,7 @@ record ClusterDocumentStore(ClusterNode node) implements DocumentStore {
         try {
             return LiveCluster.await(request.get());
         } catch (CommandFailure unavailable) {
-            throw new IOException(unavailable.getMessage(), unavailable);
+            throw new IOException(unavailable.reason(), unavailable);
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the daemon is shutting down");

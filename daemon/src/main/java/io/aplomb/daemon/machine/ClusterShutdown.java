@@ -97,7 +97,7 @@ public final class ClusterShutdown {
             return new EnrolReply.Output(
                     ClusterWait.isIdleWithin(node, WAIT_S) ? STOPPED : STILL_STOPPING, "", "");
         } catch (CommandFailure failure) {
-            return new EnrolReply.Refused(String.valueOf(failure.getMessage()));
+            return new EnrolReply.Refused(failure.reason());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return new EnrolReply.Refused("the request was interrupted");

@@ -57,7 +57,7 @@ final class LocalRotation {
             lifecycle.restart();
             awaitResumed(now);
         } catch (CommandFailure unavailable) {
-            throw new IOException(unavailable.getMessage(), unavailable);
+            throw new IOException(unavailable.reason(), unavailable);
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the daemon is shutting down");

@@ -54,7 +54,9 @@ final class MachineConnection implements Peers.Connection {
             return fetch(request);
         } catch (CallFailedException failed) {
             throw failed;
-        } catch (IOException | CommandFailure unreachable) {
+        } catch (CommandFailure unreachable) {
+            throw new CallFailedException(Code.UNAVAILABLE, unreachable.reason(), unreachable);
+        } catch (IOException unreachable) {
             throw new CallFailedException(
                     Code.UNAVAILABLE, String.valueOf(unreachable.getMessage()), unreachable);
         }

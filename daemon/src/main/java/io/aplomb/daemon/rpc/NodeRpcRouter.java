@@ -288,7 +288,7 @@ public final class NodeRpcRouter implements Transport, Peers, MachineStreams, Au
         try {
             return others.openStream(name, addresses(name), request);
         } catch (CommandFailure failure) {
-            throw new IOException(failure.getMessage(), failure);
+            throw new IOException(failure.reason(), failure);
         }
     }
 
@@ -332,7 +332,7 @@ public final class NodeRpcRouter implements Transport, Peers, MachineStreams, Au
                     ? sendDirectly(name, request)
                     : relayed(name, request);
         } catch (CommandFailure unreadable) {
-            throw new IOException(unreadable.getMessage(), unreadable);
+            throw new IOException(unreadable.reason(), unreadable);
         }
     }
 
@@ -340,8 +340,7 @@ public final class NodeRpcRouter implements Transport, Peers, MachineStreams, Au
         try (EnrolChannel channel = others.connect(name, addresses(name))) {
             return RemoteMachineClient.invoke(channel, request);
         } catch (CommandFailure unreachable) {
-            throw new CallFailedException(
-                    Code.UNAVAILABLE, String.valueOf(unreachable.getMessage()), unreachable);
+            throw new CallFailedException(Code.UNAVAILABLE, unreachable.reason(), unreachable);
         }
     }
 

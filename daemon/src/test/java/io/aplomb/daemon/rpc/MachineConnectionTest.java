@@ -3,6 +3,7 @@ package io.aplomb.daemon.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.join.EnrolChannel;
 import io.aplomb.cluster.join.EnrolClient;
 import io.aplomb.cluster.join.EnrolReply;
@@ -100,6 +101,26 @@ class MachineConnectionTest implements MachineConnection.Connector {
         }
         assertThat(handled).containsExactly("first", operation, "next");
         assertThat(opened).hasSize(connections);
+    }
+
+    @Test
+    void failureToConnect_hasNoPrefixThatTheCallerWouldRepeat() throws IOException {
+        MachineConnection.Connector unreachable =
+                new MachineConnection.Connector() {
+                    @Override
+                    public EnrolChannel open() throws CommandFailure {
+                        throw CommandFailure.because("two: Connect timed out");
+                    }
+
+                    @Override
+                    public String relayed(Call request) {
+                        throw new AssertionError("the machine is known");
+                    }
+                };
+        try (MachineConnection connection = new MachineConnection(unreachable, LIMIT)) {
+            assertThatThrownBy(() -> connection.send(new Call("first", "")))
+                    .hasMessage("two: Connect timed out");
+        }
     }
 
     @Test

@@ -92,7 +92,7 @@ final class Administrator {
                 Outcome _ = site.cluster().backups().ensureJob(job);
             }
         } catch (CommandFailure refused) {
-            throw new IOException(refused.getMessage(), refused);
+            throw new IOException(refused.reason(), refused);
         }
     }
 

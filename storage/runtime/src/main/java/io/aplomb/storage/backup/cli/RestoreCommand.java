@@ -102,7 +102,7 @@ final class RestoreCommand {
             try {
                 call.perform(primary.get(), Request.of(Run.Kind.ARCHIVE, job.name()));
             } catch (CommandFailure failed) {
-                call.progress("Warning: the latest log is not archived: " + failed.getMessage());
+                call.progress("Warning: the latest log is not archived: " + failed.reason());
             }
         }
     }
