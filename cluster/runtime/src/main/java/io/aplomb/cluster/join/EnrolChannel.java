@@ -26,6 +26,8 @@ public final class EnrolChannel implements Closeable {
      */
     static final int MESSAGE_BYTES = 16 << 20;
 
+    private static final String CLOSED = "the peer closed the connection";
+
     private final SSLSocket socket;
     private final DataInputStream in;
     private final DataOutputStream out;
@@ -117,14 +119,19 @@ public final class EnrolChannel implements Closeable {
     }
 
     byte[] receive(int maxBytes) throws IOException {
-        int length = in.readInt();
+        int length;
+        try {
+            length = in.readInt();
+        } catch (EOFException _) {
+            throw new EOFException(CLOSED);
+        }
         if (length < 0 || length > maxBytes) {
             throw new EnrolException(
                     EnrolException.Reason.PROTOCOL, "invalid message length: " + length + " bytes");
         }
         byte[] message = in.readNBytes(length); // allocates memory only as data arrives
         if (message.length < length) {
-            throw new EOFException("the peer closed the connection");
+            throw new EOFException(CLOSED);
         }
         return message;
     }

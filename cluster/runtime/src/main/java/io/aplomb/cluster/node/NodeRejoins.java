@@ -82,10 +82,9 @@ final class NodeRejoins {
                         .whenComplete(
                                 (reply, failure) -> {
                                     LOG.info(
-                                            "{} has returned: {} {}",
+                                            "{} has returned: {}",
                                             returning.name(),
-                                            reply,
-                                            failure);
+                                            failure == null ? reply : failure.toString());
                                     notBeforeNs = System.nanoTime() + RETRY_DELAY.toNanos();
                                     inProgress.set(false);
                                 });
