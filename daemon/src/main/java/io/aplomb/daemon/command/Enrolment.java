@@ -115,7 +115,7 @@ final class Enrolment {
     private EnrolReply.Status status(String host, List<String> addresses) throws CommandFailure {
         return call(host, addresses, new EnrolRequest.Status()) instanceof EnrolReply.Status status
                 ? status
-                : new EnrolReply.Status(host, "", "", "", false, false);
+                : new EnrolReply.Status(host, "", "", "", 0, false, false);
     }
 
     /** Sends a request to a machine, which may be this one. */

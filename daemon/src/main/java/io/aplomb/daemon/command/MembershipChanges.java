@@ -123,9 +123,14 @@ public final class MembershipChanges {
         }
         // An interrupted removal leaves the fingerprint of a predecessor with the same name.
         others.authenticateSuccessor(host.name(), host.addresses(), call);
-        // An interrupted admission leaves a machine that takes itself for a member.
-        String generation = LocalMachine.generation(membership);
-        enrolment.ensureUnconfigured(host, status -> status.generation().equals(generation), call);
+        // An interrupted admission leaves a machine that takes itself for a member. The cluster
+        // may have begun a new generation since. A later generation than ours is not obsolete.
+        enrolment.ensureUnconfigured(
+                host,
+                status ->
+                        status.clusterId().equals(membership.id())
+                                && status.generation() <= membership.generation(),
+                call);
         Member member;
         try (EnrolChannel channel = others.connect(host.name(), host.addresses())) {
             member =

@@ -160,14 +160,10 @@ public final class LocalMachine implements EnrolHandler {
                 name,
                 version,
                 membership.map(Membership::cluster).orElse(""),
-                membership.map(LocalMachine::generation).orElse(""),
+                membership.map(Membership::id).orElse(""),
+                membership.map(Membership::generation).orElse(0L),
                 lifecycle.node().isPresent(),
                 lifecycle.isEnabled());
-    }
-
-    /** Returns the text by which {@link #status} identifies one generation of one cluster. */
-    public static String generation(Membership membership) {
-        return membership.id() + "/" + membership.generation();
     }
 
     private EnrolReply newKey(String node) throws GeneralSecurityException {

@@ -64,7 +64,7 @@ class MachineConnectionTest implements MachineConnection.Connector {
 
     private EnrolReply handle(EnrolRequest request) {
         if (!(request instanceof EnrolRequest.Invoke(Call call))) {
-            return new EnrolReply.Status("two", "1", "", "", true, true);
+            return new EnrolReply.Status("two", "1", "", "", 0, true, true);
         }
         handled.add(call.operation());
         return switch (call.operation()) {

@@ -2,6 +2,8 @@ package io.aplomb.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.cluster.controller.Membership;
+import io.aplomb.cluster.node.NodeFiles;
 import io.aplomb.cluster.pki.AuthorityRotation;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.ProgramResult;
@@ -113,26 +115,34 @@ class ClusterMembersTest {
 
     /**
      * The removal is committed, but n1 still has the fingerprint of an earlier n3. An interrupted
-     * admission has configured n3. Only n1 has taken the first step of a rotation.
+     * admission has configured n3, in an earlier generation. Only n1 has taken the first step of a
+     * rotation.
      */
     private void successorIsAddedAfterAnInterruptedRemoval(ClusterLab lab) throws Exception {
         LabMachine n1 = lab.machine("n1");
-        Path membership = directory.resolve("n3/state/membership");
-        byte[] configured = Files.readAllBytes(membership);
+        NodeFiles files = new NodeFiles(directory.resolve("n3/state"));
+        Membership configured = files.membership().orElseThrow();
         lab.pcs(n1, "cluster node remove n3");
-        Files.write(membership, configured);
         Files.writeString(
                 directory.resolve("n1/state/known-hosts"), "n3 00\n", StandardOpenOption.APPEND);
         AuthorityRotation rotation = new AuthorityRotation(directory.resolve("n1/state"));
         Instant now = Instant.now();
         rotation.perform(
                 AuthorityRotation.Step.TRUST, rotation.successor("members", now), List.of(), now);
+        String add = "cluster node add n3 --start --enable addr=" + lab.machine("n3").address();
 
-        lab.pcs(n1, "cluster node add n3 --start --enable addr=" + lab.machine("n3").address());
+        files.write(inGeneration(configured, configured.generation() + 1));
+        assertThat(lab.run(n1, add.split(" ")).output()).contains("n3: already a member");
+        files.write(inGeneration(configured, configured.generation() - 1));
+        lab.pcs(n1, add);
 
         lab.awaitStatus(n1, "Online: [ n1 n2 n3 ]");
         assertThat(new AuthorityRotation(directory.resolve("n3/state")).export()).hasSize(2);
         assertThat(directory.resolve("n3/state/enabled")).exists();
+    }
+
+    private static Membership inGeneration(Membership known, long generation) {
+        return new Membership(known.cluster(), known.id(), generation, known.members());
     }
 
     private static void watchdogsOfAllNodesAreReported(ClusterLab lab) throws Exception {

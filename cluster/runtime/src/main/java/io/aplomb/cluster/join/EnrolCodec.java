@@ -170,6 +170,7 @@ final class EnrolCodec {
                 .setHost(it.host())
                 .setVersion(it.version())
                 .setCluster(it.cluster())
+                .setClusterId(it.clusterId())
                 .setGeneration(it.generation())
                 .setRunning(it.running())
                 .setEnabled(it.enabled())
@@ -181,6 +182,7 @@ final class EnrolCodec {
                 it.getHost(),
                 it.getVersion(),
                 it.getCluster(),
+                it.getClusterId(),
                 it.getGeneration(),
                 it.getRunning(),
                 it.getEnabled());

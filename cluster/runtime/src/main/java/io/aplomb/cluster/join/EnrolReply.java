@@ -13,7 +13,8 @@ public sealed interface EnrolReply {
      * @param host its name
      * @param version its Aplomb version
      * @param cluster the cluster that it is configured for, or empty for none
-     * @param generation the id and the generation of that cluster, or empty for none
+     * @param clusterId the id of that cluster, or empty for none
+     * @param generation the generation of that cluster that it knows, or 0 for none
      * @param running whether its node is running
      * @param enabled whether its node starts at boot
      */
@@ -21,7 +22,8 @@ public sealed interface EnrolReply {
             String host,
             String version,
             String cluster,
-            String generation,
+            String clusterId,
+            long generation,
             boolean running,
             boolean enabled)
             implements EnrolReply {}

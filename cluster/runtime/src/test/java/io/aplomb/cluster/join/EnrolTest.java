@@ -73,7 +73,7 @@ class EnrolTest {
         try (EnrolChannel channel = one.authenticate("two", two.address(), token)) {
             assertThat(channel.host()).isEqualTo("two");
             assertThat(channel.call(new EnrolRequest.Status(), LIMIT))
-                    .isEqualTo(new EnrolReply.Status("asked by one", "1", "", "", false, true));
+                    .isEqualTo(new EnrolReply.Status("asked by one", "1", "", "", 0, false, true));
         }
         try (EnrolChannel channel = one.connect("two", two.address())) {
             assertThat(channel.call(new EnrolRequest.Enable(true), LIMIT))
@@ -467,7 +467,7 @@ class EnrolTest {
 
     private static EnrolReply status(EnrolRequest request, String host) {
         return request instanceof EnrolRequest.Status
-                ? new EnrolReply.Status("asked by " + host, "1", "", "", false, true)
+                ? new EnrolReply.Status("asked by " + host, "1", "", "", 0, false, true)
                 : new EnrolReply.Refused("not now");
     }
 
