@@ -92,10 +92,7 @@ final class LiveNode implements ClusterNode {
     private final Consumer<Long> superseded;
     private final AtomicBoolean rejoining = new AtomicBoolean();
     private final StoreSupervisor store;
-
-    /** The membership last written to disk. */
-    private volatile Membership savedMembership;
-
+    private final SavedMembership savedMembership;
     private final CountDownLatch left = new CountDownLatch(1);
 
     private long lastPollNs = System.nanoTime();
@@ -112,11 +109,11 @@ final class LiveNode implements ClusterNode {
             throws IOException, GeneralSecurityException {
         this.self = known.name();
         this.renewal = renewedIfDue(state, known, membership);
-        this.savedMembership = membership;
         this.superseded = superseded;
         this.settings = settings;
         this.emitter = new ClusterEventEmitter(settings.eventSink());
         this.files = new NodeFiles(state);
+        this.savedMembership = new SavedMembership(files, membership);
         this.controller =
                 new Controller(self, UUID.randomUUID().toString(), Map.of(), System.nanoTime());
         this.loop = createLoop();
@@ -454,6 +451,7 @@ final class LiveNode implements ClusterNode {
         executor.close();
         boolean stopped = leaving && watchdog.handle().shutDown();
         store.close();
+        savedMembership.close();
         links.close(stopped);
         spool.close();
         agents.close();
@@ -495,7 +493,7 @@ final class LiveNode implements ClusterNode {
         } catch (RuntimeException defect) {
             LOG.error("cannot apply the committed configuration on this node", defect);
         }
-        saveMembership(now.membership());
+        savedMembership.save(now.membership());
     }
 
     private void setMembers(Membership membership) {
@@ -512,27 +510,16 @@ final class LiveNode implements ClusterNode {
         }
     }
 
-    private void saveMembership(Membership now) {
-        if (now.equals(savedMembership)) {
-            return;
-        }
-        try {
-            files.write(now);
-            savedMembership = now;
-        } catch (IOException failure) {
-            LOG.error("cannot save the membership: {}", failure.getMessage());
-        }
-    }
-
     /**
      * Returns whether a membership concerns this incarnation of the node. One from before the node
      * rejoined or recovered is obsolete.
      */
     private boolean isOfThisNode(Membership now) {
-        return now.generation() >= savedMembership.generation()
+        Membership saved = savedMembership.get();
+        return now.generation() >= saved.generation()
                 && now.find(self)
                         .map(Member::identity)
-                        .equals(savedMembership.find(self).map(Member::identity));
+                        .equals(saved.find(self).map(Member::identity));
     }
 
     private List<Input> poll() {
