@@ -4,11 +4,13 @@ import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.controller.MemberRoles;
 import io.aplomb.cluster.controller.Membership;
+import io.aplomb.cluster.controller.Reply;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -81,12 +83,19 @@ final class NodeRejoins {
                                 new Membership(now.cluster(), now.id(), now.generation(), members))
                         .whenComplete(
                                 (reply, failure) -> {
-                                    LOG.info(
-                                            "{} has returned: {}",
-                                            returning.name(),
-                                            failure == null ? reply : failure.toString());
+                                    log(returning.name(), reply, failure);
                                     notBeforeNs = System.nanoTime() + RETRY_DELAY.toNanos();
                                     inProgress.set(false);
                                 });
+    }
+
+    private static void log(String name, @Nullable Reply reply, @Nullable Throwable failure) {
+        if (failure != null) {
+            LOG.info("cannot readmit {} yet: {}", name, failure.toString());
+        } else if (reply instanceof Reply.Refused(String reason)) {
+            LOG.info("cannot readmit {} yet: {}", name, reason);
+        } else {
+            LOG.info("{} has returned", name);
+        }
     }
 }
