@@ -234,7 +234,9 @@ final class Trial implements AutoCloseable {
                     try {
                         move.run();
                         return Optional.empty();
-                    } catch (CommandFailure | IOException refused) {
+                    } catch (CommandFailure refused) {
+                        return Optional.of(refused.reason());
+                    } catch (IOException refused) {
                         return Optional.of(String.valueOf(refused.getMessage()));
                     }
                 });
