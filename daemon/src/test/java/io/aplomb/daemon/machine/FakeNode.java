@@ -35,6 +35,7 @@ public final class FakeNode implements ClusterNode {
     private final List<AgentDebugRequest> debugged = new ArrayList<>();
     private volatile ClusterState state;
     private Optional<String> lackOfQuorum = Optional.empty();
+    private String self = "node1";
     private boolean idle = true;
     private int waits;
     private volatile Duration lastWait = Duration.ZERO;
@@ -98,6 +99,11 @@ public final class FakeNode implements ClusterNode {
         return applied.reply();
     }
 
+    /** Makes this another node of the same cluster. */
+    public void setSelf(String name) {
+        self = name;
+    }
+
     /** Simulates the loss of quorum. */
     public void losesQuorum(String reason) {
         lackOfQuorum = Optional.of(reason);
@@ -156,7 +162,7 @@ public final class FakeNode implements ClusterNode {
 
     @Override
     public String self() {
-        return "node1";
+        return self;
     }
 
     @Override

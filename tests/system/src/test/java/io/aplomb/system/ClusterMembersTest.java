@@ -7,6 +7,7 @@ import io.aplomb.cluster.node.NodeFiles;
 import io.aplomb.cluster.pki.AuthorityRotation;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.ProgramResult;
+import io.aplomb.lab.machine.Signal;
 import io.aplomb.system.cluster.AdminSocket;
 import io.aplomb.system.cluster.ClusterLab;
 import io.aplomb.system.cluster.MarkerLog;
@@ -73,6 +74,7 @@ class ClusterMembersTest {
             ProgramResult again = lab.run(n3, "cluster", "join", n1.address(), "-p", token);
             assertThat(again.output()).contains("already a member of the cluster 'members'");
 
+            memberThatMissedAnAdmissionLearnsTheFingerprint(lab);
             formerMemberLearnsNewFingerprints(lab);
             successorIsAddedAfterAnInterruptedRemoval(lab);
             watchdogsOfAllNodesAreReported(lab);
@@ -95,6 +97,21 @@ class ClusterMembersTest {
             lab.await("the first one does not", () -> links(n3).contains("disconnected"));
             assertThat(lab.runOrFail(n1, "pcs", "status")).contains("Online: [ n1 n2 n3 ]");
         }
+    }
+
+    /** The daemon of n2 starts with the fingerprint of an earlier n3. */
+    private void memberThatMissedAnAdmissionLearnsTheFingerprint(ClusterLab lab) throws Exception {
+        LabMachine n2 = lab.machine("n2");
+        Path known = directory.resolve("n2/state/known-hosts");
+        String hosts = Files.readString(known);
+        assertThat(hosts).contains("n3 ");
+        Files.writeString(known, hosts.replace("n3 ", "n3 00"));
+
+        lab.restartDaemon(n2, Signal.KILL);
+        lab.awaitDaemon(n2);
+
+        lab.await("n2 reaches n3", () -> lab.run(n2, "cluster", "enable", "n3").exitCode() == 0);
+        lab.pcs(n2, "cluster disable n3");
     }
 
     /** While n3 is not a member, n2 gets another certificate, as it does when it is replaced. */
