@@ -193,7 +193,9 @@ final class StoreSupervisor implements AutoCloseable {
                 .completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .thenComposeAsync(_ -> commit(command), Thread::startVirtualThread)
                 .thenCompose(
-                        reply -> currentState().thenApply(_ -> CommandCodec.decodeReply(reply)));
+                        reply ->
+                                stateAfter(Store::ownCommandsApplied)
+                                        .thenApply(_ -> CommandCodec.decodeReply(reply)));
     }
 
     /** Commits a command, and reports a failure as {@link Input.NotCommitted}. */

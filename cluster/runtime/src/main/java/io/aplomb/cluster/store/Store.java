@@ -60,6 +60,7 @@ public final class Store implements AutoCloseable {
     private final RatisServer server;
     private final Elections elections;
     private final Submissions submissions;
+    private final RatisStateMachine adapter;
     private final ReadBarriers barriers;
     private final StoreCheck check;
     private final CommitIndexPropagator commitPropagator =
@@ -82,8 +83,7 @@ public final class Store implements AutoCloseable {
         this.events = new StoreEventDispatcher(identity.self().name(), listener);
         StoreDirectory directory = new StoreDirectory(settings.directory());
         this.submissions = new Submissions(new LeaderTransport(), timer);
-        RatisStateMachine adapter =
-                new RatisStateMachine(identity, machine, events, new StateMachineWatcher());
+        this.adapter = new RatisStateMachine(identity, machine, events, new StateMachineWatcher());
         this.barriers =
                 new ReadBarriers(
                         submissions::mark, adapter::applied, settings.timings().deadline());
@@ -278,12 +278,30 @@ public final class Store implements AutoCloseable {
     /**
      * Commits and applies a command. It is forwarded to the leader, retried if necessary and
      * applied at most once. The reply comes from the leader's state machine; the local one may not
-     * have applied the command yet (use {@link #barrier} for that).
+     * have applied the command yet (use {@link #ownCommandsApplied} for that).
      *
      * @param command the command, at most 1 MB after compression
      */
     public CompletableFuture<byte[]> submit(byte[] command, Duration timeout) {
         return submissions.submit(command, timeout);
+    }
+
+    /**
+     * Returns a future that completes when the local state machine has applied every command that
+     * this node has submitted successfully. That needs no further commit, so it usually succeeds
+     * even if the leader has failed since. After {@link StoreTimings#deadline}, it continues as a
+     * {@link #barrier}.
+     */
+    public CompletableFuture<Void> ownCommandsApplied() {
+        long index = submissions.lastAcknowledged();
+        if (index == 0) {
+            return barrier(); // the commands were submitted before the store was reopened
+        }
+        return adapter.applied(index)
+                .orTimeout(settings.timings().deadline().toMillis(), TimeUnit.MILLISECONDS)
+                .exceptionallyCompose(_ -> barrier())
+                // The caller's actions may block, and must not run on the applying thread.
+                .thenRunAsync(() -> {}, Thread::startVirtualThread);
     }
 
     /**

@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.exceptions.GroupMismatchException;
@@ -59,6 +60,7 @@ final class Submissions {
     private final TreeSet<Long> unsettled = new TreeSet<>(); // guarded by itself
     private long sequences; // guarded by unsettled
     private @Nullable CompletableFuture<Long> session; // guarded by this
+    private final AtomicLong lastAcknowledged = new AtomicLong();
     private volatile boolean closed;
 
     Submissions(Transport transport, ScheduledExecutorService timer) {
@@ -148,6 +150,11 @@ final class Submissions {
             submission.start();
         }
         return submission.result;
+    }
+
+    /** Returns the index of the last entry for which a reply has arrived, or 0. */
+    long lastAcknowledged() {
+        return lastAcknowledged.get();
     }
 
     /** Returns whether no command is in flight. */
@@ -272,6 +279,8 @@ final class Submissions {
                                         } else if (reply.getException() != null) {
                                             failed(attempt, leader, reply.getException());
                                         } else {
+                                            lastAcknowledged.accumulateAndGet(
+                                                    reply.getLogIndex(), Math::max);
                                             onResult(
                                                     ApplyResult.decode(
                                                             reply.getMessage()

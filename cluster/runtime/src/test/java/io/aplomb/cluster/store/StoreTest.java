@@ -4,6 +4,7 @@ import static io.aplomb.cluster.store.StoreCluster.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -21,6 +22,36 @@ class StoreTest {
             }
             cluster.settle();
             assertThat(cluster.nodes().getFirst().machine().all()).hasSize(3);
+        }
+    }
+
+    @Test
+    void ownCommandsApplied_onAnyNode_waitsForTheLocalStateMachine(@TempDir Path root)
+            throws Exception {
+        try (StoreCluster cluster = StoreCluster.of(root, 3)) {
+            for (StoreNode node : cluster.nodes()) {
+                for (int i = 0; i < 20; i++) {
+                    get(node.submit(node.name() + "=" + i));
+                    get(node.store().ownCommandsApplied());
+                    assertThat(node.machine().get(node.name())).isEqualTo("" + i);
+                }
+            }
+        }
+    }
+
+    @Test
+    void ownCommandsApplied_majorityLostAfterTheCommit_succeeds(@TempDir Path root)
+            throws Exception {
+        try (StoreCluster cluster = StoreCluster.of(root, 3)) {
+            StoreNode follower = cluster.others(cluster.leader()).getFirst();
+            get(follower.submit("a=1"));
+            cluster.settle();
+            for (StoreNode other : cluster.others(follower)) {
+                other.close();
+            }
+
+            assertThat(follower.store().ownCommandsApplied())
+                    .succeedsWithin(Duration.ofSeconds(60));
         }
     }
 
