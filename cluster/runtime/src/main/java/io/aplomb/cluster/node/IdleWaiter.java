@@ -16,7 +16,9 @@ import java.util.concurrent.TimeoutException;
 final class IdleWaiter {
     private static final long POLL_INTERVAL_MS = 30;
     private static final int MAX_UNCHANGED_POLLS = 10;
-    private static final long READ_TIMEOUT_S = 10;
+
+    /** Longer than the store takes to give up a read. */
+    private static final long READ_TIMEOUT_S = 30;
 
     private final ClusterNode node;
 
