@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 /**
  * The administrator of a random drill. Its commands run on the machines, as a person's would, so
@@ -143,13 +144,20 @@ final class Administrator {
                 });
     }
 
-    /** Repeats a command that has failed until it succeeds, and returns its last failure. */
-    Optional<String> repeat(Task task) throws IOException, InterruptedException {
+    /**
+     * Repeats a command that has failed until it succeeds, and returns its last failure. One
+     * attempt can outlast the limit, so the last one begins after it.
+     *
+     * @param failures receives the reason of each attempt that is repeated
+     */
+    Optional<String> repeat(Task task, Consumer<String> failures)
+            throws IOException, InterruptedException {
         Poll poll = new Poll(REPEAT_LIMIT, REPEAT_PAUSE_MS);
-        Optional<String> failure;
-        do {
-            failure = attempt(task);
-        } while (failure.isPresent() && poll.pause());
+        Optional<String> failure = attempt(task);
+        for (boolean inTime = true; failure.isPresent() && inTime; failure = attempt(task)) {
+            failures.accept(failure.get());
+            inTime = poll.pause();
+        }
         return failure.map(
                 text -> "%s could not be finished: %s".formatted(task.description(), text));
     }

@@ -167,7 +167,7 @@ public final class RandomDrill {
             return Optional.empty();
         }
         note.accept("repeating " + task.description());
-        return administrator.repeat(task);
+        return administrator.repeat(task, reason -> note.accept("it has failed again: " + reason));
     }
 
     private void keepEvidence(long seed, int round, Report.Trial trial) {
