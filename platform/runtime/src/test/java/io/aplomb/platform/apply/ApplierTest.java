@@ -24,8 +24,11 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests whole runs of {@code aplomb apply} on a {@link FakeCluster}, which checks each change. */
+@Execution(ExecutionMode.CONCURRENT)
 class ApplierTest {
     private static final String SMALL =
             """

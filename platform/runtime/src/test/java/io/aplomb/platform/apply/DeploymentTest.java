@@ -14,10 +14,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests builds, release commands, workers, jobs and rollbacks on a {@link FakeCluster}. */
+@Execution(ExecutionMode.CONCURRENT)
 class DeploymentTest {
     private static final String FILE =
             """

@@ -24,7 +24,10 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
+@Execution(ExecutionMode.CONCURRENT)
 class RebuildTest {
     private static final String FILE = FakePlatform.FILE + "backups: {to: /backups}\n";
     private static final long BACKUP_MS = Instant.parse("2026-12-24T02:00:00Z").toEpochMilli();

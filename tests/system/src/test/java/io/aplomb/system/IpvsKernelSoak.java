@@ -10,14 +10,18 @@ import io.aplomb.testkit.SystemTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** Sends traffic through the IPVS of a real kernel, in a virtual machine. */
+/**
+ * Sends traffic through the IPVS of a real kernel, in a virtual machine. The run with keepalived
+ * validates the expectations.
+ */
 @SystemTest
 @Timeout(900)
-class IpvsKernelTest {
+class IpvsKernelSoak {
     /** Omits ip_vs_nq, so that the kernel rejects the first virtual server. */
     private static final List<String> MODULES =
             List.of("crc32c_generic", "veth", "bridge", "ip_vs", "ip_vs_wrr", "ip_vs_wlc");
@@ -111,12 +115,9 @@ class IpvsKernelTest {
 
     @TempDir private Path directory;
 
-    @Test
-    void natAndDirectRouting_carryTraffic_andFollowTheChecks() throws Exception {
-        checkNatAndDirectRouting(Program.APLOMB, directory);
-    }
-
-    static void checkNatAndDirectRouting(Program program, Path directory) throws Exception {
+    @ParameterizedTest
+    @EnumSource
+    void natAndDirectRouting_carryTraffic_andFollowTheChecks(Program program) throws Exception {
         try (Guest guest = Guest.boot(directory, MODULES, List.of())) {
             Files.writeString(guest.share().resolve("keepalived.conf"), FILE);
             guest.run(MACHINES);

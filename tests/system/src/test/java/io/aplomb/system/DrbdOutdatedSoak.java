@@ -10,15 +10,13 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * Tests a DRBD volume with NFS on real kernels. {@code DrbdSoak} has the other failures. It runs
- * alone because the emulated machines would starve other clusters.
+ * Tests the forced promotion of an outdated copy of a DRBD volume with NFS, on real kernels. {@link
+ * DrbdSoak} has the other failures.
  */
 @RunsClusters
-@Isolated
-class DrbdTest {
+class DrbdOutdatedSoak {
     /** An emulated machine can be silent for longer than the usual 2 s. */
     private static final String PATIENT =
             "sed -i 's/^\\s*net {/& ping-timeout 100;/' /etc/drbd.d/global_common.conf";
