@@ -67,7 +67,12 @@ record DataDirectory(Account account, Path path) {
 
     /** Removes a marker durably. */
     void remove(Marker marker) throws IOException {
-        account.system().run(() -> AtomicFile.delete(path.resolve(marker.file())));
+        remove(marker.file());
+    }
+
+    /** Removes a file durably, if it exists. A relative name refers to this directory. */
+    void remove(String file) throws IOException {
+        account.system().run(() -> AtomicFile.delete(path.resolve(file)));
     }
 
     /** Makes all files durable. The programs that create or copy them do not. */

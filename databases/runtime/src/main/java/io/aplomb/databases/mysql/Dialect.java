@@ -90,6 +90,9 @@ sealed interface Dialect permits MariadbDialect, MysqlDialect {
     /** Prepares a running replica that was made by hand for positioning by GTID. */
     void adopt(Session local, Session primary) throws IOException, InterruptedException;
 
+    /** Removes replication state that a power failure may have damaged, before a member starts. */
+    void starting() throws IOException;
+
     /** Completes a clone or an adoption, after the server has started. */
     void started(Session session) throws IOException;
 

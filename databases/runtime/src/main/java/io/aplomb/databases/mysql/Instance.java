@@ -211,6 +211,9 @@ final class Instance {
         command.addAll(replicationOptions());
         command.addAll(tlsOptions(data.path()));
         command.addAll(additionalOptions);
+        if (isMember()) {
+            dialect.starting();
+        }
         launch(command);
         await(this::session);
     }

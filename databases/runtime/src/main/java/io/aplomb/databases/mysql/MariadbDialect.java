@@ -159,9 +159,11 @@ record MariadbDialect(Installation installation, DataDirectory data) implements 
                 });
         if (!pending.isEmpty()) {
             Transaction first = pending.getFirst();
+            // The applier starts only if a primary is named, although it does not connect to it.
             session.execute(
-                    "CHANGE MASTER TO MASTER_USE_GTID = no, RELAY_LOG_FILE = %s, RELAY_LOG_POS = %d"
+                    "CHANGE MASTER TO %s MASTER_USE_GTID = no, RELAY_LOG_FILE = %s, RELAY_LOG_POS = %d"
                             .formatted(
+                                    status.isConfigured() ? "" : "MASTER_HOST = 'none.invalid',",
                                     Session.literal(String.valueOf(first.file().getFileName())),
                                     first.offset()),
                     "START SLAVE SQL_THREAD");
@@ -297,6 +299,21 @@ record MariadbDialect(Installation installation, DataDirectory data) implements 
                 Gtid.parse(primary.text("@@gtid_binlog_state")).stream()
                         .filter(each -> !each.isAfter(last) && !each.isIn(last));
         return Gtid.format(Stream.concat(earlier, last.stream()).toList());
+    }
+
+    /**
+     * Removes the applier's position, and an empty record of the primary. MariaDB does not sync
+     * these files when it writes them, and refuses CHANGE MASTER if one is empty or names a purged
+     * relay log. RESET SLAVE would also delete the relay log, with its acknowledged transactions.
+     * {@link #applyRelayLog} needs neither file.
+     */
+    @Override
+    public void starting() throws IOException {
+        data.remove(installation.option("relay-log-info-file").orElse("relay-log.info"));
+        String primary = installation.option("master-info-file").orElse("master.info");
+        if (data.account().read(data.path().resolve(primary)).isEmpty()) {
+            data.remove(primary);
+        }
     }
 
     @Override

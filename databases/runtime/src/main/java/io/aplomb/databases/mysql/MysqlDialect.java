@@ -231,6 +231,11 @@ record MysqlDialect(Installation installation, DataDirectory data) implements Di
     }
 
     @Override
+    public void starting() {
+        // MySQL keeps that state in InnoDB tables.
+    }
+
+    @Override
     public void started(Session session) throws IOException {
         if (data.has(Marker.INITIAL_GTIDS)) {
             session.execute("RESET REPLICA ALL");

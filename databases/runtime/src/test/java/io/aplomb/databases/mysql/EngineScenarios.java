@@ -226,6 +226,13 @@ abstract class EngineScenarios {
 
     @Test
     void aReplicaThatWasKilledBeforeApplyingKeepsWhatItAcknowledged() throws Exception {
+        promoteAReplicaKilledBeforeApplying();
+    }
+
+    /**
+     * Checks that nothing acknowledged is lost, also if the given files have lost their content.
+     */
+    void promoteAReplicaKilledBeforeApplying(String... emptiedFiles) throws Exception {
         TestNode winner = nodes.get(1);
         nodes.get(2).server().freeze();
         Position before = observed().position();
@@ -237,6 +244,9 @@ abstract class EngineScenarios {
             }
             primary().kill();
             winner.kill();
+        }
+        for (String each : emptiedFiles) {
+            Files.writeString(winner.data().resolve(each), "");
         }
         Position position = winner.server().freeze();
         assertThat(position.sequence()).isEqualTo(before.sequence() + 20);

@@ -11,12 +11,15 @@ import io.aplomb.databases.server.Health;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @SystemTest
 final class MariadbServerTest extends EngineScenarios {
@@ -67,6 +70,30 @@ final class MariadbServerTest extends EngineScenarios {
             follow(each, true);
         }
         assertThat(group).allMatch(CompletableFuture::join);
+    }
+
+    @Test
+    void aReplicaThatLostItsUnsyncedStateKeepsWhatItAcknowledged() throws Exception {
+        promoteAReplicaKilledBeforeApplying("master.info", "relay-log.info");
+    }
+
+    /** The file is empty, or names a relay log that has been purged, as after a power failure. */
+    @ParameterizedTest
+    @CsvSource({
+        "master.info, (?s).+, ''",
+        "relay-log.info, (?s).+, ''",
+        "relay-log.info, 'relay\\.\\d+', relay.000777"
+    })
+    void aReplicaThatLostItsUnsyncedStateRejoinsWithoutAClone(
+            String name, String pattern, String replacement) throws Exception {
+        TestNode replica = replicas().getLast();
+        int clones = replica.clones();
+        replica.kill();
+        Path file = replica.data().resolve(name);
+        assertThat(file).content().containsPattern(pattern);
+        Files.writeString(file, Files.readString(file).replaceAll(pattern, replacement));
+        follow(replica, true);
+        assertThat(replica.clones()).isEqualTo(clones);
     }
 
     @Test
