@@ -270,6 +270,9 @@ final class GaleraProcess {
                         "--max-connect-errors=4294967295",
                         "--wsrep-on=ON",
                         "--wsrep-sync-wait=" + installation.option("wsrep-sync-wait").orElse("1"),
+                        // A retried INSERT ... RETURNING also returns the key of its aborted try.
+                        "--wsrep-retry-autocommit="
+                                + installation.option("wsrep-retry-autocommit").orElse("0"),
                         "--wsrep-provider=" + provider(installation),
                         "--wsrep-provider-options=" + providerOptions(credentials),
                         "--wsrep-cluster-address=" + group.address(),
