@@ -297,10 +297,34 @@ class VolumeSoak {
     void then_grow_spreadsTheFilesWhileTheyAreWritten() throws Exception {
         lab.mountDisk("fs1", "/srv/disk2");
         lab.mountDisk("fs2", "/srv/disk2");
+        Path failures = failFirstRebalanceStatus();
         assertThat(lab.volume("grow files --disk /srv/disk2"))
                 .contains("2 sets of 2 copies and an arbiter")
                 .containsPattern("[1-9]\\d* moved");
+        assertThat(failures).hasContent("failed");
         assertThat(lab.sh("fs2", "ls /srv/disk2/files/brick")).contains("checked-");
         lab.awaitFiles("fs2", VolumeLab.BRICK, "/srv/disk2/files/brick");
+    }
+
+    /** Makes the first query after the start of a rebalance fail, and returns the log of that. */
+    private Path failFirstRebalanceStatus() throws IOException {
+        Path directory = lab.cluster().machine("fs1").directory();
+        Files.writeString(
+                directory.resolve("wrapper"),
+                """
+                #!/bin/sh
+                case "$*" in
+                  *"rebalance files start") touch %1$s/started ;;
+                  *"rebalance files status")
+                    if rm %1$s/started 2>/dev/null; then echo failed | tee %1$s/failures; exit 1; fi ;;
+                esac
+                exec %1$s/gluster "$@"
+                """
+                        .formatted(directory));
+        lab.sh(
+                "fs1",
+                "cd %s; g=$(command -v gluster); cp $g gluster; chmod +x wrapper; mount --bind wrapper $g"
+                        .formatted(directory));
+        return directory.resolve("failures");
     }
 }

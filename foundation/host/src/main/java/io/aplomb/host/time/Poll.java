@@ -61,7 +61,7 @@ public final class Poll {
     /** A read that may fail for a while. */
     public interface Read<T> {
         /** Returns the value. */
-        T get() throws IOException;
+        T get() throws IOException, InterruptedException;
     }
 
     /**

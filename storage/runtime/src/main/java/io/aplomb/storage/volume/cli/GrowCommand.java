@@ -2,6 +2,7 @@ package io.aplomb.storage.volume.cli;
 
 import io.aplomb.cluster.cli.Arguments;
 import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.host.time.Poll;
 import io.aplomb.storage.volume.Brick;
 import io.aplomb.storage.volume.Definition;
 import io.aplomb.storage.volume.GlusterReply;
@@ -17,6 +18,8 @@ import java.util.Set;
 /** The subcommand {@code grow}. Clients keep reading and writing meanwhile. */
 final class GrowCommand {
     private static final Duration REBALANCE_LIMIT = Duration.ofDays(7);
+    private static final Duration STATUS_LIMIT = Duration.ofMinutes(1);
+    private static final long STATUS_PAUSE_MS = 1_000;
 
     private final VolumeCall call;
     private final Volume volume;
@@ -136,13 +139,18 @@ final class GrowCommand {
 
     private boolean isRebalancing() throws InterruptedException {
         try {
-            return progress().running();
+            return readProgress().running();
         } catch (IOException _) {
             return false; // none has ever been started
         }
     }
 
+    /** Returns the progress. Gluster can fail to report it just after the rebalance has started. */
     private GlusterReply.Rebalance progress() throws IOException, InterruptedException {
+        return new Poll(STATUS_LIMIT, STATUS_PAUSE_MS).repeat(this::readProgress);
+    }
+
+    private GlusterReply.Rebalance readProgress() throws IOException, InterruptedException {
         return call.gluster(volume).run("volume", "rebalance", name, "status").rebalance();
     }
 
