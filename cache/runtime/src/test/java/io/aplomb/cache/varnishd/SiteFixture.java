@@ -133,6 +133,11 @@ final class SiteFixture implements AutoCloseable {
                 exchange.getResponseHeaders()
                         .add(field.substring(0, colon), field.substring(colon + 2));
             }
+            // HttpServer closes the connection without announcing it (RFC 9112, section 9.6).
+            // nginx would reuse the connection, and sometimes answer the next POST with 502.
+            if ("close".equalsIgnoreCase(exchange.getRequestHeaders().getFirst("Connection"))) {
+                exchange.getResponseHeaders().set("Connection", "close");
+            }
             byte[] body = (name + "\n").getBytes(StandardCharsets.UTF_8);
             boolean headOnly = exchange.getRequestMethod().equals("HEAD");
             exchange.sendResponseHeaders(
