@@ -75,7 +75,7 @@
         <angus-mail.version>2.0.4</angus-mail.version>
         <archunit.version>1.5.0</archunit.version>
         <assertj.version>3.27.7</assertj.version>
-        <bouncycastle.version>1.84</bouncycastle.version>
+        <bouncycastle.version>1.87</bouncycastle.version>
         <byte-buddy.version>1.18.3</byte-buddy.version>
         <caffeine.version>3.2.2</caffeine.version>
         <checker-qual.version>3.49.3</checker-qual.version>
@@ -89,12 +89,12 @@
         <jspecify.version>1.0.1</jspecify.version>
         <junit.version>6.1.3</junit.version>
         <lit-html.version>3.3.1</lit-html.version>
-        <logback.version>1.5.20</logback.version>
-        <netty.version>4.2.18.Final</netty.version>
+        <logback.version>1.5.38</logback.version>
+        <netty.version>4.2.21.Final</netty.version>
         <netty-tcnative.version>2.0.84.Final</netty-tcnative.version>
         <nullaway.version>0.14.3</nullaway.version>
         <picocli.version>4.7.7</picocli.version>
-        <mariadb.version>3.5.6</mariadb.version>
+        <mariadb.version>3.5.11</mariadb.version>
         <postgresql.version>42.7.15</postgresql.version>
         <prometheus.version>1.10.0</prometheus.version>
         <protobuf.version>4.36.2</protobuf.version>
