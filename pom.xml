@@ -91,7 +91,6 @@
         <lit-html.version>3.3.1</lit-html.version>
         <logback.version>1.5.38</logback.version>
         <netty.version>4.2.21.Final</netty.version>
-        <netty-tcnative.version>2.0.84.Final</netty-tcnative.version>
         <nullaway.version>0.14.3</nullaway.version>
         <picocli.version>4.7.7</picocli.version>
         <mariadb.version>3.5.11</mariadb.version>
@@ -297,17 +296,6 @@
                 <version>${junit.version}</version>
                 <type>pom</type>
                 <scope>import</scope>
-            </dependency>
-            <dependency>
-                <groupId>io.netty</groupId>
-                <artifactId>netty-tcnative-boringssl-static</artifactId>
-                <version>${netty-tcnative.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>io.netty</groupId>
-                <artifactId>netty-tcnative-boringssl-static</artifactId>
-                <version>${netty-tcnative.version}</version>
-                <classifier>linux-x86_64</classifier>
             </dependency>
             <dependency>
                 <groupId>org.mariadb.jdbc</groupId>

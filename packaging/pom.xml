@@ -195,7 +195,7 @@
                             <architecture>${rpm.architecture}</architecture>
                             <summary>High-availability platform</summary>
                             <description>A load balancer, an HTTP cache, virtual IP addresses, a cluster resource manager, service monitoring and a web console in one service.</description>
-                            <license>Apache-2.0 AND BSD-2-Clause AND BSD-3-Clause AND EPL-1.0 AND EPL-2.0 AND LGPL-2.1-or-later AND MIT AND GPL-2.0-only WITH Classpath-exception-2.0</license>
+                            <license>Apache-2.0 AND BSD-2-Clause AND BSD-3-Clause AND EPL-2.0 AND LGPL-2.1-or-later AND MIT AND GPL-2.0-only WITH Classpath-exception-2.0</license>
                             <attach>false</attach>
                             <evalHostname>false</evalHostname>
                             <skipSigning>true</skipSigning>
