@@ -8,6 +8,7 @@ import io.aplomb.lab.machine.Signal;
 import io.aplomb.system.database.CommonScenarios;
 import io.aplomb.system.database.DatabaseLab;
 import io.aplomb.testkit.Polling;
+import io.aplomb.testkit.ProjectDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +54,19 @@ class DatabaseSessionsSoak {
     private static final List<String> MODES = List.of("simple", "extended", "prepared");
     private static final int WRITERS = 6;
 
+    /** The clients in tests/soak/sessions, by their drivers. */
+    private static final Map<String, String> SCRIPTS =
+            Map.of(
+                    "pdo", "php pdo.php",
+                    "psycopg2", "/usr/bin/python3 transactions.py psycopg2",
+                    "psycopg3", "/usr/bin/python3 transactions.py psycopg");
+
+    private static final long KEYS_PER_CLIENT = 1_000_000_000;
+    private static final String STOP_FILE = "/run/clients.stop";
+
+    /** The driver and its answer, by key. */
     private final Map<Long, String> answers = new ConcurrentHashMap<>();
+
     private final AtomicLong keys = new AtomicLong();
     private final AtomicBoolean stopped = new AtomicBoolean();
     private DatabaseLab lab;
@@ -129,6 +142,7 @@ class DatabaseSessionsSoak {
     void crashes_leaveEveryAnswerTrue() throws Exception {
         List<FutureTask<Boolean>> writers = new ArrayList<>();
         try {
+            startScripts();
             for (int i = 0; i < WRITERS; i++) {
                 Connection connection = lab.connect(balancer);
                 connection.setAutoCommit(i == 0);
@@ -148,11 +162,39 @@ class DatabaseSessionsSoak {
             }
         } finally {
             stopped.set(true);
+            balancer.run("touch", STOP_FILE);
         }
         for (FutureTask<Boolean> writer : writers) {
             assertThat(writer.get()).as("the connection is usable").isTrue();
         }
+        for (String driver : SCRIPTS.keySet()) {
+            readAnswers(driver);
+        }
         checkAnswers();
+    }
+
+    private void startScripts() throws Exception {
+        Path directory = ProjectDirectory.root().resolve("tests/soak/sessions");
+        long firstKey = 0;
+        for (Map.Entry<String, String> script : SCRIPTS.entrySet()) {
+            firstKey += KEYS_PER_CLIENT;
+            String command =
+                    "cd %s && exec %s %d %s"
+                            .formatted(directory, script.getValue(), firstKey, STOP_FILE);
+            Path log = balancer.directory().resolve(script.getKey());
+            balancer.start(List.of("sh", "-c", command), log);
+            lab.cluster().await(command, () -> Files.readString(log).contains("success"));
+        }
+    }
+
+    private void readAnswers(String driver) throws Exception {
+        Path log = balancer.directory().resolve(driver);
+        lab.cluster().await(driver + " has ended", () -> Files.readString(log).endsWith("end\n"));
+        List<String> lines = Files.readAllLines(log);
+        for (String line : lines.subList(0, lines.size() - 1)) {
+            String[] fields = line.split(" ", 2);
+            answers.put(Long.valueOf(fields[0]), driver + ' ' + fields[1]);
+        }
     }
 
     private void checkAnswers() throws Exception {
@@ -172,7 +214,11 @@ class DatabaseSessionsSoak {
                                 1,
                                 Integer::sum));
         System.out.println(counts);
+        for (String driver : SCRIPTS.keySet()) {
+            assertThat(counts).containsKey(driver + " commit 40001, absent");
+        }
         assertThat(counts.keySet())
+                .map(answer -> answer.split(" ", 2)[1])
                 .isSubsetOf(
                         "success, present",
                         "insert 40001, absent",
@@ -196,10 +242,10 @@ class DatabaseSessionsSoak {
                         step = "commit ";
                         connection.commit();
                     }
-                    answers.put(key, "success");
+                    answers.put(key, "pgjdbc success");
                 } catch (SQLException failed) {
                     assertThat(connection.isClosed()).as(failed.toString()).isFalse();
-                    answers.put(key, step + failed.getSQLState());
+                    answers.put(key, "pgjdbc " + step + failed.getSQLState());
                     if (explicit) {
                         connection.rollback();
                     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.databases.session.SessionSql;
+import io.aplomb.databases.session.StoredCode;
 import io.aplomb.testkit.NewPostgresql;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
@@ -18,6 +19,7 @@ import java.security.MessageDigest;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
@@ -168,6 +170,7 @@ class DatabaseSessionsTest {
         try (PreparedStatement closed = session("open").prepareStatement("SELECT 1")) {
             closed.execute();
         }
+        open("ignoring", "app", "BEGIN", "INSERT INTO rows VALUES (0)", "SAVEPOINT a");
         open("busy", "app", "BEGIN", "INSERT INTO rows VALUES (2)");
         start("busy", "SELECT pg_sleep(200)");
         open("autocommit", "app");
@@ -305,9 +308,57 @@ class DatabaseSessionsTest {
         assertThat(run("open", "COMMIT")).isEqualTo("40001");
         assertThat(run("open", "SELECT 1")).isEqualTo("1");
         assertThat(result("busy")).isEqualTo("40001");
-        assertThat(run("busy", "SELECT 1")).isEqualTo("25P02");
+        assertThat(run("busy", "SELECT 1")).isEqualTo("40001");
         assertThat(run("busy", "ROLLBACK")).isEmpty();
         assertThat(run("busy", "SELECT count(*) FROM rows WHERE id < 3")).isEqualTo("0");
+    }
+
+    @Test
+    void interruptedTransaction_failsItsCommitAfterIgnoredErrors() {
+        for (String sql : List.of("DEALLOCATE a", "ROLLBACK TO a", "SELECT 1", "COMMIT")) {
+            assertThat(run("ignoring", sql)).as(sql).isEqualTo("40001");
+        }
+        assertThat(run("ignoring", "SELECT count(*) FROM rows WHERE id = 0")).isEqualTo("0");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '@',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    false @ EXECUTE 'UPDATE ' || quote_ident(n) || ' SET ' || quote_ident(n) || ' = 1'
+                    false @ EXECUTE format('UPDATE %I SET %I = 1', n, n)
+                    false @ EXECUTE 'ALTER TABLE ' || n || ' SET SCHEMA ' || n
+                    false @ EXECUTE 'SET work_mem = ' || n
+                    false @ PERFORM set_config('search_path', n, false)
+                    false @ EXECUTE format('SELECT set_config(%L, %L, %L)', 'search_path', n, 'false')
+                    true  @ EXECUTE format('SELECT set_config(%L, %L, %L)', 'my.a', n, 'false')
+                    true  @ EXECUTE format('SELECT set_config(%L, %L, %L)', n, 'a', 'false')
+                    true  @ PERFORM set_config('my' || n, n, false)
+                    true  @ PERFORM set_config('seed', '0', false)
+                    true  @ PERFORM set_config('search_path', n, false), set_config('my.a', n, false)
+                    true  @ SET my.a = 1
+                    true  @ EXECUTE 'SET ' || n || ' = 1'
+                    true  @ EXECUTE n || ' SET ' || n || ' = 1'
+                    true  @ EXECUTE format('SET SESSION %s = 1', n)
+                    true  @ EXECUTE $q$SET my$q$ || n
+                    true  @ EXECUTE 'UPDATE t SET a = 1; ' || 'SET ' || n
+                    true  @ EXECUTE 'UPDATE t SET a = 1; SET ' || n
+                    """)
+    void function_stopsAllMovesOnlyIfItMaySetACustomSetting(boolean stops, String statement)
+            throws SQLException {
+        try (Connection connection = connect("keyless", "app", "app");
+                Statement session = connection.createStatement()) {
+            connection.setAutoCommit(false);
+            session.execute(
+                    "CREATE FUNCTION f(n text) RETURNS void LANGUAGE plpgsql AS $f$ BEGIN %s; END $f$"
+                            .formatted(statement));
+            ResultSet row = session.executeQuery(StoredCode.QUERY);
+            assertThat(row.next()).isTrue();
+            assertThat(row.getString(1)).isEqualTo(stops ? "f" : null);
+            assertThat(row.getString(2)).isEqualTo("f");
+        }
     }
 
     @ParameterizedTest

@@ -9,6 +9,16 @@ import org.jspecify.annotations.Nullable;
  * for a lost server. It never sends a statement for execution twice. Not thread-safe.
  */
 final class Conversation {
+    /** The messages that the relay discards, up to a Sync, after it has reported an error. */
+    private enum Discarding {
+        NOTHING,
+        BATCH,
+        /**
+         * A batch that begins with a COMMIT. The block ends if the client goes on to execute it.
+         */
+        COMMIT
+    }
+
     private final RelayEffects effects;
     private final ServerCalls calls;
     private final Requests requests;
@@ -16,12 +26,15 @@ final class Conversation {
     /** The open transaction, from just before its COMMIT until the next ReadyForQuery. */
     private Interruption.@Nullable Commit commit;
 
-    /** The error for a transaction that has failed without the client's knowledge. */
-    private @Nullable Message untold;
+    /**
+     * The error for every request in a transaction block that a failover has aborted, until the
+     * block ends. The server would answer a COMMIT there with the tag ROLLBACK and no error, which
+     * most drivers report as success. One error is not enough, because a client may ignore it, as
+     * PDO does with the result of its DEALLOCATE.
+     */
+    private @Nullable Message aborted;
 
-    /** Whether the relay has reported an error, and discards the rest of the batch. */
-    private boolean discarding;
-
+    private Discarding discarding = Discarding.NOTHING;
     private boolean forwarded;
 
     Conversation(RelayEffects effects, ServerCalls calls, Requests requests) {
@@ -35,6 +48,16 @@ final class Conversation {
         return forwarded;
     }
 
+    /** Returns whether the client has yet to end a transaction block that a failover aborted. */
+    boolean isAborted() {
+        return aborted != null;
+    }
+
+    /** Returns the error that ends a session which the relay cannot follow in such a block. */
+    static ProtocolViolation abortedBlock() {
+        return new ProtocolViolation("the transaction was rolled back in a failover");
+    }
+
     /**
      * Handles a message, or returns false if it must wait.
      *
@@ -43,10 +66,8 @@ final class Conversation {
     boolean fromClient(Message message, boolean leaving) {
         Requests.Request request = requests.decode(message);
         forwarded = false;
-        if (discarding) {
-            if (request.type() == 'S') {
-                endBatch();
-            }
+        if (discarding != Discarding.NOTHING) {
+            discard(request);
             return true;
         }
         boolean starts = request.expectsReply() && !requests.isBatchOpen();
@@ -54,21 +75,20 @@ final class Conversation {
         // pgjdbc sends BEGIN as a batch of its own, and the first statement without waiting.
         boolean beginning =
                 requests.status() == 'I' && requests.work() == Requests.Work.UNCOMMITTED;
-        if (starts && !requests.isIdle() && (leaving || beginning || commits || untold != null)) {
+        if (starts && !requests.isIdle() && (leaving || beginning || commits || isAborted())) {
             return false;
         }
-        if (request.type() == 'C' && requests.isIdle() && requests.status() == 'T') {
+        if (request.type() == 'C' && requests.isIdle() && requests.status() != 'I') {
             closeSeparately(message, request);
             return true;
         }
-        if (untold != null && request.kind() == SqlText.Kind.ROLLBACK) {
-            untold = request.executes() ? null : untold;
-        } else if (untold != null && starts) {
-            reject(request, untold);
-            return true;
-        } else if (untold != null
-                && (request.executes() || request.kind() == SqlText.Kind.UNTRACEABLE)) {
-            throw new ProtocolViolation("the transaction was rolled back in a failover");
+        if (aborted != null && !request.statement().sql().rollsBack()) {
+            if (starts) {
+                reject(request, aborted);
+                return true;
+            } else if (request.executes() && requests.work() == Requests.Work.NONE) {
+                throw abortedBlock();
+            }
         } else if (starts && commits && commit == null && requests.status() == 'T') {
             calls.query(SessionSql.TRANSACTION, List.of(), this::beforeCommit);
             return false;
@@ -89,24 +109,33 @@ final class Conversation {
         calls.call(List.of(message), Conversation::requireSuccess);
         requests.sent(request);
         fromServer(Message.of('3', ""));
-        requests.reset('T');
+        requests.reset(requests.status());
     }
 
     private void beforeCommit(ServerCalls.Reply reply) {
         // After an error, such as a cancellation, COMMIT would roll back without reporting one.
-        untold = reply.error();
-        commit = untold == null ? Interruption.Commit.of(reply) : null;
+        aborted = reply.error();
+        commit = aborted == null ? Interruption.Commit.of(reply) : null;
     }
 
     private void reject(Requests.Request request, Message error) {
-        untold = null;
         effects.toClient(error.bytes());
-        if (request.kind() == SqlText.Kind.COMMIT) {
-            calls.query("ROLLBACK", List.of(), Conversation::requireSuccess);
+        requests.reset('E');
+        discarding = request.kind() == SqlText.Kind.COMMIT ? Discarding.COMMIT : Discarding.BATCH;
+        discard(request);
+        if (request.executes() && request.endsBatch()) {
+            endBatch();
         }
-        requests.reset(request.kind() == SqlText.Kind.COMMIT ? 'I' : 'E');
-        discarding = true;
-        if (request.endsBatch()) {
+    }
+
+    private void discard(Requests.Request request) {
+        if (discarding == Discarding.COMMIT && request.executes()) {
+            calls.query("ROLLBACK", List.of(), Conversation::requireSuccess);
+            requests.reset('I');
+            aborted = null;
+            discarding = Discarding.BATCH;
+        }
+        if (request.type() == 'S') {
             endBatch();
         }
     }
@@ -118,7 +147,7 @@ final class Conversation {
     }
 
     private void endBatch() {
-        discarding = false;
+        discarding = Discarding.NOTHING;
         effects.toClient(Message.of('Z', String.valueOf(requests.status())).bytes());
     }
 
@@ -126,6 +155,9 @@ final class Conversation {
         requests.answered(message);
         if (message.type() == 'Z') {
             commit = null;
+        } else if (message.type() == 'C') {
+            // Of the statements in an aborted block, only ROLLBACK reaches the server.
+            aborted = null;
         }
         effects.toClient(message.bytes());
     }
@@ -135,18 +167,20 @@ final class Conversation {
         return switch (requests.work()) {
             case NONE, UNCOMMITTED, AUTOCOMMIT -> true;
             case MIXED -> false;
-            case COMMIT, ROLLBACK ->
-                    !requests.hasFailed()
-                            && requests.pending().stream().allMatch(Conversation::hasFixedReply);
+            case COMMIT -> hasFixedReplies(SqlText.Kind.COMMIT);
+            case ROLLBACK -> hasFixedReplies(SqlText.Kind.ROLLBACK);
         };
     }
 
-    private static boolean hasFixedReply(Requests.Request request) {
+    private boolean hasFixedReplies(SqlText.Kind kind) {
+        return !requests.hasFailed()
+                && requests.pending().stream().allMatch(request -> hasFixedReply(request, kind));
+    }
+
+    private static boolean hasFixedReply(Requests.Request request, SqlText.Kind kind) {
         return request.type() == 'S'
                 || request.type() == 'C'
-                || ((request.kind() == SqlText.Kind.COMMIT
-                                || request.kind() == SqlText.Kind.ROLLBACK)
-                        && (request.type() != 'D' || request.portal()));
+                || (request.kind() == kind && (request.type() != 'D' || request.portal()));
     }
 
     Interruption interrupt(boolean planned) {
@@ -157,27 +191,35 @@ final class Conversation {
 
     /** Completes the requests that the lost server has not answered. */
     void answer(Interruption interruption, Interruption.Outcome outcome) {
-        if (requests.isIdle()) {
-            untold = requests.status() == 'T' ? outcome.error() : untold;
-        } else if (outcome == Interruption.Outcome.SUCCEEDED) {
-            confirm();
-        } else {
+        if (outcome == Interruption.Outcome.SUCCEEDED) {
+            confirm(requests.work() == Requests.Work.COMMIT ? "COMMIT" : "ROLLBACK", 'I');
+        } else if (isOnlyBeginning()) {
+            // After a failed BEGIN, Psycopg 2 sends no ROLLBACK and would never leave the block.
+            confirm("BEGIN", 'T');
+        } else if (!requests.isIdle()) {
             if (!requests.hasFailed()) {
                 effects.toClient(outcome.error().bytes());
             }
-            untold = null;
-            discarding = requests.isBatchOpen();
+            boolean batchOpen = requests.isBatchOpen();
             requests.reset(interruption.inBlock() ? 'E' : 'I');
-            if (!discarding) {
+            if (batchOpen) {
+                discarding = Discarding.BATCH;
+            } else {
                 endBatch();
             }
         }
+        aborted = interruption.inBlock() ? outcome.error() : null;
     }
 
-    private void confirm() {
-        Message complete =
-                Message.of(
-                        'C', requests.work() == Requests.Work.COMMIT ? "COMMIT\0" : "ROLLBACK\0");
+    private boolean isOnlyBeginning() {
+        return requests.work() == Requests.Work.UNCOMMITTED
+                && requests.status() == 'I'
+                && !requests.isBatchOpen()
+                && hasFixedReplies(SqlText.Kind.BEGIN);
+    }
+
+    private void confirm(String tag, char status) {
+        Message complete = Message.of('C', tag + '\0');
         for (Requests.Request request : requests.pending()) {
             switch (request.type()) {
                 case 'P' -> {
@@ -196,7 +238,7 @@ final class Conversation {
                         fromServer(complete);
                     }
                     if (request.endsBatch()) {
-                        fromServer(Message.of('Z', "I"));
+                        fromServer(Message.of('Z', String.valueOf(status)));
                     }
                 }
             }

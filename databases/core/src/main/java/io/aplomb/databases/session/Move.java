@@ -97,18 +97,19 @@ final class Move {
             listener.refused(outcome, "the primary has not changed");
         } else {
             calls.inspect(
-                    SessionSql.STORED_CODE,
-                    SessionSql.STORED_CODE_PATTERNS,
-                    onSuccess(reply -> examineCode(server, reply.row(3))));
+                    StoredCode.QUERY,
+                    List.of(),
+                    onSuccess(reply -> examineCode(server, StoredCode.of(reply.row(3)))));
         }
     }
 
-    private void examineCode(ServerIdentity server, List<String> row) {
+    private void examineCode(ServerIdentity server, StoredCode code) {
         boolean listed = state.activity() == SessionState.Activity.NONE;
-        if (row.get(0).equals("t") || (row.get(1).equals("t") && !listed)) {
-            obstacle = "a function in the database may have changed its state";
+        String function = code.hidden().isEmpty() && !listed ? code.listable() : code.hidden();
+        if (!function.isEmpty()) {
+            obstacle = "the function " + function + " may have changed its state";
         }
-        resolve(server, row.get(2).equals("t"));
+        resolve(server, code.foreignTables());
     }
 
     private void resolve(ServerIdentity server, boolean foreignTables) {

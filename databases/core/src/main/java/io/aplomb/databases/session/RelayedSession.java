@@ -92,6 +92,9 @@ final class RelayedSession implements Relay, Move.Listener {
                             || betweenTransactions()
                             || readClient(fromClient))) {
                 if (!state.isTraceable() && isDecoding() && !calls.isBusy()) {
+                    if (conversation.isAborted()) {
+                        throw Conversation.abortedBlock();
+                    }
                     phase = Phase.FORWARDING;
                 }
             }

@@ -5,7 +5,6 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -114,8 +113,7 @@ final class Requests {
     Request decode(Message message) {
         char type = message.type();
         if (type == 'F' || (message.missingBytes() > 0 && (type == 'Q' || type == 'P'))) {
-            SqlText unread = new SqlText(SqlText.Kind.UNTRACEABLE, Set.of());
-            return new Request(type, false, "", new Prepared("", unread));
+            return new Request(type, false, "", new Prepared("", SqlText.UNTRACEABLE));
         }
         return switch (type) {
             case 'Q' ->
@@ -237,8 +235,10 @@ final class Requests {
 
     private void completed(Message reply) {
         completed = true;
-        if (!isNext('Q')) {
-            take("E");
+        Request request = isNext('Q') ? pending.element() : take("E");
+        String deallocated = request.statement().sql().deallocated();
+        if (!deallocated.isEmpty()) {
+            state.deallocated(deallocated);
         }
         if (state.activity() == SessionState.Activity.ANY && reply.body().equals("LOAD\0")) {
             state.markUntraceable();

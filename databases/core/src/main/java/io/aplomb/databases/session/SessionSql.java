@@ -1,7 +1,5 @@
 package io.aplomb.databases.session;
 
-import java.util.List;
-
 /**
  * The SQL with which sessions are examined and moved. It needs PostgreSQL 13 or later. A query that
  * has an operator or an unqualified name must follow {@link #SECURE_PATH}.
@@ -128,40 +126,6 @@ public final class SessionSql {
               pg_catalog.decode(pg_catalog.split_part(s, '=', 2), 'hex'), pg_catalog.getdatabaseencoding()), false))
             FROM pg_catalog.unnest(pg_catalog.string_to_array($1, ',')) s
             """;
-
-    /**
-     * Takes {@link #STORED_CODE_PATTERNS}. Returns whether code in the database may create state
-     * that {@link #STATE} does not list, whether it may create state that it does list, and whether
-     * there are foreign tables. Objects below OID 16384 belong to the server.
-     */
-    static final String STORED_CODE =
-            """
-            SELECT bool_or(code IS NULL OR code ~* $1), bool_or(code ~* $2),
-              EXISTS (SELECT FROM pg_foreign_table)
-            FROM (SELECT CASE WHEN lanname IN ('sql', 'plpgsql', 'internal') THEN
-                  CASE prosrc WHEN '' THEN pg_get_functiondef(p.oid) ELSE prosrc END
-                  || ' ' || pg_get_function_arguments(p.oid) END
-                FROM pg_proc p JOIN pg_language l ON l.oid = prolang
-                WHERE p.oid >= 16384 AND lanname <> 'c'
-              UNION ALL SELECT proname::text FROM pg_proc WHERE oid = ANY (ARRAY(
-                SELECT (regexp_matches(tree, 'funcid ([0-9]+)', 'g'))[1]::oid FROM (
-                  SELECT ev_action::text || ev_qual::text FROM pg_rewrite WHERE oid >= 16384
-                  UNION ALL SELECT adbin::text FROM pg_attrdef
-                  UNION ALL SELECT conbin::text FROM pg_constraint
-                  UNION ALL SELECT tgqual::text FROM pg_trigger
-                  UNION ALL SELECT typdefaultbin::text FROM pg_type WHERE oid >= 16384
-                  UNION ALL SELECT 'funcid ' || oprcode::oid FROM pg_operator WHERE oid >= 16384
-                  UNION ALL SELECT concat(polqual, polwithcheck) FROM pg_policy) t (tree)))
-              ) c (code)
-            """;
-
-    static final List<String> STORED_CODE_PATTERNS =
-            List.of(
-                    "set_config|setseed|dblink|u&\"|\\mload\\s+'"
-                            + "|\\m(re)?set\\s+(session\\s+)?(seed\\M|[\\w\"]+\\s*\\.)|['$]\\s*(re)?set\\s",
-                    "advisory_lock|pg_settings|pg_temp|set_limit|query_to_xml"
-                            + "|\\m(execute|temp|temporary|listen|hold|prepare|deallocate|discard|reset|ts_stat|ts_rewrite)\\M"
-                            + "|(^|;|\\*/|--[^\\n]*|\\m(begin|then|else|loop))\\s*set\\M");
 
     static final String TRANSACTION =
             "SELECT pg_catalog.pg_current_xact_id_if_assigned(), pg_catalog.current_setting('%s', true)"

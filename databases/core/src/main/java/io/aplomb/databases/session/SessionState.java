@@ -113,6 +113,16 @@ final class SessionState {
         statementBytes -= removed == null ? 0 : removed.sizeBytes();
     }
 
+    /** Records that a DEALLOCATE has succeeded. */
+    void deallocated(String name) {
+        if (statements.containsKey(name)) {
+            remove(name);
+        } else {
+            // PREPARE has created it, and the session may now be able to move again.
+            activity = Activity.ANY;
+        }
+    }
+
     /** Records the reply to {@link SessionSql#STATE}. */
     void listed(ServerCalls.Reply reply) {
         activity = Activity.NONE;

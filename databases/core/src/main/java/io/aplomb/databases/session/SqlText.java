@@ -13,8 +13,10 @@ import java.util.regex.Pattern;
  * word also counts inside a literal or a comment, which errs towards caution. Immutable.
  *
  * @param customSettings the names with a dot that it may set; pg_settings does not list those
+ * @param rollsBack whether its first statement ends a transaction block with ROLLBACK
+ * @param deallocated the name of the one prepared statement that it removes, or an empty string
  */
-record SqlText(Kind kind, Set<String> customSettings) {
+record SqlText(Kind kind, Set<String> customSettings, boolean rollsBack, String deallocated) {
     /** The classes of statements. */
     enum Kind {
         BEGIN,
@@ -28,7 +30,8 @@ record SqlText(Kind kind, Set<String> customSettings) {
         UNTRACEABLE
     }
 
-    static final SqlText UNKNOWN = new SqlText(Kind.OTHER, Set.of());
+    static final SqlText UNKNOWN = new SqlText(Kind.OTHER, Set.of(), false, "");
+    static final SqlText UNTRACEABLE = new SqlText(Kind.UNTRACEABLE, Set.of(), false, "");
 
     private static final Set<String> PLAIN_COMMANDS =
             Set.of(
@@ -78,21 +81,40 @@ record SqlText(Kind kind, Set<String> customSettings) {
             Pattern.compile("set_config(?:\\s*+\\(\\s*+'([\\w.]++)'\\s*+,)?");
     private static final Pattern CUSTOM_NAME = Pattern.compile("[\\w.]{1,126}\\w");
 
+    /** A name without quotes that the server does not truncate. */
+    private static final Pattern DEALLOCATE =
+            Pattern.compile("deallocate\\s++(?:prepare\\s++)?+(?!all\\b)(\\w{1,63})\\s*+;?\\s*+");
+
     static SqlText of(String sql) {
         String text = sql.toLowerCase(Locale.ROOT);
         Tokens tokens = new Tokens(text);
         String command = tokens.next();
         if ((containsAny(text, HIDDEN_NAMES) && HIDDEN_CALL.matcher(text).find())
                 || (text.contains("execute") && DO.matcher(text).find())) {
-            return new SqlText(Kind.UNTRACEABLE, Set.of());
+            return UNTRACEABLE;
         }
+        if (command.equals("deallocate")) {
+            Matcher one = DEALLOCATE.matcher(text);
+            if (one.matches()) {
+                return new SqlText(Kind.PLAIN, Set.of(), false, one.group(1));
+            }
+        }
+        boolean rollsBack =
+                (command.equals("rollback") || command.equals("abort")) && beginsWithRollback(text);
         Kind kind =
                 isSingle(text) && !containsAny(text, STATE_NAMES)
                         ? kind(command, tokens)
                         : Kind.OTHER;
         return kind == Kind.OTHER || command.equals("set")
-                ? withSettings(kind, text)
-                : new SqlText(kind, Set.of());
+                ? withSettings(kind, text, rollsBack)
+                : new SqlText(kind, Set.of(), rollsBack, "");
+    }
+
+    private static boolean beginsWithRollback(String text) {
+        Tokens tokens = new Tokens(text);
+        tokens.next();
+        String word = afterNoiseWord(tokens);
+        return word.equals("and") || (word.isEmpty() && tokens.isAtEnd());
     }
 
     /** Returns whether the text certainly has no second statement. */
@@ -150,17 +172,19 @@ record SqlText(Kind kind, Set<String> customSettings) {
     }
 
     private static Kind ending(Kind kind, Tokens rest) {
-        String word = rest.next();
-        if (word.equals("work") || word.equals("transaction")) {
-            word = rest.next();
-        }
+        String word = afterNoiseWord(rest);
         if (kind == Kind.ROLLBACK && word.equals("to")) {
             return Kind.PLAIN;
         }
         return word.isEmpty() && rest.isAtEnd() ? kind : Kind.OTHER;
     }
 
-    private static SqlText withSettings(Kind kind, String text) {
+    private static String afterNoiseWord(Tokens rest) {
+        String word = rest.next();
+        return word.equals("work") || word.equals("transaction") ? rest.next() : word;
+    }
+
+    private static SqlText withSettings(Kind kind, String text, boolean rollsBack) {
         Set<String> names = new HashSet<>();
         boolean readable = true;
         for (Matcher set = SET.matcher(text); set.find(); ) {
@@ -174,8 +198,8 @@ record SqlText(Kind kind, Set<String> customSettings) {
         readable &= !names.contains("seed");
         names.removeIf(name -> !name.contains("."));
         return readable && names.stream().allMatch(CUSTOM_NAME.asMatchPredicate())
-                ? new SqlText(kind, Set.copyOf(names))
-                : new SqlText(Kind.UNTRACEABLE, Set.of());
+                ? new SqlText(kind, Set.copyOf(names), rollsBack, "")
+                : UNTRACEABLE;
     }
 
     private static boolean containsAny(String text, List<String> tokens) {

@@ -33,6 +33,84 @@ class SessionSimulationTest {
     }
 
     @Test
+    void clientThatIgnoresErrors_getsNoFalseCommit() {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            boolean wasCut = true;
+            for (int cut = 0; wasCut; cut++) {
+                Random random = new Random(seed);
+                SimulatedDatabase database = new SimulatedDatabase(random, cut, true);
+                new Client(database, random, "seed " + seed + ", cut " + cut).ignoreErrors();
+                wasCut = database.epoch > 1;
+            }
+        }
+        assertThat(seen)
+                .contains("COMMIT ok", "COMMIT 40001", "DEALLOCATE 40001", "INSERT 40001")
+                .doesNotContain("BEGIN 40001", "INSERT 25P02");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "COMMIT, 40001, I",
+        "COMMIT AND CHAIN, 40001, E",
+        "SELECT 1; COMMIT, 40001, E",
+        "PREPARE TRANSACTION 'a', 40001, E",
+        "ROLLBACK TO a, 40001, E",
+        "ROLLBACK /* /* */ */ TO a; COMMIT, 40001, E",
+        "ROLLBACK, ok, I",
+        "ROLLBACK; BEGIN, ok, T"
+    })
+    void abortedBlock_endsOnlyWithRollbackOrAFailedCommit(String sql, String answer, char status) {
+        Client client = inAbortedBlock();
+        assertThat(client.send("", message('Q', sql + '\0'))).isEqualTo(answer);
+        assertThat(client.status).isEqualTo(status);
+        assertThat(client.run("INSERT 2")).isEqualTo(status == 'E' ? "40001" : "ok");
+    }
+
+    @Test
+    void commitThatIsOnlyPrepared_leavesTheBlockAborted() {
+        Client client = inAbortedBlock();
+        assertThat(client.send("", message('P', "end\0COMMIT\0\0\0") + SYNC)).isEqualTo("40001");
+        assertThat(client.run("COMMIT")).isEqualTo("40001");
+    }
+
+    @Test
+    void abortedBlockThatCannotBeFollowed_closesTheSession() {
+        for (String batch :
+                List.of(
+                        message('P', "a b\0ROLLBACK\0\0\0"),
+                        message('P', "a\0ROLLBACK\0\0\0") + extended("COMMIT"))) {
+            Client client = inAbortedBlock();
+            assertThat(client.send("", batch + SYNC)).isEqualTo("08P01");
+            assertThat(client.database.closed).isTrue();
+        }
+    }
+
+    /** Returns a client that has ignored the first error of an interrupted transaction. */
+    private Client inAbortedBlock() {
+        SimulatedDatabase database = new SimulatedDatabase(new Random(1), -1, true);
+        Client client = new Client(database, new Random(1), "aborted");
+        database.exchange(STARTUP);
+        client.run("BEGIN");
+        client.run("INSERT 1");
+        database.failOver();
+        assertThat(client.run("SHOW")).isEqualTo("40001");
+        return client;
+    }
+
+    @Test
+    void deallocate_needsNoListing_andFreesTheName() {
+        SimulatedDatabase database = new SimulatedDatabase(new Random(1), -1, true);
+        Client client = new Client(database, new Random(1), "deallocate");
+        String parse = message('P', "pdo_stmt_1\0SHOW\0\0\0") + SYNC;
+        database.exchange(STARTUP);
+        client.send("", parse);
+        client.run("DEALLOCATE pdo_stmt_1");
+        database.failOver();
+        assertThat(client.send("", parse)).isEqualTo("ok");
+        assertThat(database.listings).isZero();
+    }
+
+    @Test
     void statementSentTogetherWithBegin_keepsItsConnection() {
         for (int cut = 0; cut < 60; cut++) {
             SimulatedDatabase database = new SimulatedDatabase(new Random(cut), cut, true);
@@ -105,6 +183,11 @@ class SessionSimulationTest {
                 "SELECT pg_replication_origin_session_setup('a') | UNTRACEABLE",
                 "/* /* */ SELECT */ COMMIT | OTHER",
                 "ROLLBACK TO a | PLAIN",
+                "DEALLOCATE PREPARE pdo_stmt_0000000a; | PLAIN",
+                "DEALLOCATE ALL | OTHER",
+                "DEALLOCATE PREPARE ALL | OTHER",
+                "DEALLOCATE \"A\" | OTHER",
+                "DEALLOCATE a; COMMIT | OTHER",
                 "BEGIN; DO $$ BEGIN EXECUTE x; END $$ | UNTRACEABLE",
                 "SELECT 1 INTO TEMP t | OTHER",
                 "SET LOCAL a.b = 1 | PLAIN",
@@ -152,6 +235,7 @@ class SessionSimulationTest {
         final String name;
         String setting = "";
         String listening = "";
+        char status = 'I';
 
         Client(SimulatedDatabase database, Random random, String name) {
             this.database = database;
@@ -193,6 +277,31 @@ class SessionSimulationTest {
             assertThat(database.executed).as(name).doesNotHaveDuplicates();
         }
 
+        /** Runs transactions as PDO does, but examines only the result of COMMIT. */
+        void ignoreErrors() {
+            database.exchange(STARTUP);
+            for (int i = 0; i < 3 && !database.closed; i++) {
+                String statement = "s" + i;
+                String first = "INSERT a" + i;
+                String second = "INSERT b" + i;
+                String parse = message('P', statement + "\0SHOW\0\0\0") + SYNC;
+                send("BEGIN", message('Q', "BEGIN\0"));
+                boolean prepared = send("PARSE", parse).equals("ok");
+                run(first);
+                if (prepared) {
+                    run("DEALLOCATE " + statement);
+                }
+                run(second);
+                boolean commits = random.nextInt(4) > 0;
+                String answer = run(commits ? "COMMIT" : "ROLLBACK");
+                check(first, commits ? answer : "40001");
+                check(second, commits ? answer : "40001");
+                if (status != 'I') {
+                    run("ROLLBACK");
+                }
+            }
+        }
+
         String run(String sql) {
             return send(
                     sql.split(" ", 2)[0],
@@ -227,6 +336,8 @@ class SessionSimulationTest {
             for (Message reply : database.exchange(request)) {
                 if (reply.type() == 'E' && types.indexOf("Z") < 0) {
                     answer = reply.field('C');
+                } else if (reply.type() == 'Z') {
+                    status = reply.readByte();
                 } else if (reply.type() == 'D') {
                     assertThat(new ServerCalls.Reply(List.of(reply)).row(2))
                             .as(name)

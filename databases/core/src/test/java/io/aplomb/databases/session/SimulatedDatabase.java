@@ -20,13 +20,16 @@ import java.util.stream.Collectors;
 
 /**
  * A relay with a model of its successive servers, the first of which fails after a given number of
- * messages. The model knows BEGIN, COMMIT, ROLLBACK, SET, LISTEN, SHOW and INSERT.
+ * messages. The model knows BEGIN, COMMIT, ROLLBACK, SET, LISTEN, SHOW, INSERT and DEALLOCATE.
  */
 final class SimulatedDatabase implements RelayEffects {
     final List<String> executed = new ArrayList<>();
     final List<String> table = new ArrayList<>();
     boolean closed;
     int epoch = 1;
+
+    /** The number of times that the relay has listed the session's state. */
+    int listings;
 
     /** The number of further connections that find the server shutting down. */
     int refusedLogins;
@@ -59,23 +62,34 @@ final class SimulatedDatabase implements RelayEffects {
         relay.serverLeaving();
     }
 
+    /** Replaces the server now, and lets the session move. */
+    void failOver() {
+        crash();
+        messagesLeft = -1;
+        settle();
+    }
+
     /** Sends bytes in random pieces, and returns all that the client then receives. */
     List<Message> exchange(String request) {
         for (int sent = 0; sent < request.length(); ) {
             int end = Math.min(request.length(), sent + 1 + random.nextInt(60));
             fromClient.append(request, sent, end);
             sent = end;
-            process();
-            for (int steps = 0; !closed && step(); steps++) {
-                assertThat(steps).isLessThan(10_000);
-                process();
-            }
+            settle();
         }
         List<Message> replies = new ArrayList<>();
         while (!toClient.isEmpty()) {
             replies.add(take(toClient));
         }
         return replies;
+    }
+
+    private void settle() {
+        process();
+        for (int steps = 0; !closed && step(); steps++) {
+            assertThat(steps).isLessThan(10_000);
+            process();
+        }
     }
 
     private void process() {
@@ -138,11 +152,22 @@ final class SimulatedDatabase implements RelayEffects {
         void receive(Message request) {
             switch (skipping && request.type() != 'S' ? 'H' : request.type()) {
                 case 'Q' -> {
-                    execute(request.readString());
+                    for (String sql : request.readString().split("; ")) {
+                        if (!skipping) {
+                            execute(sql);
+                        }
+                    }
                     sync();
                 }
                 case 'P' -> {
-                    statements.put(request.readString(), request.readString());
+                    String name = request.readString();
+                    assertThat(
+                                    name.isEmpty()
+                                            || name.startsWith("aplomb")
+                                            || !statements.containsKey(name))
+                            .as("%s is new", name)
+                            .isTrue();
+                    statements.put(name, request.readString());
                     output.add(message('1', ""));
                 }
                 case 'B' -> {
@@ -178,7 +203,7 @@ final class SimulatedDatabase implements RelayEffects {
         }
 
         void execute(String sql) {
-            if (sql.equals("COMMIT") || sql.equals("ROLLBACK")) {
+            if (sql.equals("COMMIT") || sql.startsWith("ROLLBACK") && !sql.contains(" TO ")) {
                 end(sql.equals("COMMIT") && status.equals("T"));
             } else if (status.equals("E") || sql.equals(SessionSql.FAIL)) {
                 status = "E";
@@ -191,6 +216,8 @@ final class SimulatedDatabase implements RelayEffects {
                 id = id == 0 ? nextId++ : id;
             } else if (sql.equals("BEGIN")) {
                 status = "T";
+            } else if (sql.startsWith("DEALLOCATE ")) {
+                assertThat(statements.remove(sql.split(" ", 2)[1])).as(sql).isNotNull();
             } else if (sql.equals("LISTEN")) {
                 listening = sql;
             } else if (sql.startsWith("SET") || sql.equals(SessionSql.RESTORE)) {
@@ -208,6 +235,7 @@ final class SimulatedDatabase implements RelayEffects {
 
         List<String> select(String sql) {
             String promotion = epoch + " " + historyEnd;
+            listings += sql.equals(SessionSql.STATE) ? 1 : 0;
             if (sql.equals(SessionSql.TRANSACTION_STATUS)) {
                 return List.of(
                         committed.contains(Long.valueOf(argument)) ? "committed" : "aborted");
@@ -228,7 +256,7 @@ final class SimulatedDatabase implements RelayEffects {
                                             setting,
                                             String.join(" ", statements.keySet()),
                                             ""),
-                            SessionSql.STORED_CODE, List.of("f", "f", "f"),
+                            StoredCode.QUERY, List.of("", "", "f"),
                             SessionSql.TRANSACTION, List.of(Long.toString(id), promotion))
                     .getOrDefault(sql, List.of(setting, listening));
         }

@@ -1,0 +1,75 @@
+package io.aplomb.databases.session;
+
+import java.util.List;
+
+/**
+ * The code in a database through which an ordinary statement can change the state of a session:
+ * functions, and their calls in views, defaults, constraints, operators and policies. Immutable.
+ *
+ * @param hidden a function that may create state which the server cannot list, or an empty string;
+ *     no session of such a database moves
+ * @param listable a function that may create state which it can list, or an empty string
+ * @param foreignTables whether the database has foreign tables
+ */
+public record StoredCode(String hidden, String listable, boolean foreignTables) {
+    /** The text that names a custom setting, or other state that the server cannot list. */
+    private static final String HIDDEN =
+            "set_config|setseed|dblink|u&\"|\\mload\\s+'"
+                    + "|\\m(re)?set\\s+(session\\s+)?(seed\\M|[\\w\"]+\\s*\\.)"
+                    // A text that begins with SET, and ends or has a placeholder within the name.
+                    + "|['$;]\\s*(re)?set\\s+(session\\s+)?[\\w\"]*['$%]";
+
+    /** The exceptions to {@link #HIDDEN}. */
+    private static final String NOT_HIDDEN =
+            // The name is constant and has no dot. The second form is that of pg_partman.
+            "set_config\\s*\\(\\s*'+(?!seed')\\w+'+\\s*,"
+                    + "|format\\('select set_config\\(%L[^']*',\\s*'(?!seed')\\w+'\\s*,";
+
+    /** A SET that continues a text, which is a clause of UPDATE or ALTER if the code has those. */
+    private static final String SET_CLAUSE = "(?<!;\\s*'\\s*)\\|\\|\\s*e?'\\s*(re)?set\\s+'";
+
+    private static final String LISTABLE =
+            "set_config|advisory_lock|pg_settings|pg_temp|set_limit|query_to_xml"
+                    + "|\\m(execute|temp|temporary|listen|hold|prepare|deallocate|discard|reset|ts_stat|ts_rewrite)\\M"
+                    + "|(^|;|\\*/|--[^\\n]*|\\m(begin|then|else|loop))\\s*set\\M";
+
+    /**
+     * The query for the components. It needs a search path with only the system's schemas, and
+     * PostgreSQL 13 or later. Objects below OID 16384 belong to the server.
+     */
+    public static final String QUERY =
+            """
+            SELECT min(name) FILTER (WHERE code IS NULL OR code ~* %1$s
+                AND regexp_replace(CASE WHEN code ~* '(update|alter) ' THEN regexp_replace(code, %2$s, '', 'gi')
+                  ELSE code END, %3$s, '', 'gi') ~* %1$s),
+              min(name) FILTER (WHERE code ~* %4$s),
+              EXISTS (SELECT FROM pg_foreign_table)
+            FROM (SELECT p.oid::regproc::text, CASE WHEN lanname IN ('sql', 'plpgsql', 'internal') THEN
+                  CASE prosrc WHEN '' THEN pg_get_functiondef(p.oid) ELSE prosrc END
+                  || ' ' || pg_get_function_arguments(p.oid) END
+                FROM pg_proc p JOIN pg_language l ON l.oid = prolang
+                WHERE p.oid >= 16384 AND lanname <> 'c'
+              UNION ALL SELECT oid::regproc::text, proname::text FROM pg_proc WHERE oid = ANY (ARRAY(
+                SELECT (regexp_matches(tree, 'funcid ([0-9]+)', 'g'))[1]::oid FROM (
+                  SELECT ev_action::text || ev_qual::text FROM pg_rewrite WHERE oid >= 16384
+                  UNION ALL SELECT adbin::text FROM pg_attrdef
+                  UNION ALL SELECT conbin::text FROM pg_constraint
+                  UNION ALL SELECT tgqual::text FROM pg_trigger
+                  UNION ALL SELECT typdefaultbin::text FROM pg_type WHERE oid >= 16384
+                  UNION ALL SELECT 'funcid ' || oprcode::oid FROM pg_operator WHERE oid >= 16384
+                  UNION ALL SELECT concat(polqual, polwithcheck) FROM pg_policy) t (tree)))
+              ) c (name, code)
+            """
+                    .formatted(
+                            quote(HIDDEN), quote(SET_CLAUSE), quote(NOT_HIDDEN), quote(LISTABLE));
+
+    /** Reads the row of {@link #QUERY}, which has an empty string for NULL. */
+    public static StoredCode of(List<String> row) {
+        return new StoredCode(row.get(0), row.get(1), row.get(2).equals("t"));
+    }
+
+    /** Returns a constant that does not depend on standard_conforming_strings. */
+    private static String quote(String pattern) {
+        return "$p$" + pattern + "$p$";
+    }
+}
