@@ -82,6 +82,36 @@ public final class ProcessTable {
         }
     }
 
+    /** What a process does with a signal (signal(7)). */
+    public enum Disposition {
+        /** The kernel's default action applies. */
+        DEFAULT,
+        /** The signal is discarded. */
+        IGNORED,
+        /** A handler runs. */
+        CAUGHT
+    }
+
+    /** Returns what a process does with a signal (1 to 64), or the default if it has exited. */
+    public static Disposition disposition(int pid, int signal) {
+        try {
+            List<String> status = text(pid, "status").lines().toList();
+            if (hasSignal(status, "SigCgt:", signal)) {
+                return Disposition.CAUGHT;
+            }
+            return hasSignal(status, "SigIgn:", signal) ? Disposition.IGNORED : Disposition.DEFAULT;
+        } catch (IOException e) {
+            return Disposition.DEFAULT;
+        }
+    }
+
+    private static boolean hasSignal(List<String> status, String field, int signal) {
+        return status.stream()
+                .filter(line -> line.startsWith(field))
+                .map(line -> Long.parseUnsignedLong(line.substring(field.length()).strip(), 16))
+                .anyMatch(mask -> (mask >>> (signal - 1) & 1) != 0);
+    }
+
     /** Like {@link #status}, but also returns empty for a zombie. */
     public static Optional<ProcessStatus> running(int pid) {
         return status(pid).filter(ProcessStatus::isRunning);

@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +38,12 @@ public final class BatchProgram {
     /** Passes SIGTERM on to timeout(1), which signals its process group, and stores the status. */
     private static final String WRAPPER =
             "trap 'kill $!; wait $!; exit' TERM; \"$@\" & wait $!; echo $? >\"$0\"";
+
+    /**
+     * The child of timeout(1), which signals its child and then its process group. As that child,
+     * the program could get the signal twice.
+     */
+    private static final String PARENT = "trap : TERM; \"$@\"";
 
     private final AgentPaths paths;
     private final AgentCall call;
@@ -84,7 +89,11 @@ public final class BatchProgram {
                                         statusFile.toString(),
                                         "timeout",
                                         "--kill-after=" + KILL_AFTER_S,
-                                        Long.toString(limit.toSeconds())));
+                                        Long.toString(limit.toSeconds()),
+                                        "/bin/sh",
+                                        "-c",
+                                        PARENT,
+                                        "sh"));
         try {
             record.write(ProcessTable.status(child.pid()).orElseThrow(), group);
         } catch (IOException unrecorded) {
@@ -113,7 +122,7 @@ public final class BatchProgram {
 
     /**
      * Returns the command for a caller that runs it with its own streams, and then calls {@link
-     * #stop}.
+     * #stop} or {@link #interrupt}.
      */
     public Command prepare(SecretSource secrets) throws IOException, InterruptedException {
         return launch(secrets, ProcessAgent.createControlGroup(call, record)).command();
@@ -136,7 +145,7 @@ public final class BatchProgram {
      * succeeded.
      */
     public Optional<String> failure() throws IOException {
-        String text = Files.exists(statusFile) ? Files.readString(statusFile).strip() : "";
+        String text = status();
         if (text.isEmpty()) {
             return Optional.of("was interrupted");
         }
@@ -147,6 +156,10 @@ public final class BatchProgram {
         };
     }
 
+    private String status() throws IOException {
+        return Files.exists(statusFile) ? Files.readString(statusFile).strip() : "";
+    }
+
     /** Kills what is left of the last run, and forgets its result. */
     public void reset() throws IOException, InterruptedException {
         stop();
@@ -155,16 +168,41 @@ public final class BatchProgram {
     }
 
     /**
-     * Sends SIGTERM to a run in progress, waits up to 10 s for it, and kills all its processes.
+     * Sends SIGTERM to a run in progress, and kills all its processes. After that signal, or the
+     * one at the time limit, they first have 10 s to exit.
      *
      * @throws IOException if one survives
      */
     public void stop() throws IOException, InterruptedException {
         Optional<ProcessStatus> main = record.running();
         List<StopStep.Target> targets = record.targets(call);
-        if (main.isPresent() && Processes.signal(main.get().pid(), ChildProcess.SIGTERM)) {
-            boolean _ = ProcessAgent.awaitExit(main.get(), TimeUnit.SECONDS.toMillis(KILL_AFTER_S));
+        if (main.isPresent() || status().equals(Integer.toString(TIMED_OUT))) {
+            GracefulStop stop = gracefulStop(targets);
+            if (main.isPresent()) {
+                boolean _ = Processes.signal(main.get().pid(), ChildProcess.SIGTERM);
+            }
+            boolean _ = stop.await();
         }
+        kill(targets);
+    }
+
+    /**
+     * Sends SIGTERM to a program that the caller has started from {@link #prepare}, waits up to 10
+     * s for its processes, and kills them.
+     *
+     * @throws IOException if one survives
+     */
+    public void interrupt() throws IOException, InterruptedException {
+        List<StopStep.Target> targets = record.targets(call);
+        boolean _ = gracefulStop(targets).run();
+        kill(targets);
+    }
+
+    private static GracefulStop gracefulStop(List<StopStep.Target> targets) throws IOException {
+        return new GracefulStop(targets, ChildProcess.SIGTERM, Duration.ofSeconds(KILL_AFTER_S));
+    }
+
+    private void kill(List<StopStep.Target> targets) throws IOException, InterruptedException {
         if (!ProcessAgent.killRemaining(record, targets)) {
             throw new IOException(
                     "some processes of %s could not be killed".formatted(call.resource()));

@@ -10,7 +10,6 @@ import io.aplomb.linux.Poller;
 import io.aplomb.linux.ProcessDescriptor;
 import io.aplomb.linux.ProcessStatus;
 import io.aplomb.linux.ProcessTable;
-import io.aplomb.linux.Processes;
 import io.aplomb.linux.SystemCallException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,7 +26,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Built-in agent for any {@link ForegroundProgram} program, including {@code aplomb:Process}. The
  * program runs in its own session, survives the daemon and is found again after a daemon restart. A
- * stop also kills its descendants, even those in other sessions. They are kept in a control group,
+ * stop also ends its descendants, even those in other sessions. They are kept in a control group,
  * which they cannot leave and others cannot join. Where there is none, they are recognized by their
  * session and their mark ({@link MarkedProcesses}).
  */
@@ -214,7 +213,7 @@ final class ProcessAgent implements ResourceAgent {
     }
 
     /** Waits for a process to exit, and returns false on timeout. */
-    static boolean awaitExit(ProcessStatus process, long timeoutMs)
+    private static boolean awaitExit(ProcessStatus process, long timeoutMs)
             throws SystemCallException, InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException();
@@ -262,13 +261,13 @@ final class ProcessAgent implements ResourceAgent {
         if (main.isPresent()) {
             int signal = ProcessParameters.stopSignal(call);
             long graceTimeoutMs = call.timeoutMs() - call.timeoutMs() / KILL_TIME_DIVISOR;
-            if (Processes.signal(main.get().pid(), signal)) {
-                boolean ended = awaitExit(main.get(), graceTimeoutMs);
-                LOG.info(
-                        "{}: {}",
-                        call.resource(),
-                        ended ? "ended" : "did not exit in time, killing it");
-            }
+            boolean ended =
+                    new GracefulStop(targets, signal, Duration.ofMillis(graceTimeoutMs))
+                            .run(main.get());
+            LOG.info(
+                    "{}: {}",
+                    call.resource(),
+                    ended ? "ended" : "did not exit in time, killing it");
         }
         if (!killRemaining(record, targets)) {
             return Failure.error("some processes could not be killed");

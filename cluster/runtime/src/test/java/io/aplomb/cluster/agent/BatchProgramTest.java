@@ -2,6 +2,7 @@ package io.aplomb.cluster.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.linux.ChildProcess;
 import io.aplomb.testkit.Polling;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 class BatchProgramTest {
@@ -56,6 +59,38 @@ class BatchProgramTest {
         start("tail -f /dev/null", 1);
         exits.acquire();
         assertThat(program("").failure()).contains("exceeded its time limit");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"./slow", "./slow; :", "trap : TERM; ./slow; :"})
+    void stop_givesTheProgramOneSignalAndItsTime(String command) throws Exception {
+        SlowProgram slow = new SlowProgram(directory);
+        start(command, 60);
+        slow.awaitStart();
+        program("").stop();
+        assertThat(slow.notes()).isEqualTo(SlowProgram.CLEAN_EXIT);
+    }
+
+    @Test
+    void limit_givesAProgramBehindAShellItsTime() throws Exception {
+        SlowProgram slow = new SlowProgram(directory);
+        start("./slow; :", 2);
+        exits.acquire();
+        program("").stop();
+        assertThat(slow.notes()).isEqualTo(SlowProgram.CLEAN_EXIT);
+        assertThat(program("").failure()).contains("exceeded its time limit");
+    }
+
+    @Test
+    void interrupt_givesTheCallersProgramOneSignalAndItsTime() throws Exception {
+        SlowProgram slow = new SlowProgram(directory);
+        ChildProcess child = ChildProcess.start(program("./slow; :").prepare(_ -> "value"));
+        try (child) {
+            slow.awaitStart();
+            program("").interrupt();
+            assertThat(child.reap()).isPresent();
+        }
+        assertThat(slow.notes()).isEqualTo(SlowProgram.CLEAN_EXIT);
     }
 
     @Test

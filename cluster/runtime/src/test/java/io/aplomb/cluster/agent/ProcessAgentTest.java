@@ -23,6 +23,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code aplomb:Process}. */
 @Timeout(120)
@@ -143,6 +145,44 @@ class ProcessAgentTest {
         OperationResult stopped = fixture.next();
         assertThat(stopped.succeeded()).as(stopped.toString()).isTrue();
         assertThat(MarkedProcesses.of(fixture.paths(), "p")).isEmpty();
+    }
+
+    /**
+     * Starts a command that runs {@link SlowProgram}, stops it, and returns that program's notes.
+     */
+    private String stopSlowProgram(String command, long timeoutMs) throws Exception {
+        SlowProgram program = new SlowProgram(home);
+        Map<String, String> parameters = Map.of("command", command, "directory", home.toString());
+        assertThat(run("start", parameters).succeeded()).isTrue();
+        program.awaitStart();
+        fixture.submit("p", NAME, "stop", 0, timeoutMs, parameters);
+        assertThat(fixture.next().succeeded()).isTrue();
+        assertThat(MarkedProcesses.of(fixture.paths(), "p")).isEmpty();
+        return program.notes();
+    }
+
+    /** A stop that used up half of its time would exceed the timeout of the test. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "./slow",
+                "./slow $PWD; :",
+                "sh -c './slow; :' | cat",
+                // As npm does, a wrapper passes the signal to a shell.
+                "trap 'kill $!; wait; exit' TERM; sh -c './slow; :' & wait",
+                "trap 'kill $!; wait; exit' TERM; ./slow & wait",
+                "trap 'kill $!; exit' TERM; ./slow & wait",
+                "(setsid ./slow &); exec sleep 1000",
+                "(trap '' TERM; exec sleep 1000) & ./slow; :"
+            })
+    void stop_givesTheProgramOneSignalAndItsTime_behindAnyWrapper(String command) throws Exception {
+        assertThat(stopSlowProgram(command, 600_000)).isEqualTo(SlowProgram.CLEAN_EXIT);
+    }
+
+    @Test
+    void stop_reachesTheProgram_ifItsWrapperHandlesTheSignalAndExits() throws Exception {
+        assertThat(stopSlowProgram("trap exit TERM; ./slow & wait", 8_000))
+                .isEqualTo(SlowProgram.CLEAN_EXIT);
     }
 
     @Test
