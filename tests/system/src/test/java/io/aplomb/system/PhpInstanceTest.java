@@ -50,7 +50,18 @@ class PhpInstanceTest {
         for (String name : List.of("a.php", "index.php", "a.png")) {
             Files.writeString(files.resolve(name), UPLOAD);
         }
-        Files.writeString(files.resolve(".user.ini"), "auto_prepend_file = none");
+        Files.writeString(
+                files.resolve(".user.ini"), "auto_prepend_file = none\nvariables_order = GP");
+        Path deep = Files.createDirectory(files.resolve("deep"));
+        Files.writeString(deep.resolve("a.php"), UPLOAD);
+        // PHP would log its complaint about this setting to a file that the uploader has chosen.
+        Files.writeString(
+                deep.resolve(".user.ini"),
+                "open_basedir = /var/tmp:%s/a.php\nlog_errors = on\nerror_log = %s/planted.php"
+                        .formatted(deep, root));
+        Files.writeString(Files.createDirectory(files.resolve(".git")).resolve("config"), "hidden");
+        Files.writeString(
+                Files.createDirectory(files.resolve(".well-known")).resolve("a"), "shown");
         Files.createSymbolicLink(root.resolve("linked"), files);
         Files.createSymbolicLink(directory.resolve("aplomb"), Launcher.built());
         application =
@@ -74,6 +85,7 @@ class PhpInstanceTest {
     void instance_runsItsOwnScriptsOnly_andEndsWithPhpFpm() throws Exception {
         checkRequests();
         checkUploads();
+        checkDotFiles();
 
         assertThat(application.get("/fail.php")).contains(" 500 ");
         Polling.await(
@@ -83,6 +95,13 @@ class PhpInstanceTest {
 
         var _ = application.get("/kill.php");
         Polling.await("the end of the instance", () -> !server.isRunning(), () -> "");
+    }
+
+    private void checkDotFiles() throws Exception {
+        assertThat(application.get("/media/.well-known/a")).endsWith("shown");
+        for (String path : List.of(".user.ini", "%2euser.ini", "deep/.user.ini", ".git/config")) {
+            assertThat(application.get("/media/" + path)).as(path).contains(" 404 ");
+        }
     }
 
     private void checkRequests() throws Exception {
@@ -104,6 +123,8 @@ class PhpInstanceTest {
         assertThat(application.get("/media/a.php")).endsWith(UPLOAD);
         assertThat(application.get("/linked/a.png")).endsWith(UPLOAD);
         assertThat(application.get("/linked/a.php")).contains(" 403 ");
+        assertThat(application.get("/linked/deep/a.php")).contains(" 403 ");
+        assertThat(directory.resolve("public/planted.php")).doesNotExist();
         for (String prefix :
                 List.of("/media", "/linked", "//%6dedia", "/x/../linked", "/../shared/web")) {
             for (String rest :

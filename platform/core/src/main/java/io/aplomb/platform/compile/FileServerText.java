@@ -30,6 +30,9 @@ final class FileServerText {
                     + " image/webp webp; image/avif avif; image/svg+xml svg; image/x-icon ico; font/woff woff;"
                     + " font/woff2 woff2; font/ttf ttf; audio/mpeg mp3; video/mp4 mp4; video/webm webm;";
 
+    /** The location that hides files such as {@code .env}, and directories such as {@code .git}. */
+    static final String DOT_FILES = "location ~ /[.](?!well-known/) { return 404; }";
+
     private FileServerText() {}
 
     /** Returns the text on one line, with references to the platform's variables. */
@@ -43,8 +46,8 @@ final class FileServerText {
                                                 .formatted(path, absolute(directory))));
         return ("error_log stderr; events { } http { access_log off; absolute_redirect off;"
                         + " default_type application/octet-stream; types { %s } server { listen %s; add_header X-Content-Type-Options nosniff;"
-                        + " location / { return 404; } location = %s { return 204; }%s } }")
-                .formatted(TYPES, endpoint, HEALTH, locations);
+                        + " location / { return 404; } location = %s { return 204; } %s%s } }")
+                .formatted(TYPES, endpoint, HEALTH, DOT_FILES, locations);
     }
 
     /** Returns the path on the machines of a directory that may be relative to the release. */

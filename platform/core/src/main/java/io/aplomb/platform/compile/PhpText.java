@@ -14,7 +14,8 @@ import java.util.stream.Collectors;
  * ordinary HTTP server.
  *
  * <p>The files are passed in variables, each on one line. The command breaks that line after each
- * semicolon and brace, and puts the private directory in the place of {@code @PRIVATE@}.
+ * semicolon and brace, and puts the private directory in the place of {@code @PRIVATE@}, and the
+ * real path of the shared files in the place of {@code @FILES@}.
  */
 record PhpText(Platform platform, Application application, Program.Php php) {
     /**
@@ -24,7 +25,8 @@ record PhpText(Platform platform, Application application, Program.Php php) {
     static final String COMMAND =
             """
             d=/var/tmp/aplomb-php-$PORT; rm -rf $d.*; d=$(mktemp -d $d.XXXXXX) && exec 9<$d && flock 9 || exit; \
-            put() { printenv $1 | sed "s,@PRIVATE@,$d,g; s/[;{}] /&\\\\n/g" >$d/$2; unset $1; }; \
+            f=$(realpath -m "${PHP_FILES:-/}"); unset PHP_FILES; \
+            put() { printenv $1 | sed "s,@PRIVATE@,$d,g; s,@FILES@,$f,g; s/[;{}] /&\\\\n/g" >$d/$2; unset $1; }; \
             put PHP_POOL php-fpm.conf; put PHP_GUARD guard.php; put PHP_SITE nginx.conf; \
             { $(ls -v /usr/sbin/php-fpm* | tail -n 1) -F -O -R -y $d/php-fpm.conf; kill $$; } & \
             PATH=$PATH:/usr/local/bin:/usr/bin; exec aplomb proxy -f $d/nginx.conf\
@@ -44,19 +46,27 @@ record PhpText(Platform platform, Application application, Program.Php php) {
             """;
 
     /**
-     * The script that precedes every other. It examines the real path, so it also refuses an upload
-     * that a link in the document root leads to.
+     * The web server's refusal of an upload, also of one that a link in the document root leads to.
+     * It must precede FastCGI, because PHP obeys a {@code .user.ini} beside the script before it
+     * runs any code. The root is the script, so that {@code $realpath_root} is its real path.
+     */
+    private static final String UPLOAD_CHECK =
+            "if ($realpath_root ~ ^\\Q@FILES@\\E/) { return 403; } ";
+
+    /**
+     * The script that precedes every other. It repeats that check, in case php-fpm has chosen
+     * another file, and depends on no setting that a {@code .user.ini} can change.
      */
     private static final String GUARD =
             """
-            <?php if (strpos(realpath($_SERVER['SCRIPT_FILENAME']), (realpath('${FILES}') ?: '${FILES}') . '/') === 0) \
+            <?php if (strpos(realpath(getenv('SCRIPT_FILENAME') ?: '@FILES@/-') ?: '@FILES@/', '@FILES@/') === 0) \
             { http_response_code(403); exit; }\
             """;
 
     /** The variables of RFC 3875, and those that PHP applications also expect. */
     private static final String PARAMETERS =
             """
-            SCRIPT_FILENAME $document_root$fastcgi_script_name
+            SCRIPT_FILENAME @ROOT@$script
             SCRIPT_NAME $fastcgi_script_name
             PATH_INFO $info if_not_empty
             QUERY_STRING $query_string
@@ -66,7 +76,7 @@ record PhpText(Platform platform, Application application, Program.Php php) {
             HTTPS $public_https if_not_empty
             CONTENT_TYPE $content_type
             CONTENT_LENGTH $content_length
-            DOCUMENT_ROOT $document_root
+            DOCUMENT_ROOT @ROOT@
             GATEWAY_INTERFACE CGI/1.1
             SERVER_SOFTWARE nginx
             SERVER_PROTOCOL $server_protocol
@@ -84,6 +94,8 @@ record PhpText(Platform platform, Application application, Program.Php php) {
                 CHILDREN,
                 "PHP_POOL",
                 POOL,
+                "PHP_FILES",
+                platform.files().isPresent() ? "${FILES}" : "",
                 "PHP_GUARD",
                 platform.files().isPresent() ? GUARD : "<?php",
                 "PHP_SITE",
@@ -93,6 +105,7 @@ record PhpText(Platform platform, Application application, Program.Php php) {
     private String site() {
         // Started by root, the web server would change to nobody, and lose the socket.
         String user = application.account().equals(Account.ROOT) ? "user root; " : "";
+        String root = FileServerText.absolute(php.root());
         return user
                 + """
             error_log stderr; events { } http { access_log off; absolute_redirect off; server_tokens off; \
@@ -102,17 +115,22 @@ record PhpText(Platform platform, Application application, Program.Php php) {
             map $http_x_forwarded_proto $public_port { https 443; default 80; } \
             server { listen %s; root %s; index index.php index.html; %s\
             location / { try_files $uri $uri/ %s/index.php$is_args$args; } \
-            location ~ /[.](?!well-known/) { return 404; } \
-            location ~ [.]php(/|$) { fastcgi_split_path_info ^(.+?[.]php)(/.*)$; set $info $fastcgi_path_info; \
-            try_files $fastcgi_script_name =404; fastcgi_pass unix:@PRIVATE@/socket; %s} } }\
+            %s \
+            location ~ (?s)^(?<script>.+?[.]php)(/|$) { fastcgi_split_path_info ^(.+?[.]php)(/.*)$; set $info $fastcgi_path_info; \
+            root %s$script; if (!-f $document_root) { return 404; } %s\
+            fastcgi_pass unix:@PRIVATE@/socket; %s} } }\
             """
                         .formatted(
                                 FileServerText.TYPES,
                                 platform.entry().address().v6() ? "[::]:${PORT}" : "${PORT}",
-                                FileServerText.absolute(php.root()),
+                                root,
                                 clientAddress() + staticLocations(),
                                 application.routing().path(),
+                                FileServerText.DOT_FILES,
+                                root,
+                                platform.files().isPresent() ? UPLOAD_CHECK : "",
                                 PARAMETERS
+                                        .replace("@ROOT@", root)
                                         .lines()
                                         .map("fastcgi_param %s; "::formatted)
                                         .collect(Collectors.joining()));
@@ -129,15 +147,18 @@ record PhpText(Platform platform, Application application, Program.Php php) {
                                 ""));
     }
 
-    /** With {@code ^~}, no request below these paths reaches PHP. */
+    /**
+     * With {@code ^~}, no request below these paths reaches PHP, or the outer rule for dot files.
+     */
     private String staticLocations() {
         return php.staticDirectories().entrySet().stream()
                 .map(
                         each ->
-                                "location ^~ %s/ { alias %s/; add_header X-Content-Type-Options nosniff; } "
+                                "location ^~ %s/ { alias %s/; add_header X-Content-Type-Options nosniff; %s } "
                                         .formatted(
                                                 each.getKey(),
-                                                FileServerText.absolute(each.getValue())))
+                                                FileServerText.absolute(each.getValue()),
+                                                FileServerText.DOT_FILES))
                 .collect(Collectors.joining());
     }
 }
