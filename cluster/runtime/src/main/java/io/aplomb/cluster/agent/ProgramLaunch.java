@@ -156,6 +156,8 @@ final class ProgramLaunch {
         if (account.switched()) {
             environment.put("PATH", paths.searchPath());
         }
+        // Without a locale, Ruby and Java take text and file names for ASCII.
+        environment.put("LANG", "C.UTF-8");
         environment.putAll(wanted.revealedEnvironment(secrets));
         return environment;
     }

@@ -32,7 +32,7 @@ class BatchProgramTest {
                         "directory",
                         directory.toString(),
                         "environment",
-                        "KEY={secret:key}",
+                        "KEY={secret:key} LANG=C",
                         "oom_score_adj",
                         "900"));
     }
@@ -48,10 +48,10 @@ class BatchProgramTest {
 
     @Test
     void run_hasItsSecretsAndItsScore_andLeavesItsStatus() throws Exception {
-        start("echo $KEY $(cat /proc/self/oom_score_adj); exit 3", 60);
+        start("echo $KEY $LANG $(cat /proc/self/oom_score_adj); exit 3", 60);
         exits.acquire();
         assertThat(program("").failure()).contains("exited with status 3");
-        assertThat(directory.resolve("agent-logs/task.log")).hasContent("value 900");
+        assertThat(directory.resolve("agent-logs/task.log")).hasContent("value C 900");
     }
 
     @Test

@@ -98,7 +98,7 @@ class ProcessAgentTest {
         int pid = pid();
         assertThat(ProcessTable.find(pid).orElseThrow().commandLine())
                 .containsExactly("sleep", "1000");
-        assertThat(ProcessTable.environment(pid)).contains("A=1", "B=two words");
+        assertThat(ProcessTable.environment(pid)).contains("A=1", "B=two words", "LANG=C.UTF-8");
         assertThat(Files.readString(home.resolve("p.pid"))).isEqualTo(pid + "\n");
         assertThat(Files.readSymbolicLink(Path.of("/proc/" + pid + "/cwd"))).isEqualTo(home);
         assertThat(fixture.hold("p").stop().getFirst())
