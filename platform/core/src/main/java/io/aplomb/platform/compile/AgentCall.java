@@ -113,7 +113,7 @@ record AgentCall(
         Program.WithCommands program = command();
         Map<String, String> own = new TreeMap<>(defaults);
         own.putAll(program.environment());
-        Optional<Artifact> release = program.files().map(path -> files.release(application, path));
+        Optional<Artifact> release = program.files().map(this::releaseCopy);
         if (program instanceof Program.Image image) {
             Set<String> names = new TreeSet<>(own.keySet());
             names.addAll(variables(Optional.empty()).keySet());
@@ -154,8 +154,8 @@ record AgentCall(
     }
 
     /**
-     * Without the shell, the program itself receives SIGTERM. The agent uses a shell for a line
-     * with a semicolon.
+     * Without the shell, the program is the main process. The agent uses a shell for a line with a
+     * semicolon.
      */
     private static String replacingShell(String line) {
         return SIMPLE_COMMAND.matcher(line).matches() ? "exec " + line + ";" : ":; " + line;
@@ -182,6 +182,35 @@ record AgentCall(
                 : application.deployment().build().map(this::build);
     }
 
+    /** Returns the copy in which the application runs: the result of its build, if it has one. */
+    private Artifact releaseCopy(String path) {
+        Artifact source = files.artifact(application, path);
+        return application
+                .deployment()
+                .build()
+                .map(
+                        line ->
+                                LocalFiles.result(
+                                        application,
+                                        path,
+                                        source.digest() + buildVariables(),
+                                        line))
+                .orElse(source);
+    }
+
+    /**
+     * Returns the variables that a build can write into its result. Secrets are only named, so a
+     * new password needs no build. All instances share the result, whatever their ports are.
+     */
+    private String buildVariables() {
+        Map<String, String> variables =
+                new AgentCall(platform, files, application).variables(Optional.empty());
+        Map<String, String> own = expanded(command().environment(), variables);
+        variables.remove("PORT");
+        variables.putAll(own);
+        return assignments(variables);
+    }
+
     private Artifact unpacked(Program.Image image) {
         return LocalFiles.result(
                 application, image.source(), application.account().name(), unpacking(image));
@@ -200,7 +229,7 @@ record AgentCall(
                         .formatted(
                                 ShellQuoting.quoted(files.artifact(application, path).directory()),
                                 ShellQuoting.quoted(line));
-        return build(files.release(application, path), script);
+        return build(releaseCopy(path), script);
     }
 
     private Build build(Artifact result, String script) {
@@ -289,8 +318,7 @@ record AgentCall(
     /** Returns the variables that the platform defines. */
     private Map<String, String> variables(Optional<String> release) {
         Map<String, String> variables = new TreeMap<>(Map.of("PORT", Integer.toString(port)));
-        release.ifPresent(
-                path -> variables.put("RELEASE", files.release(application, path).directory()));
+        release.ifPresent(path -> variables.put("RELEASE", releaseCopy(path).directory()));
         platform.files().ifPresent(shared -> variables.put("FILES", shared.directory(application)));
         application.database().ifPresent(name -> addDatabase(variables, name));
         return variables;

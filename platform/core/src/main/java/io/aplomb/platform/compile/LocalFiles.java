@@ -32,19 +32,6 @@ public record LocalFiles(Set<Artifact> artifacts, Map<String, String> texts) {
         return Objects.requireNonNull(texts.get(path), path);
     }
 
-    /**
-     * Returns the copy in which an application runs, which is the result of its build if it has
-     * one.
-     */
-    Artifact release(Application application, String path) {
-        Artifact source = artifact(application, path);
-        return application
-                .deployment()
-                .build()
-                .map(line -> result(application, path, source.digest(), line))
-                .orElse(source);
-    }
-
     /** Returns the directory of a build, whose digest depends on its input and its command. */
     static Artifact result(Application application, String path, String input, String line) {
         String text = String.join("\n", input, application.name(), line);
