@@ -269,12 +269,17 @@ public record Desired(
     /** Returns the URL of an application's first page, with the name that clients use, if any. */
     public URI publicUrl(Application application) {
         URI url = url(application.routing().path() + "/");
-        return platform.entry().tls().orElse(null) instanceof Entry.Acme acme
-                ? URI.create(
-                        "https://"
-                                + application.routing().host().orElse(acme.domains().getFirst())
-                                + url.getRawPath())
-                : url;
+        Optional<String> host = application.routing().host();
+        if (platform.entry().tls().orElse(null) instanceof Entry.Acme acme) {
+            return URI.create(
+                    "https://" + host.orElse(acme.domains().getFirst()) + url.getRawPath());
+        }
+        return host.map(
+                        name ->
+                                URI.create(
+                                        url.toString()
+                                                .replaceFirst(Pattern.quote(url.getHost()), name)))
+                .orElse(url);
     }
 
     /** Returns the URL of a path at the entry's address. */

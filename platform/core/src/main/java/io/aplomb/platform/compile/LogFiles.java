@@ -1,6 +1,9 @@
 package io.aplomb.platform.compile;
 
 import io.aplomb.platform.model.Application;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The places of a platform's logs on each machine. */
 public final class LogFiles {
@@ -19,6 +22,14 @@ public final class LogFiles {
     public static final int ACCESS_BYTES = 4 << 20;
 
     private LogFiles() {}
+
+    /** Returns the source that a file of an application's output has, or empty for another path. */
+    public static Optional<String> source(String application, String path) {
+        Matcher name =
+                Pattern.compile(Pattern.quote(OUTPUT + "/" + application) + "\\.(.+)\\.log")
+                        .matcher(path);
+        return name.matches() ? Optional.of(name.group(1)) : Optional.empty();
+    }
 
     static String of(Application application, String source) {
         return "%s/%s.%s.log".formatted(OUTPUT, application.name(), source);

@@ -18,30 +18,45 @@ record BackgroundCheck(Cluster cluster, List<Background> resources) {
 
     /** Requires that all start, and that none fails for a while. */
     void run() throws IOException, InterruptedException {
-        cluster.await(START_LIMIT, this::problem);
+        Optional<String> _ = cluster.poll(START_LIMIT, () -> failing().map(Background::id));
+        requireRunning();
         for (long endMs = cluster.nowMs() + WATCH.toMillis(); cluster.nowMs() < endMs; ) {
             cluster.pause();
-            Optional<String> problem = problem();
-            if (problem.isPresent()) {
-                throw new IOException(problem.get());
-            }
+            requireRunning();
         }
     }
 
-    private Optional<String> problem() throws IOException {
-        PlatformSnapshot snapshot = cluster.snapshot();
-        for (Background each : resources) {
-            String trouble =
-                    Health.resource(snapshot, each.id())
-                            .map(ClusterOverview.ResourceStatus::trouble)
-                            .orElse("");
-            if (!trouble.isEmpty() || Health.location(snapshot, each.id()).isEmpty()) {
-                return Optional.of(
-                        "%s does not keep running\n%s".formatted(each.id(), trouble).strip()
-                                + "\nto see its output: aplomb app logs "
-                                + each.application());
-            }
+    private void requireRunning() throws IOException {
+        Optional<Background> failing = failing();
+        if (failing.isPresent()) {
+            throw failure(failing.get());
         }
-        return Optional.empty();
+    }
+
+    private Optional<Background> failing() throws IOException {
+        PlatformSnapshot snapshot = cluster.snapshot();
+        return resources.stream()
+                .filter(
+                        each ->
+                                !trouble(snapshot, each).isEmpty()
+                                        || Health.location(snapshot, each.id()).isEmpty())
+                .findFirst();
+    }
+
+    private static String trouble(PlatformSnapshot snapshot, Background resource) {
+        return Health.resource(snapshot, resource.id())
+                .map(ClusterOverview.ResourceStatus::trouble)
+                .orElse("");
+    }
+
+    private IOException failure(Background resource) throws IOException {
+        return new IOException(
+                "%s does not keep running\n%s"
+                                .formatted(resource.id(), trouble(cluster.snapshot(), resource))
+                                .strip()
+                        + new LastOutput(cluster, resource.application(), resource.definition())
+                                .on("")
+                        + "\nto see its output: aplomb app logs "
+                        + resource.application());
     }
 }

@@ -195,6 +195,7 @@ record Instances(Cluster cluster, Consumer<String> progress) {
             throw new IOException(
                     unhealthy.getMessage()
                             + trouble(instance).map(text -> "\n" + text).orElse("")
+                            + lastOutput(instance)
                             + "\nto see the output of Tomcat or of a command: aplomb app logs "
                             + instance.application(),
                     unhealthy);
@@ -211,7 +212,13 @@ record Instances(Cluster cluster, Consumer<String> progress) {
             progress.accept(
                     "%s; it has %d s in all to become healthy"
                             .formatted(failure.get(), instance.startTimeoutS()));
+            lastOutput(instance).lines().skip(1).forEach(progress);
         }
+    }
+
+    private String lastOutput(Instance instance) throws IOException {
+        return new LastOutput(cluster, instance.application(), instance.definition())
+                .on(instance.machine());
     }
 
     private Optional<String> trouble(Instance instance) throws IOException {

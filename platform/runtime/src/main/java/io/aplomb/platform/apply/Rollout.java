@@ -9,6 +9,7 @@ import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.plan.ClusterChange;
 import io.aplomb.platform.plan.Health;
 import io.aplomb.platform.plan.History;
+import io.aplomb.platform.plan.Journal;
 import io.aplomb.platform.plan.Step;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -73,6 +74,8 @@ public record Rollout(Cluster cluster, String application, Consumer<String> out)
                                                 new IOException(
                                                         "release %d had other instances, workers or jobs; apply its platform file instead"
                                                                 .formatted(target.number()))));
+        Journal journal = new Observer(cluster).journal();
+        steps.removeIf(each -> changesNothing(each, journal));
         PlatformSnapshot snapshot = cluster.snapshot();
         steps.sort(
                 Comparator.comparing(
@@ -94,6 +97,14 @@ public record Rollout(Cluster cluster, String application, Consumer<String> out)
         out.accept(
                 "%s is back at release %d. The next apply deploys the platform file's version again."
                         .formatted(application, target.number()));
+    }
+
+    private static boolean changesNothing(Step step, Journal journal) {
+        if (step instanceof Step.Replace(Instance previous, Instance instance)) {
+            return previous.equals(instance) && !journal.pendingInstances().contains(instance.id());
+        }
+        return step instanceof Step.Define define
+                && define.previous().equals(Optional.of(define.definition()));
     }
 
     private void replace(Step.Replace step) throws IOException, InterruptedException {

@@ -102,6 +102,44 @@ class DeploymentTest {
         assertThat(cluster.applications.history.of("web")).hasSize(1);
     }
 
+    @ParameterizedTest
+    @CsvSource({"./server, server-8080", "./mail, worker-mail"})
+    void programThatDoesNotStart_isReportedWithTheEndOfItsLog(String part, String source)
+            throws Exception {
+        apply(FILE, 1);
+        cluster.applications.print(source, "no module named \u001b[31mshop");
+        assertThatThrownBy(() -> apply(FILE.replace(part, "./broken"), 1))
+                .hasMessageContainingAll("the end of its log on n1:", "no module named shop");
+    }
+
+    @Test
+    void build_followsTheVariables_butNotThePort() throws Exception {
+        String first = FILE + "    environment: {API_URL: first}\n";
+        String second = first.replace("first", "second");
+        apply(first, 1);
+        assertThat(apply(second, 1)).contains("build web on n1", "build web on n2");
+        assertThat(apply(second, 1)).isEmpty();
+        assertThat(apply(second + "    port: 8090\n", 1))
+                .isNotEmpty()
+                .noneMatch(step -> step.startsWith("build"));
+    }
+
+    @Test
+    void applicationWithAHost_isReportedUnderThatName() throws Exception {
+        apply(FILE + "    host: shop.example.org\n", 1);
+        assertThat(printed).contains("web is at http://shop.example.org/");
+    }
+
+    @Test
+    void rollback_leavesUnchangedResourcesAlone() throws Exception {
+        apply(FILE, 1);
+        apply(FILE.replace("./mail", "./post"), 1);
+        printed.clear();
+        rollout().rollBack(Optional.empty());
+        assertThat(printed.subList(0, printed.size() - 1))
+                .containsExactly("change web.worker-mail.n1", "change web.worker-mail.n2");
+    }
+
     @Test
     void interruptedReleaseCommand_isAwaitedAndRepeated_alsoFromAnotherMachine() throws Exception {
         apply(FILE, 1);

@@ -54,9 +54,14 @@ public final class FakeApplications {
                         });
     }
 
+    /** Adds a line to the log of a source, on every machine. */
+    public void print(String source, String text) {
+        output.add(new LogLine(output.size() + 1L, source, text));
+    }
+
     private void start(FakeMachine machine, Task task) throws IOException {
         running.put(task.id(), new Run(machine.name(), task, new AtomicInteger()));
-        output.add(new LogLine(output.size() + 1L, task.name(), "output of " + task.id()));
+        print(task.name(), "output of " + task.id());
         machine.change("run " + task.id());
     }
 
