@@ -142,11 +142,17 @@ final class CommandLineProgram {
      * or there is none.
      */
     private int foreignCommandIndex(String... arguments) {
+        int index = commandIndex(arguments);
+        return index >= 0 && foreign.containsKey(arguments[index]) ? index : -1;
+    }
+
+    /** Returns the index of the first command, or -1 if there is none. */
+    static int commandIndex(String... arguments) {
         for (int i = 0; i < arguments.length; i++) {
             if (arguments[i].equals(LOG_FORMAT)) {
                 i++;
             } else if (!arguments[i].startsWith("-")) {
-                return foreign.containsKey(arguments[i]) ? i : -1;
+                return i;
             }
         }
         return -1;

@@ -2,6 +2,7 @@ package io.aplomb.app;
 
 import io.aplomb.balancer.service.HaproxyProgram;
 import io.aplomb.balancer.service.cli.ProxyRun;
+import io.aplomb.base.text.TerminalFilter;
 import io.aplomb.cache.service.CacheCommand;
 import io.aplomb.cache.varnishd.VarnishdRun;
 import io.aplomb.cluster.cli.Subcommands;
@@ -9,6 +10,7 @@ import io.aplomb.cluster.cli.client.ClusterRun;
 import io.aplomb.cluster.cli.command.ClusterUsage;
 import io.aplomb.cluster.cli.simulate.SimulateRun;
 import io.aplomb.daemon.DaemonRun;
+import io.aplomb.daemon.config.ConfigurationCommand;
 import io.aplomb.daemon.lvs.ProxyTables;
 import io.aplomb.daemon.status.StatusCommand;
 import io.aplomb.databases.cli.DatabaseTool;
@@ -24,6 +26,8 @@ import io.aplomb.storage.backup.cli.BackupTool;
 import io.aplomb.storage.mirror.cli.MirrorTool;
 import io.aplomb.storage.volume.cli.VolumeTool;
 import io.aplomb.vip.cli.VrrpRun;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -41,6 +45,14 @@ public final class Main {
     private static final Set<String> SERVICES =
             Set.of(DaemonRun.NAME, CommandLineProgram.MON, "console", "lab-supervisor");
 
+    /**
+     * The commands whose standard output is not filtered. The first two draw on the screen, and
+     * filter the texts that they quote. The last prints the administrator's own files, which must
+     * stay exact.
+     */
+    private static final Set<String> UNFILTERED =
+            Set.of("top", "crm_mon", ConfigurationCommand.NAME);
+
     private Main() {}
 
     /** Runs the command given by the arguments and exits with its exit code. */
@@ -54,7 +66,22 @@ public final class Main {
         if (arguments.length > 0 && SERVICES.contains(arguments[0])) {
             HeapLimiter.start();
         }
-        System.exit(run(arguments, System.getenv(), System.out, System.err));
+        int command = CommandLineProgram.commandIndex(arguments);
+        boolean exact = command >= 0 && UNFILTERED.contains(arguments[command]);
+        PrintStream out = exact ? System.out : filtered(FileDescriptor.out, System.out);
+        System.exit(run(arguments, System.getenv(), out, filtered(FileDescriptor.err, System.err)));
+    }
+
+    /**
+     * Returns a stream through which no text of an application, a client or a database can command
+     * a terminal. Pipes and files are filtered too, because {@code tail} or {@code ssh} may show
+     * them.
+     */
+    private static PrintStream filtered(FileDescriptor descriptor, PrintStream standard) {
+        return new PrintStream(
+                new TerminalFilter(new FileOutputStream(descriptor), TerminalFilter.Mode.TEXT),
+                true,
+                standard.charset());
     }
 
     static int run(

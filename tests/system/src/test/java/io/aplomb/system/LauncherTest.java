@@ -54,6 +54,12 @@ class LauncherTest {
     }
 
     @Test
+    void escapeSequenceInAMessage_isNeutralized() throws Exception {
+        Result result = run(Map.of(), LAUNCHER.toString(), "none\033[2J");
+        assertThat(result.err()).contains("none?[2J").doesNotContain("\033");
+    }
+
+    @Test
     void launcher_foundOnPath_works() throws Exception {
         Files.createSymbolicLink(directory.resolve("aplomb"), LAUNCHER);
         Result result =

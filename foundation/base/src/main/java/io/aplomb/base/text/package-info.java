@@ -1,4 +1,4 @@
-/** Text for users: localized messages. */
+/** Text for users: localized messages, and the filter for terminals. */
 @NullMarked
 package io.aplomb.base.text;
 

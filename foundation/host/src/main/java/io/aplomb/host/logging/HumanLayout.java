@@ -4,6 +4,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.LayoutBase;
+import io.aplomb.base.text.TerminalFilter;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import org.slf4j.event.KeyValuePair;
@@ -36,7 +37,6 @@ final class HumanLayout extends LayoutBase<ILoggingEvent> {
     String withoutTime(ILoggingEvent event) {
         var line = new StringBuilder(120);
         String level = "%-5s".formatted(event.getLevel());
-        line.append(colourful ? colour(event.getLevel()) + level + RESET : level);
         line.append(' ')
                 .append(event.getLoggerName())
                 .append(": ")
@@ -52,7 +52,10 @@ final class HumanLayout extends LayoutBase<ILoggingEvent> {
         if (event.getThrowableProxy() != null) {
             line.append(ThrowableProxyUtil.asString(event.getThrowableProxy()));
         }
-        return line.toString();
+        // A message can quote an application or a client, and is read at a terminal sooner or
+        // later.
+        return (colourful ? colour(event.getLevel()) + level + RESET : level)
+                + TerminalFilter.text(line.toString());
     }
 
     private static String colour(Level level) {

@@ -34,6 +34,14 @@ class LayoutTest {
     }
 
     @Test
+    void human_neutralizesTheControlCharactersOfAMessage() {
+        String line =
+                new HumanLayout(false, ZoneOffset.UTC)
+                        .doLayout(event(Level.WARN, "a\u001b[2J", null));
+        assertThat(line).contains(": a?[2J ");
+    }
+
+    @Test
     void json_lineIsOneObjectWithTypedFields() {
         String line = new JsonLayout().doLayout(event(Level.INFO, "server down", null));
         assertThat(line)

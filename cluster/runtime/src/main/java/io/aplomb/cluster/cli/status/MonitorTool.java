@@ -1,5 +1,6 @@
 package io.aplomb.cluster.cli.status;
 
+import io.aplomb.base.text.TerminalFilter;
 import io.aplomb.cluster.cib.CibWriter;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.ElementJson;
@@ -75,7 +76,7 @@ public final class MonitorTool implements Tool {
         if (arguments.to.isPresent() && !arguments.to.get().equals("-")) {
             write(call, arguments.to.get(), text);
         } else {
-            call.print(text);
+            call.print(TerminalFilter.text(text));
         }
         return arguments.simple && text.startsWith("CLUSTER WARN") ? 1 : 0;
     }

@@ -1,5 +1,6 @@
 package io.aplomb.cluster.cli.status;
 
+import io.aplomb.base.text.TerminalFilter;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.Tool;
 import io.aplomb.cluster.cli.ToolCall;
@@ -105,11 +106,11 @@ public final class TopTool implements Tool {
         snapshot.report()
                 .resources(new StatusReport.DisplayOptions(true, false, false))
                 .lines()
-                .map(line -> line.replace("\t", " "))
+                .map(line -> TerminalFilter.text(line).replace("\t", " "))
                 .forEach(line -> lines.add(paint(line, colour(line), colours)));
         lines.add("");
         lines.add(view.busy().isEmpty() ? "Nothing to do." : "In progress:");
-        view.busy().forEach(each -> lines.add("  * " + each));
+        view.busy().forEach(each -> lines.add("  * " + TerminalFilter.text(each)));
         int space = Math.max(3, rows - lines.size() - 2);
         List<NodeEvent> events = view.events();
         if (!events.isEmpty()) {
@@ -124,7 +125,7 @@ public final class TopTool implements Tool {
                                                             TIME.format(
                                                                     Instant.ofEpochMilli(
                                                                             event.atMs())),
-                                                            describe(event))));
+                                                            TerminalFilter.text(describe(event)))));
         }
         int width = colours ? call.caller().request().columns() : Integer.MAX_VALUE;
         StringBuilder text = new StringBuilder();
