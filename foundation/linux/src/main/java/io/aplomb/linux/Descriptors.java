@@ -63,6 +63,13 @@ public final class Descriptors {
     private static final MethodHandle GETSOCKNAME =
             intFunction("getsockname", JAVA_INT, ADDRESS, ADDRESS);
 
+    /** Lazy holder for isatty(3), which few processes need. */
+    private static final class Terminals {
+        static final MethodHandle ISATTY = intFunction("isatty", JAVA_INT);
+
+        private Terminals() {}
+    }
+
     private Descriptors() {}
 
     /** Address family of a socket, as returned by getsockname(2). */
@@ -88,6 +95,17 @@ public final class Descriptors {
 
     /** The two ends of a pipe, both close-on-exec. */
     public record Pipe(int readFd, int writeFd) {}
+
+    /** Returns whether {@code fd} is open and refers to a terminal. */
+    public static boolean isTerminal(int fd) {
+        try {
+            return Libc.callOnce(
+                            "isatty", (_, state) -> (int) Terminals.ISATTY.invokeExact(state, fd))
+                    == 1;
+        } catch (SystemCallException closed) {
+            return false;
+        }
+    }
 
     /** Duplicates {@code fd} to the lowest free descriptor, which stays open across exec. */
     public static int dup(int fd) throws SystemCallException {

@@ -3,6 +3,7 @@ package io.aplomb.balancer.service;
 import io.aplomb.balancer.admin.MasterControl;
 import io.aplomb.balancer.model.Lifecycle;
 import io.aplomb.balancer.model.Program;
+import io.aplomb.host.process.TerminalRelay;
 import io.aplomb.linux.Processes;
 import io.aplomb.linux.SystemCallException;
 import java.io.IOException;
@@ -107,15 +108,33 @@ final class ProgramSupervisor {
                         .directory(directory.toFile())
                         .redirectOutput(ProcessBuilder.Redirect.INHERIT)
                         .redirectError(ProcessBuilder.Redirect.INHERIT);
+        // Another account must get neither a descriptor of root's terminal nor /dev/tty.
+        boolean relayed =
+                !builder.command().equals(program.command()) && TerminalRelay.hasTerminal();
+        if (relayed) {
+            TerminalRelay.redirectOutput(builder).command().addFirst("setsid");
+        }
         builder.environment().clear();
         builder.environment().putAll(environment);
         builder.environment().put("HAPROXY_MWORKER", "1");
         RunningProgram started = new RunningProgram(program.name(), builder.start(), generation);
         running.add(started);
+        if (relayed) {
+            Thread _ = Thread.startVirtualThread(() -> copyOutput(started));
+        }
         var _ =
                 started.process
                         .onExit()
                         .thenRunAsync(() -> onExit(started), Thread::startVirtualThread);
+    }
+
+    private static void copyOutput(RunningProgram started) {
+        try {
+            int _ = TerminalRelay.copyOutput(started.process);
+        } catch (IOException | InterruptedException ended) {
+            // Without the terminal, nobody can be told. The program's next write fails.
+            return;
+        }
     }
 
     /**

@@ -5,19 +5,21 @@ import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.cluster.agent.BatchProgram;
 import io.aplomb.cluster.pcs.ShellQuoting;
 import io.aplomb.host.process.StateDirectory;
+import io.aplomb.host.process.TerminalRelay;
 import io.aplomb.linux.ChildProcess;
 import io.aplomb.platform.apply.Cluster;
+import io.aplomb.platform.apply.Terminal;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.plan.Health;
-import java.io.Console;
 import java.io.File;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +27,9 @@ import org.slf4j.LoggerFactory;
 /** The command {@code aplomb app run}, which runs a program on this machine. */
 record AppRun(Cluster cluster, Map<String, String> environment) {
     private static final Logger LOG = LoggerFactory.getLogger(AppRun.class);
+
+    /** The time for the last output of an interrupted program to reach the terminal. */
+    private static final long LAST_OUTPUT_MS = 1_000;
 
     /** Runs a program like one of an application's instances, and returns its exit code. */
     int run(List<Instance> instances, List<String> arguments)
@@ -47,34 +52,37 @@ record AppRun(Cluster cluster, Map<String, String> environment) {
                         AgentPaths.of("", StateDirectory.of(environment).path()),
                         instance.application() + ".run-" + ProcessHandle.current().pid(),
                         parameters);
-        // The hook also runs after SIGINT and SIGHUP, so that no process keeps root's terminal
-        // open.
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(program)));
-        ChildProcess.Command command = program.prepare(cluster.local().applications()::secret);
-        ProcessBuilder builder =
-                new ProcessBuilder(inOwnSession(command.arguments()))
-                        .directory(new File(command.directory()))
-                        .inheritIO();
-        builder.environment().clear();
-        builder.environment().putAll(command.environment());
-        return builder.start().waitFor();
+        CountDownLatch copied = new CountDownLatch(1);
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> end(program, copied)));
+        int exitCode =
+                TerminalRelay.copyOutput(
+                        start(program.prepare(cluster.local().applications()::secret)));
+        copied.countDown();
+        return exitCode;
     }
 
     /**
-     * With root's terminal as its controlling terminal, the program could type into root's shell
-     * (TIOCSTI).
+     * Starts a program in its own session. With root's terminal as its controlling terminal, it
+     * could type into root's shell (TIOCSTI). An interactive program gets a new pseudo-terminal
+     * from script(1), which stays root.
      */
-    private static List<String> inOwnSession(List<String> command) {
-
-        return Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent()
-                ? List.of(
-                        "script",
-                        "--quiet",
-                        "--return",
-                        "--command",
-                        "exec " + ShellQuoting.line(command),
-                        "/dev/null")
-                : Stream.concat(Stream.of("setsid", "--wait"), command.stream()).toList();
+    private static Process start(ChildProcess.Command command) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder().directory(new File(command.directory()));
+        builder.environment().clear();
+        builder.environment().putAll(command.environment());
+        ProcessBuilder _ = TerminalRelay.redirectOutput(builder);
+        if (Terminal.exists()) {
+            String line = "exec " + ShellQuoting.line(command.arguments());
+            return builder.command("script", "--quiet", "--return", "--command", line, "/dev/null")
+                    .redirectInput(ProcessBuilder.Redirect.INHERIT)
+                    .start();
+        }
+        builder.command(
+                Stream.concat(Stream.of("setsid", "--wait"), command.arguments().stream())
+                        .toList());
+        Process process = TerminalRelay.redirectInput(builder).start();
+        TerminalRelay.copyInput(process);
+        return process;
     }
 
     private Instance local(List<Instance> instances) throws IOException {
@@ -95,9 +103,18 @@ record AppRun(Cluster cluster, Map<String, String> environment) {
                         + String.join(" or ", machines));
     }
 
-    private static void stop(BatchProgram program) {
+    /**
+     * Kills what a program has left. After SIGINT, SIGTERM or SIGHUP, it is still running, and
+     * first gets its time to exit.
+     */
+    private static void end(BatchProgram program, CountDownLatch copied) {
         try {
-            program.stop();
+            if (copied.getCount() == 0) {
+                program.stop();
+            } else {
+                program.interrupt();
+                boolean _ = copied.await(LAST_OUTPUT_MS, TimeUnit.MILLISECONDS);
+            }
         } catch (IOException | InterruptedException failed) {
             LOG.warn("cannot end the program: {}", failed.getMessage());
         }

@@ -4,6 +4,7 @@ import io.aplomb.base.net.IpAddress;
 import io.aplomb.cluster.pcs.ShellQuoting;
 import io.aplomb.host.process.ProcessRunner;
 import io.aplomb.host.process.SystemPrograms;
+import io.aplomb.host.process.TerminalRelay;
 import io.aplomb.platform.apply.Terminal;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -82,11 +83,14 @@ public record Ssh(String machine, String destination, Map<String, String> enviro
      * Returns its exit code, or 255 if the connection fails.
      */
     public int attach(List<String> command) throws IOException, InterruptedException {
-        Process process = remote(command, Terminal.exists()).inheritIO().start();
+        boolean terminal = Terminal.exists();
+        ProcessBuilder builder = remote(command, terminal).inheritIO();
+        // Without a terminal of its own, the command cannot know that its output reaches one.
+        Process process = (terminal ? builder : TerminalRelay.redirectOutput(builder)).start();
         // Otherwise ssh would go on when only this process gets a signal, as in a canceled CI job.
         Thread hook = new Thread(process::destroy);
         Runtime.getRuntime().addShutdownHook(hook);
-        return process.waitFor();
+        return terminal ? process.waitFor() : TerminalRelay.copyOutput(process);
     }
 
     private ProcessBuilder remote(List<String> command, boolean terminal) throws IOException {
