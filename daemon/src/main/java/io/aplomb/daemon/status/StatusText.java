@@ -263,7 +263,7 @@ final class StatusText {
         } else if (database.hasPrimary()
                 && database.members().size() > 1
                 && !database.protectedByReplica()) {
-            problems.add("no replica has every write, so there is no automatic failover");
+            problems.add("no replica can take over, so there is no automatic failover");
         }
         database.members().stream()
                 .filter(each -> !each.problem().isEmpty())

@@ -28,7 +28,14 @@ public sealed interface Change {
     record Initialized(String identity) implements Change {}
 
     /** The state of a node's server. */
-    record Report(String node, long epoch, Member.State state, String problem) implements Change {}
+    record Report(
+            String node, long epoch, Member.State state, String problem, boolean preventsPromotion)
+            implements Change {
+        /** Creates a report whose problem, if there is one, does not prevent a promotion. */
+        public Report(String node, long epoch, Member.State state, String problem) {
+            this(node, epoch, state, problem, false);
+        }
+    }
 
     /** A replica has saved writes that the primary does not have. */
     record Diverged(String node, String description) implements Change {}

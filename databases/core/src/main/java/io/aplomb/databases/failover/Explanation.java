@@ -84,9 +84,20 @@ public final class Explanation {
         String first = "%s is the primary, in epoch %d.".formatted(set.primary(), set.epoch());
         Set<String> voters = set.voters().nodes();
         if (set.voters().allowFailover()) {
+            String commit =
+                    "A commit succeeds once %s has it.".formatted(String.join(" or ", voters));
+            if (!set.isProtected()) {
+                List<String> hindered =
+                        voters.stream().filter(node -> !set.member(node).canBePromoted()).toList();
+                return List.of(
+                        first,
+                        commit,
+                        "If %s fails, do not count on a takeover: %s cannot be promoted now."
+                                .formatted(set.primary(), String.join(" and ", hindered)));
+            }
             return List.of(
                     first,
-                    "A commit succeeds once %s has it.".formatted(String.join(" or ", voters)),
+                    commit,
                     "If %s fails, the replica with the longest log takes over; that needs a report from %s."
                             .formatted(set.primary(), String.join(" and ", voters)));
         }

@@ -5,6 +5,7 @@ import io.aplomb.databases.model.Member.State;
 import io.aplomb.databases.model.Option;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.ReplicaSet;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,9 @@ final class GaleraPlanner implements Planner {
     private boolean promoted;
     private Member.Request request = Member.Request.NONE;
 
+    /** The server's parameters. A step that has failed with other ones is tried again at once. */
+    private Map<String, String> parameters = Map.of();
+
     /** The reason for which this planner has had the writer killed. */
     private String killReason = "";
 
@@ -63,8 +67,10 @@ final class GaleraPlanner implements Planner {
             pending = null;
             return new Step.Commit(change);
         }
-        if (request != set.member(self).request()) {
+        if (request != set.member(self).request()
+                || !parameters.equals(set.settings().parameters())) {
             request = set.member(self).request();
+            parameters = set.settings().parameters();
             retries.reset();
         }
         boolean writer = set.primary().equals(self);
@@ -250,7 +256,12 @@ final class GaleraPlanner implements Planner {
         boolean work = request != Member.Request.NONE || set.component().diverged().contains(self);
         if (!work && server instanceof Observation.Replica it && it.streaming()) {
             boolean lags = it.lagMs() > set.settings().duration(Option.MAX_LAG).toMillis();
-            return report(set, lags ? State.LAGGING : State.STREAMING, it.problem()).orElse(WAIT);
+            return report(
+                            set,
+                            lags ? State.LAGGING : State.STREAMING,
+                            it.problem(),
+                            it.preventsPromotion())
+                    .orElse(WAIT);
         }
         if (isRouted(set)) {
             if (!work && server instanceof Observation.Unavailable(String problem)) {
@@ -278,7 +289,8 @@ final class GaleraPlanner implements Planner {
     private Step unavailable(ReplicaSet set, String problem, long nowMs) {
         return nowMs - syncedAtMs < REMERGE_LIMIT_MS
                 ? WAIT
-                : report(set, set.member(self).state(), problem).orElse(WAIT);
+                : report(set, set.member(self).state(), problem, !set.primary().equals(self))
+                        .orElse(WAIT);
     }
 
     private static boolean isSyncedReplica(Observation server) {
@@ -298,10 +310,20 @@ final class GaleraPlanner implements Planner {
     }
 
     private Optional<Step> report(ReplicaSet set, State state, String problem) {
+        return report(set, state, problem, false);
+    }
+
+    private Optional<Step> report(
+            ReplicaSet set, State state, String problem, boolean preventsPromotion) {
         Member.Status known = set.member(self).status();
         boolean current = known.epoch() == epoch || !isRouted(set);
-        return known.state() == state && known.problem().equals(problem) && current
+        return known.state() == state
+                        && known.problem().equals(problem)
+                        && known.preventsPromotion() == preventsPromotion
+                        && current
                 ? Optional.empty()
-                : Optional.of(new Step.Commit(new Change.Report(self, epoch, state, problem)));
+                : Optional.of(
+                        new Step.Commit(
+                                new Change.Report(self, epoch, state, problem, preventsPromotion)));
     }
 }

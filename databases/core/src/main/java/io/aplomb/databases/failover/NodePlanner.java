@@ -1,11 +1,11 @@
 package io.aplomb.databases.failover;
 
-import io.aplomb.databases.model.HistoryEntry;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Member.State;
 import io.aplomb.databases.model.Option;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.ReplicaSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +46,9 @@ final class NodePlanner implements Planner {
     private long availableAtMs;
     private Member.Request request = Member.Request.NONE;
 
+    /** The server's parameters. A step that has failed with other ones is tried again at once. */
+    private Map<String, String> parameters = Map.of();
+
     /** A change that follows from the outcome of the last step. */
     private @Nullable Change pending;
 
@@ -71,8 +74,10 @@ final class NodePlanner implements Planner {
                     ? fail("its upgrade has failed: " + it.reason())
                     : new Step.Commit(change);
         }
-        if (request != set.member(self).request()) {
+        if (request != set.member(self).request()
+                || !parameters.equals(set.settings().parameters())) {
             request = set.member(self).request();
+            parameters = set.settings().parameters();
             retries.reset();
         }
         if (!(server instanceof Observation.Unavailable)) {
@@ -213,24 +218,13 @@ final class NodePlanner implements Planner {
         }
         if (set.phase() instanceof Phase.Promoting) {
             Change opened = new Change.Opened(epoch);
-            return server.quorum().required() && !beganWithHandOver(set)
+            // After a handover, the primary shows no write that another node lacks. Clients can
+            // therefore connect while the voters attach; their commits wait for one.
+            return server.quorum().required() && !set.beganWithSwitchover()
                     ? attempt(set, new Step.CommitWhenReplicated(opened), nowMs)
                     : new Step.Commit(opened);
         }
         return report(set, State.JOINING, server.problem()).orElse(WAIT);
-    }
-
-    /**
-     * Returns whether the current epoch began with a switchover. After a handover, the primary
-     * shows no write that another node lacks. Clients can therefore connect while the voters
-     * attach; their commits wait for one.
-     */
-    private static boolean beganWithHandOver(ReplicaSet set) {
-        return set.history().stream()
-                .anyMatch(
-                        each ->
-                                each.epoch() == set.epoch()
-                                        && each.kind() == HistoryEntry.Kind.SWITCHOVER);
     }
 
     private Step replica(ReplicaSet set, Observation server, long nowMs) {
@@ -241,7 +235,7 @@ final class NodePlanner implements Planner {
         }
         long primaryEpoch = set.phase() instanceof Phase.Standby it ? it.primaryEpoch() : epoch;
         Step.Follow wanted = new Step.Follow(set.primary(), primaryEpoch, voter, member.request());
-        if (server instanceof Observation.Stopped && isAttached(member)) {
+        if (server instanceof Observation.Stopped && member.isAttached()) {
             following = null;
             return report(set, State.STOPPED, "the server has exited").orElse(WAIT);
         }
@@ -280,21 +274,18 @@ final class NodePlanner implements Planner {
         return switch (server) {
             case Observation.Stopped _, Observation.Primary _ -> Optional.empty();
             case Observation.Unavailable(String problem) ->
-                    Optional.of(report(set, set.member(self).state(), problem).orElse(WAIT));
+                    Optional.of(report(set, set.member(self).state(), problem, true).orElse(WAIT));
             case Observation.Replica it when it.streaming() -> {
                 boolean lags = it.lagMs() > set.settings().duration(Option.MAX_LAG).toMillis();
                 State state = lags ? State.LAGGING : State.STREAMING;
-                yield Optional.of(report(set, state, it.problem()).orElse(WAIT));
+                yield Optional.of(
+                        report(set, state, it.problem(), it.preventsPromotion()).orElse(WAIT));
             }
             case Observation.Replica it ->
                     nowMs - attachedAtMs < DETACHED_LIMIT_MS
                             ? Optional.of(WAIT)
                             : report(set, State.JOINING, it.problem());
         };
-    }
-
-    private static boolean isAttached(Member member) {
-        return member.state() == State.STREAMING || member.state() == State.LAGGING;
     }
 
     /** Returns the step, unless the last one has failed and the retry is not due. */
@@ -306,11 +297,21 @@ final class NodePlanner implements Planner {
     }
 
     private Optional<Step> report(ReplicaSet set, State state, String problem) {
+        return report(set, state, problem, false);
+    }
+
+    private Optional<Step> report(
+            ReplicaSet set, State state, String problem, boolean preventsPromotion) {
         Member member = set.member(self);
         Member.Status known = member.status();
-        boolean current = known.epoch() == epoch || !isAttached(member) || following == null;
-        return known.state() == state && known.problem().equals(problem) && current
+        boolean current = known.epoch() == epoch || !member.isAttached() || following == null;
+        return known.state() == state
+                        && known.problem().equals(problem)
+                        && known.preventsPromotion() == preventsPromotion
+                        && current
                 ? Optional.empty()
-                : Optional.of(new Step.Commit(new Change.Report(self, epoch, state, problem)));
+                : Optional.of(
+                        new Step.Commit(
+                                new Change.Report(self, epoch, state, problem, preventsPromotion)));
     }
 }

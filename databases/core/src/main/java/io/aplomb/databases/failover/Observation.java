@@ -15,7 +15,8 @@ public sealed interface Observation {
 
     /**
      * The server is running, but cannot be queried: it is in crash recovery, has too many
-     * connections, refuses the monitor or is slow. This causes no failover.
+     * connections, refuses the monitor or is slow. This causes no failover, and a replica in this
+     * state cannot be promoted.
      */
     record Unavailable(String problem) implements Observation {}
 
@@ -39,7 +40,18 @@ public sealed interface Observation {
      * @param received the end of the log that it has received
      * @param streaming whether it is receiving the log now
      * @param lagMs the age of the last heartbeat row that it has applied
+     * @param preventsPromotion whether the problem would prevent or hold up a promotion
      */
-    record Replica(Position received, boolean streaming, long lagMs, String problem)
-            implements Observation {}
+    record Replica(
+            Position received,
+            boolean streaming,
+            long lagMs,
+            String problem,
+            boolean preventsPromotion)
+            implements Observation {
+        /** Creates an observation whose problem, if there is one, does not prevent a promotion. */
+        public Replica(Position received, boolean streaming, long lagMs, String problem) {
+            this(received, streaming, lagMs, problem, false);
+        }
+    }
 }

@@ -24,6 +24,10 @@ final class Requests {
         }
         String target = it.target().isEmpty() ? bestTarget(set) : it.target();
         Member member = promotableReplica(set, target);
+        if (member.status().preventsPromotion()) {
+            throw new RefusedException(
+                    "%s cannot be promoted now: %s".formatted(target, member.status().problem()));
+        }
         if (!isUpToDate(set, member)) {
             throw new RefusedException(
                     "%s is not streaming within the lag limit".formatted(target));
@@ -46,7 +50,7 @@ final class Requests {
 
     private static String bestTarget(ReplicaSet set) throws RefusedException {
         return set.replicas().stream()
-                .filter(each -> each.tags().promotable() && isUpToDate(set, each))
+                .filter(each -> each.canBePromoted() && isUpToDate(set, each))
                 .max(
                         Comparator.comparing((Member each) -> each.status().problem().isEmpty())
                                 .thenComparing(each -> set.voters().nodes().contains(each.node()))

@@ -108,7 +108,9 @@ public final class Transitions {
         }
         boolean attached = it.state() == State.STREAMING || it.state() == State.LAGGING;
         long epoch = attached ? it.epoch() : known.epoch();
-        Member.Status status = new Member.Status(it.state(), known.session(), epoch, it.problem());
+        Member.Status status =
+                new Member.Status(
+                        it.state(), known.session(), epoch, it.problem(), it.preventsPromotion());
         ReplicaSet changed = set.withMember(it.node(), each -> each.with(status));
         return it.problem().isEmpty() || it.problem().equals(known.problem())
                 ? changed

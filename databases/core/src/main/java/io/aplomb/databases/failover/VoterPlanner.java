@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * The primary's steps that keep the {@link Voters} and its {@link Quorum} in agreement. Pure, and
@@ -41,6 +42,15 @@ final class VoterPlanner {
         Set<String> kept = new TreeSet<>(voters.nodes());
         kept.removeIf(node -> stalled || isLost(set, node, nowMs));
         Set<String> added = additions(set, server, kept.isEmpty() && blocks, nowMs);
+        // A voter that cannot be promoted would hold up the election of another. As the only one,
+        // it still keeps a second copy of each write.
+        Predicate<String> hindered = node -> set.member(node).status().preventsPromotion();
+        if (!kept.isEmpty()) {
+            added.removeIf(hindered);
+        }
+        if (!kept.stream().allMatch(hindered)) {
+            kept.removeIf(hindered);
+        }
         if (!added.isEmpty()) {
             added.addAll(voters.nodes());
             return commit(set, added, voters.synchronous());

@@ -40,10 +40,17 @@ public record Member(String node, Tags tags, Status status, Request request) {
      * @param session the node's cluster session, at the end of which it is offline
      * @param epoch the last epoch in which its log was known to be a prefix of the primary's
      * @param problem a description of what needs attention, or empty
+     * @param preventsPromotion whether the problem would prevent or hold up a promotion
      */
-    public record Status(State state, long session, long epoch, String problem) {
+    public record Status(
+            State state, long session, long epoch, String problem, boolean preventsPromotion) {
         /** The status of a node that has never reported. */
         public static final Status UNKNOWN = new Status(State.OFFLINE, 0, 0, "");
+
+        /** Creates a status whose problem, if there is one, does not prevent a promotion. */
+        public Status(State state, long session, long epoch, String problem) {
+            this(state, session, epoch, problem, false);
+        }
     }
 
     /** Work that an administrator has asked of a replica, and that is not finished. */
@@ -69,6 +76,17 @@ public record Member(String node, Tags tags, Status status, Request request) {
         return state() == State.OFFLINE || state() == State.STOPPED;
     }
 
+    /** Returns whether the server is receiving the primary's log. */
+    public boolean isAttached() {
+        return state() == State.STREAMING || state() == State.LAGGING;
+    }
+
+    /** Returns whether the last report of a replica lets it be promoted now. */
+    public boolean canBePromoted() {
+        boolean failsToJoin = state() == State.JOINING && !status.problem().isEmpty();
+        return tags.promotable() && !isDown() && !failsToJoin && !status.preventsPromotion();
+    }
+
     /** Returns a copy with another status. */
     public Member with(Status changed) {
         return new Member(node, tags, changed, request);
@@ -76,7 +94,13 @@ public record Member(String node, Tags tags, Status status, Request request) {
 
     /** Returns a copy in another state. */
     public Member with(State state) {
-        return with(new Status(state, status.session(), status.epoch(), status.problem()));
+        return with(
+                new Status(
+                        state,
+                        status.session(),
+                        status.epoch(),
+                        status.problem(),
+                        status.preventsPromotion()));
     }
 
     /** Returns a copy with another request. */

@@ -80,10 +80,22 @@ public record ReplicaSet(
         return phase instanceof Phase.SwitchingOver it && it.target().equals(primary);
     }
 
+    /** Returns whether the current epoch began with a switchover. */
+    public boolean beganWithSwitchover() {
+        return history.stream()
+                .anyMatch(
+                        each ->
+                                each.epoch() == epoch
+                                        && each.kind() == HistoryEntry.Kind.SWITCHOVER);
+    }
+
     /** Returns whether a replica would take over by itself if the primary were lost. */
     public boolean isProtected() {
         if (!isGalera()) {
-            return voters.allowFailover();
+            // An election needs a report from every voter, and any of them may have the longest
+            // log.
+            return voters.allowFailover()
+                    && voters.nodes().stream().map(this::member).allMatch(Member::canBePromoted);
         }
         return component.view().stream()
                                 .filter(node -> find(node).filter(Member::isDown).isEmpty())
@@ -93,7 +105,7 @@ public record ReplicaSet(
                         .anyMatch(
                                 each ->
                                         isVoter(each.node())
-                                                && each.tags().promotable()
+                                                && each.canBePromoted()
                                                 && each.state() != Member.State.JOINING);
     }
 

@@ -185,6 +185,7 @@ public final class ReplicaSetCodec {
                 .setSession(it.status().session())
                 .setEpoch(it.status().epoch())
                 .setProblem(it.status().problem())
+                .setPreventsPromotion(it.status().preventsPromotion())
                 .setRequest(REQUESTS.write(it.request()));
     }
 
@@ -200,7 +201,8 @@ public final class ReplicaSetCodec {
                         STATES.read(it.getState()),
                         it.getSession(),
                         it.getEpoch(),
-                        it.getProblem()),
+                        it.getProblem(),
+                        it.getPreventsPromotion()),
                 REQUESTS.read(it.getRequest()));
     }
 

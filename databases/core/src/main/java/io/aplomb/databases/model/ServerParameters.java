@@ -44,6 +44,11 @@ public final class ServerParameters {
 
     private ServerParameters() {}
 
+    /** Returns whether Aplomb sets a parameter itself, or depends on its value. */
+    public static boolean isReserved(Engine engine, String name) {
+        return (engine == Engine.POSTGRESQL ? RESERVED : RESERVED_IN_MYSQL).matcher(name).matches();
+    }
+
     /**
      * Returns why a parameter cannot be set, if it cannot. Only the server knows whether it exists.
      *
@@ -57,7 +62,7 @@ public final class ServerParameters {
                             .formatted(name));
         }
         boolean postgresql = engine == Engine.POSTGRESQL;
-        if ((postgresql ? RESERVED : RESERVED_IN_MYSQL).matcher(name).matches()
+        if (isReserved(engine, name)
                 || (name.equals("wal_level") && value.equalsIgnoreCase("minimal"))) {
             return Optional.of(
                     "%s cannot be set, because replication or failover depends on it"

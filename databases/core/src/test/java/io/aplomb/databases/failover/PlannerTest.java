@@ -252,6 +252,56 @@ class PlannerTest {
         assertThat(steps("a", primary("b"))).containsOnly(WAIT);
     }
 
+    private void preventPromotion(String node) {
+        set =
+                set.withMember(
+                        node,
+                        each -> each.with(new Member.Status(State.STREAMING, 1, 1, "slow", true)));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRESQL", "GALERA"})
+    void replica_thatCannotBeQueried_reportsThatItCannotBePromoted(Engine engine) {
+        use(engine, new Phase.Serving());
+        Planner planner = Planner.of(engine, "b");
+        planner.succeeded(planner.next(set, STREAMING, false, 0), 0);
+
+        assertThat(planner.next(set, UNAVAILABLE, false, 60_000))
+                .isEqualTo(
+                        new Step.Commit(new Change.Report("b", 1, State.STREAMING, "slow", true)));
+        preventPromotion("b");
+        assertThat(planner.next(set, UNAVAILABLE, false, 61_000)).isEqualTo(WAIT);
+        assertThat(planner.next(set, STREAMING, false, 62_000))
+                .isEqualTo(report("b", State.STREAMING, ""));
+    }
+
+    @Test
+    void voter_thatCannotBePromoted_isRemovedOnlyIfAnotherCan() {
+        setState("a", State.JOINING);
+        preventPromotion("c");
+        assertThat(steps("a", WRITABLE))
+                .containsOnly(new Step.SetQuorum(new Quorum(Set.of("b"), true)));
+        setVoters("b");
+        assertThat(steps("a", primary("b"))).containsOnly(WAIT);
+
+        preventPromotion("b");
+        assertThat(steps("a", primary("b"))).containsOnly(WAIT);
+    }
+
+    @Test
+    void replica_thatHasFailedToStart_triesAgainAtOnceWithOtherParameters() {
+        setState("b", State.JOINING);
+        Planner planner = Planner.of(Engine.POSTGRESQL, "b");
+        Step follow = planner.next(set, STOPPED, false, 0);
+        planner.failed(follow, "bad value", 0);
+        assertThat(planner.next(set, STOPPED, false, 1))
+                .isEqualTo(report("b", State.JOINING, "bad value"));
+
+        set = set.with(set.settings().withParameters(Map.of("shared_buffers", "")));
+
+        assertThat(planner.next(set, STOPPED, false, 2)).isEqualTo(follow);
+    }
+
     @Test
     void voters_thatHaveLetCommitsWait_areAddedAgainOnlyAfterTenSeconds() {
         Planner planner = Planner.of(Engine.POSTGRESQL, "a");

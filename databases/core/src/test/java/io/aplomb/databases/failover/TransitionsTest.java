@@ -67,6 +67,33 @@ class TransitionsTest {
         apply(new Change.Frozen(node, set.epoch(), at(sequence)));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "STREAMING, its disk is almost full, false, true",
+        "LAGGING, its replay is paused, false, true",
+        "JOINING, '', false, true",
+        "STREAMING, it refuses the monitor, true, false",
+        "JOINING, it has errant transactions, false, false",
+        "STOPPED, the server has exited, false, false"
+    })
+    void takeover_isPromisedOnlyIfEveryVoterCanBePromoted(
+            State state, String problem, boolean preventsPromotion, boolean promised)
+            throws RefusedException {
+        apply(new Change.Report("b", 1, state, problem, preventsPromotion));
+
+        assertThat(set.isProtected()).isEqualTo(promised);
+        assertThat(String.join(" ", Explanation.of(set, false, 0)))
+                .contains(promised ? "takes over" : "b cannot be promoted now", problem);
+    }
+
+    @Test
+    void switchover_toAReplicaThatCannotBePromoted_isRefused() throws RefusedException {
+        apply(new Change.Report("b", 1, State.STREAMING, "it refuses the monitor", true));
+
+        assertThatThrownBy(() -> apply(new Change.Switchover("b", 0, false)))
+                .hasMessage("b cannot be promoted now: it refuses the monitor");
+    }
+
     private static Position at(long sequence) {
         return new Position(sequence, "at " + sequence, 0);
     }

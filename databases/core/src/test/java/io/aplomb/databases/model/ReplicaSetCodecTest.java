@@ -19,6 +19,18 @@ import org.junit.jupiter.api.Test;
 final class ReplicaSetCodecTest {
 
     @Test
+    void problemThatPreventsAPromotion_isStored() throws Exception {
+        Member.Status status = new Member.Status(Member.State.STREAMING, 1, 1, "slow", true);
+        ReplicaSet set =
+                ReplicaSet.create(
+                        new Settings("db", Engine.POSTGRESQL, Map.of()),
+                        "a",
+                        List.of(new Member("a", Member.Tags.DEFAULT, status, Member.Request.NONE)));
+
+        assertThat(ReplicaSetCodec.decode(ReplicaSetCodec.encode(set))).isEqualTo(set);
+    }
+
+    @Test
     void samples_keepTheirBytes() throws IOException {
         RecordedBytes.assertMessagesPinned(
                 "databases/core/src/test/resources/io/aplomb/databases/model/replica-set-2.hex",

@@ -22,28 +22,50 @@ import java.util.Optional;
  *   <li>The primary hands over. Its successor takes a lower limit while it is promoted.
  *   <li>The replicas that had to keep a higher limit restart again.
  * </ol>
+ *
+ * <p>After a failure, the same procedure restores the former parameters.
  */
 record ParameterChange(LocalDatabaseAdmin admin, SetStore store) {
     private static final Duration RELOAD_LIMIT = Duration.ofMinutes(2);
 
     void run(Map<String, String> wanted) throws CommandFailure, IOException, InterruptedException {
         check(wanted);
-        Map<String, String> former = store.set().settings().parameters();
-        commit(wanted);
+        Map<String, String> former = new HashMap<>(store.set().settings().parameters());
+        former.values().removeIf(String::isEmpty);
         try {
-            restartReplicas();
-        } catch (CommandFailure failed) {
-            admin.progress("restoring the former settings");
-            commit(former);
+            change(wanted);
+        } catch (CommandFailure | IOException failed) {
+            if (!former.equals(wanted)) {
+                restore(former);
+            }
             throw failed;
         }
+    }
+
+    /** Returns to the former parameters. The caller reports the failure that has led here. */
+    private void restore(Map<String, String> former) throws InterruptedException {
+        admin.progress("restoring the former settings");
+        try {
+            change(former);
+        } catch (CommandFailure | IOException failed) {
+            admin.progress(
+                    "the former settings are not yet in effect on every server: "
+                            + failed.getMessage());
+        }
+    }
+
+    private void change(Map<String, String> values)
+            throws CommandFailure, IOException, InterruptedException {
+        commit(values);
+        restartReplicas();
         ReplicaSet set = store.set();
         if (!set.isPassive() && needsRestart(set.primary())) {
             admin.progress("switching over from " + set.primary());
             admin.switchOverToBest(store);
             restartReplicas();
         }
-        LocalDatabaseAdmin.commit(store, new Change.SetParameters(wanted));
+        // Every server has read the resets, so they can be forgotten.
+        LocalDatabaseAdmin.commit(store, new Change.SetParameters(values));
     }
 
     private void check(Map<String, String> wanted) throws CommandFailure, IOException {
@@ -72,12 +94,29 @@ record ParameterChange(LocalDatabaseAdmin admin, SetStore store) {
 
     private void restartReplicas() throws CommandFailure, IOException, InterruptedException {
         for (Member each : store.set().replicas()) {
-            admin.awaitSettled(store, each.node());
-            if (needsRestart(each.node())) {
-                admin.progress("restarting " + each.node());
-                admin.request(store, each.node(), Member.Request.RESTART);
+            if (hasFailed(each)) {
+                // Earlier parameters may be the cause, and only a start reads the new ones.
+                restart(each.node());
             }
         }
+        for (Member each : store.set().replicas()) {
+            admin.awaitSettled(store, each.node());
+            if (needsRestart(each.node())) {
+                restart(each.node());
+            }
+        }
+    }
+
+    private static boolean hasFailed(Member replica) {
+        return replica.state() == Member.State.JOINING
+                && !replica.status().problem().isEmpty()
+                && replica.request() != Member.Request.CLONE
+                && replica.request() != Member.Request.ADOPT;
+    }
+
+    private void restart(String node) throws CommandFailure, IOException, InterruptedException {
+        admin.progress("restarting " + node);
+        admin.request(store, node, Member.Request.RESTART);
     }
 
     private boolean needsRestart(String node) throws IOException, InterruptedException {

@@ -11,6 +11,7 @@ import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Option;
+import io.aplomb.databases.model.ParameterDifferences;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.Settings;
@@ -77,27 +78,42 @@ public record SetStatus(
     /** Asks the nodes that are online for their live state, in parallel. */
     public static SetStatus collect(SetStore store, MemberClient peers) {
         ReplicaSet set = store.set();
-        Map<String, CompletableFuture<Optional<ServerStatus>>> asked = new HashMap<>();
+        return of(set, store.isPaused(), askAll(set, node -> peers.status(node, set.name())));
+    }
+
+    /** Returns a sentence for each parameter that differs between the servers that answer. */
+    public static List<String> differences(ReplicaSet set, MemberClient peers) {
+        return ParameterDifferences.of(
+                askAll(set, node -> peers.comparableParameters(node, set.name())));
+    }
+
+    /** A request to a node. */
+    private interface Question<T> {
+        T ask(String node) throws IOException;
+    }
+
+    private static <T> Map<String, T> askAll(ReplicaSet set, Question<T> question) {
+        Map<String, CompletableFuture<Optional<T>>> asked = new HashMap<>();
         for (Member member : set.members()) {
             asked.put(
                     member.node(),
                     CompletableFuture.supplyAsync(
-                                    () -> ask(peers, set, member), Thread::startVirtualThread)
+                                    () -> ask(member, question), Thread::startVirtualThread)
                             .completeOnTimeout(
                                     Optional.empty(),
                                     COLLECT_LIMIT.toMillis(),
                                     TimeUnit.MILLISECONDS));
         }
-        Map<String, ServerStatus> live = new HashMap<>();
-        asked.forEach((node, answer) -> answer.join().ifPresent(status -> live.put(node, status)));
-        return of(set, store.isPaused(), live);
+        Map<String, T> answers = new HashMap<>();
+        asked.forEach((node, answer) -> answer.join().ifPresent(value -> answers.put(node, value)));
+        return answers;
     }
 
-    private static Optional<ServerStatus> ask(MemberClient peers, ReplicaSet set, Member member) {
+    private static <T> Optional<T> ask(Member member, Question<T> question) {
         try {
             return member.state() == Member.State.OFFLINE
                     ? Optional.empty()
-                    : Optional.of(peers.status(member.node(), set.name()));
+                    : Optional.of(question.ask(member.node()));
         } catch (IOException _) {
             return Optional.empty();
         }
@@ -166,7 +182,7 @@ public record SetStatus(
             ReplicaSet set = store.set();
             Map<String, ServerStatus> live =
                     set.find(node.self())
-                            .flatMap(member -> ask(local, set, member))
+                            .flatMap(member -> ask(member, self -> local.status(self, name)))
                             .map(own -> Map.of(node.self(), own))
                             .orElse(Map.of());
             Map<String, DatabaseLoad> loads =

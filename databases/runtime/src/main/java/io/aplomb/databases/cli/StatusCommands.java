@@ -21,16 +21,27 @@ final class StatusCommands {
     static int status(DatabaseCall call) throws CommandFailure, InterruptedException {
         List<String> named = call.arguments().operands();
         if (!named.isEmpty()) {
-            return call.finish(call.store(named.getFirst()));
+            SetStore store = call.store(named.getFirst());
+            SetStatus status = SetStatus.collect(store, call.peers());
+            return call.print(status, status.text() + differences(call, store));
         }
         List<SetStatus> all = new ArrayList<>();
+        List<String> texts = new ArrayList<>();
         for (String name : call.admin().names()) {
-            all.add(SetStatus.collect(new SetStore(call.node(), name), call.peers()));
+            SetStore store = new SetStore(call.node(), name);
+            all.add(SetStatus.collect(store, call.peers()));
+            texts.add(all.getLast().text() + differences(call, store));
         }
-        String text = all.stream().map(SetStatus::text).collect(Collectors.joining("\n"));
+        String text = String.join("\n", texts);
         return call.print(
                 all,
                 all.isEmpty() ? "There is no replica set. Create one: aplomb db setup\n" : text);
+    }
+
+    private static String differences(DatabaseCall call, SetStore store) {
+        return SetStatus.differences(store.set(), call.peers()).stream()
+                .map(line -> line + "\n")
+                .collect(Collectors.joining());
     }
 
     static int history(DatabaseCall call) throws CommandFailure, InterruptedException {
@@ -52,7 +63,9 @@ final class StatusCommands {
     static int explain(DatabaseCall call) throws CommandFailure, InterruptedException {
         SetStore store = call.store(call.operand(0));
         List<String> lines =
-                Explanation.of(store.set(), store.isPaused(), System.currentTimeMillis());
+                new ArrayList<>(
+                        Explanation.of(store.set(), store.isPaused(), System.currentTimeMillis()));
+        lines.addAll(SetStatus.differences(store.set(), call.peers()));
         return call.print(lines, String.join("\n", lines) + "\n");
     }
 }

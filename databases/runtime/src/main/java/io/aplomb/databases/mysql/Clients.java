@@ -89,6 +89,12 @@ final class Clients {
                 .collect(Collectors.toSet());
     }
 
+    /** Returns whether the sessions take at least a share, from 0 to 1, of max_connections. */
+    static boolean useShare(Session session, double share) throws IOException {
+        return Long.parseLong(session.status("Threads_connected"))
+                >= share * Long.parseLong(session.text("@@max_connections"));
+    }
+
     /** Closes a session's connection, and rolls back its transaction. */
     static void kill(Session session, Client client) throws IOException {
         try {

@@ -37,6 +37,11 @@ record DataDirectory(Account account, Path path) {
         return Files.isDirectory(path.resolve("mysql"));
     }
 
+    /** Returns whether the system tables are known not to exist. */
+    boolean isGone() {
+        return Files.notExists(path.resolve("mysql"));
+    }
+
     boolean isEmpty() throws IOException {
         return entries().stream().allMatch(each -> each.endsWith("lost+found"));
     }

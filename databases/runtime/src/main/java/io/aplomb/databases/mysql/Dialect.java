@@ -41,6 +41,12 @@ sealed interface Dialect permits MariadbDialect, MysqlDialect {
     /** Returns the privileges that a replica needs to inspect and clone a member. */
     String replicationPrivileges();
 
+    /**
+     * Returns the privilege that exempts a login from init_connect and max_user_connections, and
+     * lets it use the one connection beyond max_connections.
+     */
+    String connectionPrivilege();
+
     /** Returns the statement that forbids as many writes as the server can. */
     String forbidWrites();
 

@@ -30,6 +30,7 @@ final class GaleraProbe implements AutoCloseable {
     private final Heartbeat heartbeat;
     private Future<?> diskWrite = CompletableFuture.completedFuture(null);
     private long count;
+    private volatile Admission admission = new Admission.Open();
 
     GaleraProbe(Instance instance) {
         this.instance = instance;
@@ -52,6 +53,7 @@ final class GaleraProbe implements AutoCloseable {
         }
         try (Session session = instance.connect(hangLimit)) {
             session.execute(GaleraServer.NO_SYNC_WAIT);
+            admission = admission.afterLogin(session);
             if (!Primary.isWritable(session)) {
                 return Health.ALIVE;
             }
@@ -59,6 +61,7 @@ final class GaleraProbe implements AutoCloseable {
             if (Session.isTimeout(failed)) {
                 return Health.UNRESPONSIVE;
             }
+            admission = admission.afterFailure(failed);
             // A writer that refuses new connections goes on with the heartbeat on its open one.
             if (!writer) {
                 return Health.ALIVE;
@@ -70,6 +73,11 @@ final class GaleraProbe implements AutoCloseable {
         return DiskSpace.of(instance.data().path()) == DiskSpace.EXHAUSTED
                 ? Health.DISK_FULL
                 : Health.ALIVE;
+    }
+
+    /** Returns whether the server accepts new connections. Any thread may call it. */
+    Admission admission() {
+        return admission;
     }
 
     /** Returns false if a write is still pending after the limit. An error is an answer. */

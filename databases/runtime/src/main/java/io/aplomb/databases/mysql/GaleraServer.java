@@ -151,13 +151,17 @@ public final class GaleraServer implements DatabaseServer {
                 session.holds("@@innodb_flush_log_at_trx_commit = 1")
                         ? DiskSpace.of(instance.data().path()).problem()
                         : "innodb_flush_log_at_trx_commit is not 1, so a power failure can lose acknowledged writes";
+        if (problem.isEmpty()) {
+            problem = probe.admission().problem();
+        }
         if (!Primary.isWritable(session)) {
             arbitratorSeenNs = System.nanoTime();
             return new Observation.Replica(
                     position,
                     true,
                     Math.max(0, System.currentTimeMillis() - position.lastWriteMs()),
-                    problem);
+                    problem,
+                    probe.admission() instanceof Admission.Denied);
         }
         Set<String> view = view(state);
         return new Observation.Primary(
@@ -198,6 +202,16 @@ public final class GaleraServer implements DatabaseServer {
     @Override
     public boolean needsRestart() throws IOException {
         return new ParameterOptions(instance).needsRestart();
+    }
+
+    @Override
+    public boolean lacksData() {
+        return instance.data().isGone();
+    }
+
+    @Override
+    public Map<String, String> comparableParameters() throws IOException {
+        return new ParameterOptions(instance).comparable();
     }
 
     @Override

@@ -41,6 +41,8 @@ final class Instance {
     private static final Duration SHUTDOWN_LIMIT = Duration.ofMinutes(1);
     private static final int ACCESS_DENIED = 1045;
     private static final int ACCESS_DENIED_WITHOUT_PASSWORD = 1698;
+    private static final int ACCOUNT_LOCKED_IN_MARIADB = 4151;
+    private static final int ACCOUNT_LOCKED_IN_MYSQL = 3118;
     private static final int MAX_LOG_FILE_MIB = 64;
     private static final int LOG_FILES = 4;
 
@@ -360,7 +362,10 @@ final class Instance {
 
     static boolean isAccessDenied(IOException failure) {
         int number = Session.errorNumber(failure);
-        return number == ACCESS_DENIED || number == ACCESS_DENIED_WITHOUT_PASSWORD;
+        return number == ACCESS_DENIED
+                || number == ACCESS_DENIED_WITHOUT_PASSWORD
+                || number == ACCOUNT_LOCKED_IN_MARIADB
+                || number == ACCOUNT_LOCKED_IN_MYSQL;
     }
 
     private String lastError() {

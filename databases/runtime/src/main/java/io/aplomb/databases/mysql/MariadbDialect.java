@@ -104,6 +104,11 @@ record MariadbDialect(Installation installation, DataDirectory data) implements 
     }
 
     @Override
+    public String connectionPrivilege() {
+        return "CONNECTION ADMIN";
+    }
+
+    @Override
     public String forbidWrites() {
         return "SET GLOBAL read_only = ON";
     }
@@ -302,18 +307,15 @@ record MariadbDialect(Installation installation, DataDirectory data) implements 
     }
 
     /**
-     * Removes the applier's position, and an empty record of the primary. MariaDB does not sync
-     * these files when it writes them, and refuses CHANGE MASTER if one is empty or names a purged
+     * Removes the applier's position, and the record of the primary. MariaDB does not sync these
+     * files when it writes them, and refuses CHANGE MASTER if one is damaged or names a purged
      * relay log. RESET SLAVE would also delete the relay log, with its acknowledged transactions.
      * {@link #applyRelayLog} needs neither file.
      */
     @Override
     public void starting() throws IOException {
         data.remove(installation.option("relay-log-info-file").orElse("relay-log.info"));
-        String primary = installation.option("master-info-file").orElse("master.info");
-        if (data.account().read(data.path().resolve(primary)).isEmpty()) {
-            data.remove(primary);
-        }
+        data.remove(installation.option("master-info-file").orElse("master.info"));
     }
 
     @Override

@@ -106,6 +106,11 @@ record MysqlDialect(Installation installation, DataDirectory data) implements Di
     }
 
     @Override
+    public String connectionPrivilege() {
+        return "CONNECTION_ADMIN";
+    }
+
+    @Override
     public String forbidWrites() {
         return "SET GLOBAL super_read_only = ON";
     }

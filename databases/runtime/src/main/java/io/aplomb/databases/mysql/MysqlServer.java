@@ -98,8 +98,11 @@ public final class MysqlServer implements DatabaseServer {
                         .formatted(
                                 Accounts.REPLICATION,
                                 dialect.identifiedBy(Accounts.password(environment))),
-                "GRANT %s ON *.* TO %s"
-                        .formatted(dialect.replicationPrivileges(), Accounts.REPLICATION),
+                "GRANT %s, %s ON *.* TO %s"
+                        .formatted(
+                                dialect.replicationPrivileges(),
+                                dialect.connectionPrivilege(),
+                                Accounts.REPLICATION),
                 "GRANT SELECT ON aplomb.* TO " + Accounts.REPLICATION);
     }
 
@@ -146,8 +149,8 @@ public final class MysqlServer implements DatabaseServer {
             }
             Session session = instance.session();
             return Primary.isWritable(session)
-                    ? primary.observe(session, probe.problem())
-                    : replica.observe(session);
+                    ? primary.observe(session, probe.admission().problem())
+                    : replica.observe(session, probe.admission());
         } catch (IOException failed) {
             return unavailable(failed);
         }
@@ -168,6 +171,16 @@ public final class MysqlServer implements DatabaseServer {
     @Override
     public boolean needsRestart() throws IOException {
         return new ParameterOptions(instance).needsRestart();
+    }
+
+    @Override
+    public boolean lacksData() {
+        return instance.data().isGone();
+    }
+
+    @Override
+    public Map<String, String> comparableParameters() throws IOException {
+        return new ParameterOptions(instance).comparable();
     }
 
     @Override

@@ -6,12 +6,28 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The administrator's parameters on the local server. They are options of its command line, which
  * override the option files, so each change needs a restart. Thread-safe.
  */
 record ParameterOptions(Instance instance) {
+    /**
+     * The variables that a client notices after a failover. Many others differ by design, or follow
+     * from the hardware.
+     */
+    private static final Pattern COMPARED =
+            Pattern.compile(
+                    "autocommit|(character_set|collation)_server|default_storage_engine"
+                            + "|explicit_defaults_for_timestamp|foreign_key_checks|group_concat_max_len"
+                            + "|init_connect|innodb_(buffer_pool_size|lock_wait_timeout|strict_mode)"
+                            + "|(interactive|lock_wait|wait)_timeout|local_infile|lower_case_table_names"
+                            + "|max_(allowed_packet|(user_)?connections|(execution|statement)_time|join_size)"
+                            + "|require_secure_transport|sql_(mode|safe_updates|select_limit)|time_zone"
+                            + "|(transaction|tx)_(isolation|read_only)");
+
     private Map<String, String> parameters() {
         return instance.environment().settings().parameters();
     }
@@ -25,8 +41,14 @@ record ParameterOptions(Instance instance) {
                         .toList();
     }
 
-    /** Fails unless each name is that of a global variable. Only a start checks the values. */
+    /**
+     * Fails unless each name is that of a global variable. Only a start checks the values. A server
+     * that is not running accepts all, because it may need them in order to start.
+     */
     void check(Map<String, String> values) throws IOException {
+        if (instance.find().isEmpty() || !Probe.hasStarted(instance)) {
+            return;
+        }
         try (Session session = instance.connect(Session.TIMEOUT)) {
             for (String name : values.keySet()) {
                 if (!name.matches("\\w+")) {
@@ -50,6 +72,20 @@ record ParameterOptions(Instance instance) {
                         command.stream()
                                 .filter(each -> parameters.containsKey(name(each)))
                                 .toList());
+    }
+
+    /** Implements {@link MysqlServer#comparableParameters}. */
+    Map<String, String> comparable() throws IOException {
+        try (Session session = instance.connect(Session.TIMEOUT)) {
+            return session.rows("SHOW GLOBAL VARIABLES").stream()
+                    .filter(
+                            row ->
+                                    COMPARED.matcher(row.get("Variable_name")).matches()
+                                            || parameters().containsKey(row.get("Variable_name")))
+                    .collect(
+                            Collectors.toMap(
+                                    row -> row.get("Variable_name"), row -> row.get("Value")));
+        }
     }
 
     private static String name(String option) {

@@ -23,6 +23,9 @@ final class Primary implements AutoCloseable {
     /** Time for which a switchover waits for such requests, and for logins. */
     private static final long REQUEST_GRACE_MS = 500;
 
+    /** The share of max_connections from which a promotion closes the readers' sessions. */
+    private static final double CROWDED_SHARE = 0.9;
+
     private final Instance instance;
     private final Dialect dialect;
     private final SemiSync semiSync;
@@ -63,6 +66,10 @@ final class Primary implements AutoCloseable {
         if (isWritable(session)) {
             semiSync.change(session, quorum);
             return;
+        }
+        if (Clients.useShare(session, CROWDED_SHARE)) {
+            // Its readers would keep the voters and the heartbeat from connecting.
+            Clients.disconnect(session, each -> each.isApplication(instance.installation()));
         }
         applyLog(session, floor);
         instance.data().write(Marker.PRIMARY, Long.toString(epoch));

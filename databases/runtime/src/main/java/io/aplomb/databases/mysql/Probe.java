@@ -18,17 +18,12 @@ final class Probe implements AutoCloseable {
     private static final Duration STEP = Duration.ofMillis(200);
     static final int PROBES_PER_PURGE = 10;
     private static final long MIB = 1 << 20;
-    private static final int TOO_MANY_CONNECTIONS = 1040;
-    private static final String CONNECTIONS_USED_UP = "max_connections is used up";
-
-    /** The share of max_connections below which that problem ends, so that it is alerted once. */
-    private static final double RELIEVED_SHARE = 0.9;
 
     private final Instance instance;
     private final SemiSync semiSync;
     private final Heartbeat heartbeat;
     private long count;
-    private volatile String problem = "";
+    private volatile Admission admission = new Admission.Open();
 
     Probe(Instance instance) {
         this.instance = instance;
@@ -39,7 +34,7 @@ final class Probe implements AutoCloseable {
     /** See {@link DatabaseServer#probe}. */
     Health run(Duration hangLimit, Duration replicaLimit) throws InterruptedException {
         try (Session session = instance.connect(hangLimit)) {
-            problem = isCrowded(session) ? CONNECTIONS_USED_UP : "";
+            admission = admission.afterLogin(session);
             Health health =
                     session.holds("@@global.read_only")
                             ? Health.ALIVE
@@ -49,10 +44,10 @@ final class Probe implements AutoCloseable {
             }
             return health;
         } catch (IOException failed) {
-            if (Instance.isAccessDenied(failed)) {
-                refused("the server refuses the monitor: " + failed.getMessage());
-            } else if (Session.errorNumber(failed) == TOO_MANY_CONNECTIONS) {
-                refused(CONNECTIONS_USED_UP);
+            admission = admission.afterFailure(failed);
+            if (!(admission instanceof Admission.Open) && !heartbeat.isPending()) {
+                // The heartbeat goes on through its open connection, or replicas would seem to lag.
+                heartbeat.begin();
             }
             return Session.isTimeout(failed) && hasStarted(instance)
                     ? Health.UNRESPONSIVE
@@ -60,26 +55,9 @@ final class Probe implements AutoCloseable {
         }
     }
 
-    /** Returns why the server refuses new connections, or an empty text. Any thread may call it. */
-    String problem() {
-        return problem;
-    }
-
-    private boolean isCrowded(Session session) throws IOException {
-        double share = problem.equals(CONNECTIONS_USED_UP) ? RELIEVED_SHARE : 1;
-        return Long.parseLong(session.status("Threads_connected"))
-                >= share * Long.parseLong(session.text("@@max_connections"));
-    }
-
-    /**
-     * Records that the server has refused the probe. The heartbeat goes on through its open
-     * connection, because replicas would seem to lag.
-     */
-    private void refused(String reason) {
-        problem = reason;
-        if (!heartbeat.isPending()) {
-            heartbeat.begin();
-        }
+    /** Returns whether the server accepts new connections. Any thread may call it. */
+    Admission admission() {
+        return admission;
     }
 
     /**

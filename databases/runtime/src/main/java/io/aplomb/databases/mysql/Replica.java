@@ -10,6 +10,7 @@ import io.aplomb.databases.server.DiskSpace;
 import io.aplomb.host.time.Poll;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.stream.Stream;
 
 /**
  * The state of a read-only server, and the ways to stop its replication without losing what it has
@@ -18,6 +19,8 @@ import java.time.Duration;
 final class Replica {
     private static final String ERRANT =
             "a client has written on this replica (errant transactions)";
+    private static final String FILTERED =
+            "a replication filter leaves out writes; remove it, and then run aplomb db clone";
 
     /**
      * The time without progress after which readers lose their sessions, because they may hold
@@ -35,16 +38,41 @@ final class Replica {
         this.dialect = instance.dialect();
     }
 
-    Observation observe(Session session) throws IOException {
+    Observation observe(Session session, Admission admission) throws IOException {
         ReplicaStatus status = dialect.status(session);
         Position received = dated(session, dialect.received(session));
         boolean errant = hasErrantTransactions(session);
-        String problem = errant ? ERRANT : status.problem();
+        String obstacle = errant ? ERRANT : obstacle(status, admission);
+        String problem =
+                Stream.of(
+                                obstacle,
+                                status.problem(),
+                                DiskSpace.of(instance.data().path()).problem(),
+                                admission.problem())
+                        .filter(text -> !text.isEmpty())
+                        .findFirst()
+                        .orElse("");
         return new Observation.Replica(
                 received,
                 status.isReceiving() && status.isApplying() && !errant && !isStalled(received),
                 Math.max(0, System.currentTimeMillis() - received.lastWriteMs()),
-                problem.isEmpty() ? DiskSpace.of(instance.data().path()).problem() : problem);
+                problem,
+                !obstacle.isEmpty());
+    }
+
+    /** Returns what would prevent or hold up a promotion, or an empty text. */
+    private String obstacle(ReplicaStatus status, Admission admission) {
+        if (!instance.environment().isPromotable()) {
+            return "";
+        }
+        if (status.isFiltered()) {
+            return FILTERED;
+        }
+        if (status.isDelayed()) {
+            return dialect.spell("SOURCE_DELAY")
+                    + " would hold up its promotion; reset it, or set promote=never";
+        }
+        return admission instanceof Admission.Denied ? admission.problem() : "";
     }
 
     /**
@@ -88,6 +116,9 @@ final class Replica {
             throw new IOException(ERRANT);
         }
         ReplicaStatus status = dialect.status(session);
+        if (status.isFiltered()) {
+            throw new IOException(FILTERED);
+        }
         Position received = dialect.applyRelayLog(session);
         if (status.hasApplierFailed() && !awaitApplied(session, received, false)) {
             throw new IOException(status.problem());

@@ -1,11 +1,15 @@
 package io.aplomb.databases.mysql;
 
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** The result of SHOW REPLICA STATUS. Immutable. */
 record ReplicaStatus(Dialect dialect, Session.Row row) {
     /** The errors with which a primary refuses a position that is purged or not in its history. */
     private static final Set<Long> POSITION_REFUSED = Set.of(1236L, 13114L);
+
+    private static final Pattern FILTER =
+            Pattern.compile("Replicate_(Wild_)?(Do|Ignore|Rewrite)_(DB|Table)");
 
     /** Returns a column, given its name in MySQL 8.4. */
     String get(String column) {
@@ -30,6 +34,20 @@ record ReplicaStatus(Dialect dialect, Session.Row row) {
 
     boolean hasApplierFailed() {
         return !isApplying() && row.number("Last_SQL_Errno") != 0;
+    }
+
+    /** Returns whether a replication filter is set, so that the replica may lack writes. */
+    boolean isFiltered() {
+        return row.columns().entrySet().stream()
+                .anyMatch(
+                        each ->
+                                FILTER.matcher(each.getKey()).matches()
+                                        && !each.getValue().isEmpty());
+    }
+
+    /** Returns whether the applier waits before each transaction, as SOURCE_DELAY makes it. */
+    boolean isDelayed() {
+        return row.number("SQL_Delay") > 0;
     }
 
     /** Returns why it is not replicating, without the counters in the server's messages. */

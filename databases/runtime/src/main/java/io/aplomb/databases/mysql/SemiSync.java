@@ -115,7 +115,8 @@ final class SemiSync {
             String name = Session.literal(account);
             session.executeUnlogged(
                     "CREATE USER IF NOT EXISTS %s %s REQUIRE SSL".formatted(name, identified),
-                    "GRANT REPLICATION SLAVE ON *.* TO " + name);
+                    "GRANT REPLICATION SLAVE, %s ON *.* TO %s"
+                            .formatted(dialect.connectionPrivilege(), name));
         }
     }
 

@@ -27,10 +27,34 @@ import org.mariadb.jdbc.util.ConfigurableSocketFactory;
  * password. Not thread-safe.
  */
 final class Session implements AutoCloseable {
+    /** The default value of sql_select_limit. */
+    static final String NO_ROW_LIMIT = "18446744073709551615";
+
     /** The time within which a server must answer an ordinary statement. */
     static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private static final String SOCKET_PROPERTY = "aplombSocket";
+
+    /**
+     * The variables on which the daemon's statements depend, and whose global values an
+     * administrator may have changed. The driver itself sets the character sets.
+     */
+    private static final String VARIABLES =
+            String.join(
+                    ",",
+                    "autocommit=1",
+                    "completion_type=0",
+                    "innodb_lock_wait_timeout=2",
+                    "lock_wait_timeout=2",
+                    "sql_big_selects=1",
+                    "sql_mode='NO_BACKSLASH_ESCAPES'",
+                    "sql_safe_updates=0",
+                    "sql_select_limit=" + NO_ROW_LIMIT,
+                    "wait_timeout=604800");
+
+    /** Only MariaDB executes the first comment, and only MySQL the second. */
+    private static final String NO_TIME_LIMIT =
+            "SET /*M! max_statement_time = 0 */ /*!80000 max_execution_time = 0 */";
 
     private final Connection connection;
 
@@ -119,15 +143,25 @@ final class Session implements AutoCloseable {
                 "connectTimeout", Long.toString((limit.isZero() ? TIMEOUT : limit).toMillis()));
         properties.setProperty("socketTimeout", Long.toString(limit.toMillis()));
         properties.setProperty("allowLocalInfile", "false");
-        properties.setProperty(
-                "sessionVariables",
-                "sql_mode='NO_BACKSLASH_ESCAPES',wait_timeout=604800,lock_wait_timeout=2,innodb_lock_wait_timeout=2");
+        properties.setProperty("sessionVariables", VARIABLES);
+        Session session;
         try {
-            return new Session(
-                    org.mariadb.jdbc.Driver.connect(
-                            Configuration.parse("jdbc:mariadb://" + host + "/", properties)));
+            session =
+                    new Session(
+                            org.mariadb.jdbc.Driver.connect(
+                                    Configuration.parse(
+                                            "jdbc:mariadb://" + host + "/", properties)));
         } catch (SQLException failed) {
             throw failure(failed);
+        }
+        try {
+            session.execute(
+                    NO_TIME_LIMIT,
+                    "SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ WRITE");
+            return session;
+        } catch (IOException failed) {
+            session.close();
+            throw failed;
         }
     }
 

@@ -232,6 +232,9 @@ public final class Databases implements AutoCloseable {
                         request -> member(request.set()).hasParameters(request.values()))
                 .on(MemberClient.NEEDS_RESTART, set -> member(set).needsRestart())
                 .on(
+                        MemberClient.COMPARABLE_PARAMETERS,
+                        set -> new MemberClient.Parameters(set, member(set).comparableParameters()))
+                .on(
                         MemberClient.INSPECT_UPGRADE,
                         request -> member(request.set()).upgrader().inspect(request.target()))
                 .on(MemberClient.POLL_UPGRADE, task -> member(task.set()).poll(task))

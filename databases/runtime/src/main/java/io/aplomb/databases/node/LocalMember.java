@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>It has three loops, so that none waits for another's blocking call. The {@link Worker} acts on
  * the server. The observer commits the consequences of lost nodes and of timeouts. The prober
- * writes the heartbeat, and kills a server that hangs.
+ * writes the heartbeat, and kills a server that hangs or has lost its data.
  */
 final class LocalMember {
     private static final Logger LOG = LoggerFactory.getLogger(LocalMember.class);
@@ -75,6 +75,9 @@ final class LocalMember {
     // Confined to the prober.
     private int timeouts;
     private long answeredMs = SystemClock.nowMs();
+
+    /** Whether the last probe has found no data directory. Confined to the prober. */
+    private boolean lackedData;
 
     /**
      * Locates the server, without starting anything.
@@ -188,6 +191,10 @@ final class LocalMember {
         return server.needsRestart();
     }
 
+    Map<String, String> comparableParameters() throws IOException {
+        return server.comparableParameters();
+    }
+
     Upgrader upgrader() throws IOException {
         return server.upgrader();
     }
@@ -248,11 +255,38 @@ final class LocalMember {
         if (timeouts >= TIMEOUTS_OF_A_HANG
                 && SystemClock.nowMs() - answeredMs >= hangLimit.toMillis()) {
             timeouts = 0;
-            killHungServer(
-                    "its server has not responded for %d s".formatted(hangLimit.toSeconds()));
+            killServer("its server has not responded for %d s".formatted(hangLimit.toSeconds()));
+        } else if (health != Health.UNRESPONSIVE
+                && hasLostData(set)
+                && managed
+                && hasOtherCopy(set)) {
+            killServer(Worker.DATA_LOST);
         } else if (health == Health.DISK_FULL && hasBetterReplica(set)) {
             tryCommit(new Change.Switchover("", AUTOMATIC_DRAIN_MS, true));
         }
+    }
+
+    /**
+     * Returns whether two probes in a row have found the server in service without its data. A step
+     * may replace the directory, so nothing is concluded while one is running.
+     */
+    private boolean hasLostData(ReplicaSet set) {
+        boolean before = lackedData;
+        lackedData =
+                environment.processes().isRunning()
+                        && worker.isInService(set)
+                        && server.lacksData()
+                        && !worker.isBusy();
+        worker.setLacksData(before && lackedData);
+        return before && lackedData;
+    }
+
+    /**
+     * Returns whether the set can do without this server. Otherwise, the files that it has open may
+     * be the last copy of the data.
+     */
+    private boolean hasOtherCopy(ReplicaSet set) {
+        return !set.primary().equals(node.self()) || set.isProtected();
     }
 
     /** Returns whether this primary has reported its problem, and a replica has none. */
@@ -262,12 +296,12 @@ final class LocalMember {
                 && set.replicas().stream()
                         .filter(
                                 each ->
-                                        each.tags().promotable()
+                                        each.canBePromoted()
                                                 && each.state() == Member.State.STREAMING)
                         .anyMatch(each -> each.status().problem().isEmpty());
     }
 
-    private void killHungServer(String reason) throws InterruptedException {
+    private void killServer(String reason) throws InterruptedException {
         try {
             server.kill();
         } catch (IOException blocked) {

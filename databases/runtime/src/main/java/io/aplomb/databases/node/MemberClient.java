@@ -37,6 +37,8 @@ public record MemberClient(Transport transport) {
     static final Operation<String, Boolean> NEEDS_RESTART =
             new Operation<>("databases.needs-restart", String.class, Boolean.class);
 
+    static final Operation<String, Parameters> COMPARABLE_PARAMETERS =
+            new Operation<>("databases.comparable-parameters", String.class, Parameters.class);
     static final Operation<Upgrade, Upgrader.Findings> INSPECT_UPGRADE =
             new Operation<>("databases.inspect-upgrade", Upgrade.class, Upgrader.Findings.class);
     static final Operation<UpgradeTask, UpgradeTask.State> POLL_UPGRADE =
@@ -127,6 +129,11 @@ public record MemberClient(Transport transport) {
     public boolean hasParameters(String node, String set, Map<String, String> values)
             throws IOException {
         return transport.call(node, HAS_PARAMETERS, new Parameters(set, values));
+    }
+
+    /** Returns the parameters of a node's server that should be equal on all members. */
+    public Map<String, String> comparableParameters(String node, String set) throws IOException {
+        return transport.call(node, COMPARABLE_PARAMETERS, set).values();
     }
 
     /** Returns whether a node's server has a parameter that takes effect only with a restart. */

@@ -28,6 +28,9 @@ import org.slf4j.LoggerFactory;
  * The loop that observes the local server and performs the steps of a {@link Planner}. Thread-safe.
  */
 final class Worker {
+    /** The problem of a server that runs although its data has been removed. */
+    static final String DATA_LOST = "its data directory is gone";
+
     private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
 
     /** The interval between observations while the planner waits. */
@@ -61,6 +64,7 @@ final class Worker {
     private final AtomicLong steps = new AtomicLong();
 
     private volatile long stalledAtStep = -1;
+    private volatile boolean lacksData;
     private volatile long lastEventMs = SystemClock.nowMs();
     private volatile Observation observation = new Observation.Unavailable("not yet observed");
 
@@ -137,7 +141,7 @@ final class Worker {
 
     /** Performs one step, and returns whether the next one may be due at once. */
     private boolean advance() throws InterruptedException {
-        Observation observed = server.observe();
+        Observation observed = observe();
         Observation before = observation;
         observation = observed;
         if (!isSteady(observed)) {
@@ -174,12 +178,49 @@ final class Worker {
                 return store.commit(new Change.FoundVersion(version.get()));
             }
             admitServers(set, observed);
+            restoreAccess(set, observed);
             boolean stalled = stalledAtStep == steps.get();
             return perform(planner.next(set, observed, stalled, SystemClock.nowMs()), set);
         } catch (IOException | RefusedException failed) {
             LOG.debug("{}: cannot commit: {}", store.set().name(), failed.getMessage());
             uncertain = true;
             return false;
+        }
+    }
+
+    private Observation observe() {
+        Observation observed = server.observe();
+        return lacksData && !(observed instanceof Observation.Stopped)
+                ? new Observation.Unavailable(DATA_LOST)
+                : observed;
+    }
+
+    /**
+     * Returns whether the server runs with the set's data. One that cannot be queried and has not
+     * been attached may be somebody else's.
+     */
+    private boolean isRunning(ReplicaSet set, Observation observed) {
+        return switch (observed) {
+            case Observation.Stopped _ -> false;
+            case Observation.Primary _, Observation.Replica _ -> true;
+            case Observation.Unavailable _ -> !lacksData && isInService(set);
+        };
+    }
+
+    /** Returns whether this node is the serving primary, or an attached replica. */
+    boolean isInService(ReplicaSet set) {
+        return set.primary().equals(node.self())
+                ? set.phase() instanceof Phase.Serving
+                : set.find(node.self()).filter(Member::isAttached).isPresent();
+    }
+
+    private void restoreAccess(ReplicaSet set, Observation observed) throws InterruptedException {
+        if (isRunning(set, observed) && !set.identity().isEmpty()) {
+            try {
+                server.restoreAccess();
+            } catch (IOException failed) {
+                LOG.debug("{}: cannot restore the access: {}", set.name(), failed.getMessage());
+            }
         }
     }
 
@@ -190,8 +231,6 @@ final class Worker {
 
     private void admitServers(ReplicaSet set, Observation observed) throws InterruptedException {
         Map<String, String> wanted = set.settings().remoteServers();
-        boolean running =
-                observed instanceof Observation.Primary || observed instanceof Observation.Replica;
         int members = set.members().size();
         if (admittedMembers == 0) {
             // A member that awaits its clone may have been added while no daemon was running.
@@ -206,7 +245,7 @@ final class Worker {
                 !wanted.equals(admitted)
                         || members != admittedMembers
                         || !values.equals(parameters);
-        if (running && changed && !set.identity().isEmpty()) {
+        if (isRunning(set, observed) && changed && !set.identity().isEmpty()) {
             try {
                 server.admitServers();
                 if (members < admittedMembers) {
@@ -381,6 +420,16 @@ final class Worker {
         if (stalled) {
             wake();
         }
+    }
+
+    /** Records whether the data of the running server has been removed. */
+    void setLacksData(boolean lacks) {
+        lacksData = lacks;
+    }
+
+    /** Returns whether a step on the server is running. */
+    synchronized boolean isBusy() {
+        return busyTerm != null;
     }
 
     Map<String, String> parameters() {

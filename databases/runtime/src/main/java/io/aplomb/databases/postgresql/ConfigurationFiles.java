@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Aplomb's part of the server's configuration: parameters in postgresql.auto.conf, a marked block
@@ -37,6 +38,11 @@ final class ConfigurationFiles {
     private final Installation installation;
     private final Account account;
     private final Path automatic;
+    private @Nullable RuleFiles ruleFiles;
+    private String localUsers = Session.MONITOR;
+
+    /** The places of pg_hba.conf and pg_ident.conf. */
+    private record RuleFiles(Path access, Path users) {}
 
     ConfigurationFiles(Environment environment, Installation installation) {
         this.environment = environment;
@@ -70,20 +76,37 @@ final class ConfigurationFiles {
                             CERTIFICATE_FILE));
         }
         set(parameters);
-        String users = bootstrap ? Session.MONITOR + ",postgres" : Session.MONITOR;
-        Path rules = Path.of(installation.configured("hba_file"));
-        replaceBlock(rules, accessRules(users));
-        admitOwners(rules);
-        String daemon = account.switched() ? "root" : account.name();
-        replaceBlock(
-                Path.of(installation.configured("ident_file")),
-                "aplomb %s %s\naplomb %s postgres\naplomb postgres postgres\n"
-                        .formatted(daemon, Session.MONITOR, daemon));
+        ruleFiles = null;
+        localUsers = bootstrap ? Session.MONITOR + ",postgres" : Session.MONITOR;
+        restoreRules();
         Path startMode = installation.configuration().resolveSibling("start.conf");
         if (Files.exists(startMode)) {
             account.write(startMode, "# Aplomb starts and stops this server.\nmanual\n");
             String _ = account.run("chmod", "644", startMode.toString());
         }
+    }
+
+    /**
+     * Writes Aplomb's lines in pg_hba.conf and pg_ident.conf, and returns whether any was missing
+     * or misplaced. If none was, it only reads the two files.
+     */
+    boolean restoreRules() throws IOException, InterruptedException {
+        RuleFiles files = ruleFiles;
+        if (files == null) {
+            files =
+                    new RuleFiles(
+                            Path.of(installation.configured("hba_file")),
+                            Path.of(installation.configured("ident_file")));
+            ruleFiles = files;
+        }
+        String daemon = account.switched() ? "root" : account.name();
+        String users =
+                "aplomb %s %s\naplomb %s postgres\naplomb postgres postgres\n"
+                        .formatted(daemon, Session.MONITOR, daemon);
+        boolean changed = replaceBlock(files.access(), accessRules());
+        changed |= admitOwners(files.access());
+        changed |= replaceBlock(files.users(), users);
+        return changed;
     }
 
     private Map<String, String> fixedParameters() {
@@ -120,7 +143,7 @@ final class ConfigurationFiles {
         }
     }
 
-    private String accessRules(String localUsers) {
+    private String accessRules() {
         StringBuilder rules = new StringBuilder();
         rules.append("local postgres %s peer map=aplomb\n".formatted(localUsers));
         rules.append("local all %s peer map=aplomb\n".formatted(Session.MONITOR));
@@ -145,8 +168,10 @@ final class ConfigurationFiles {
     /**
      * Adds the rules that let the owners of databases connect. These rules come last, so that the
      * administrator's own rules take precedence.
+     *
+     * @return whether the file has changed
      */
-    private void admitOwners(Path file) throws IOException, InterruptedException {
+    private boolean admitOwners(Path file) throws IOException, InterruptedException {
         List<String> owners = new ArrayList<>(List.of("sameuser +" + Session.OWNERS));
         OwnedDatabase.of(environment.settings())
                 .ifPresent(each -> owners.add("\"%s\" \"%s\"".formatted(each.name(), each.user())));
@@ -159,13 +184,16 @@ final class ConfigurationFiles {
         if (!missing.isEmpty()) {
             account.write(file, known.stripTrailing() + '\n' + missing);
         }
+        return !missing.isEmpty();
     }
 
     /**
      * Replaces Aplomb's block of lines in a file. The block comes first, because the server uses
      * the first line that matches.
+     *
+     * @return whether the file has changed
      */
-    private void replaceBlock(Path file, String lines) throws IOException, InterruptedException {
+    private boolean replaceBlock(Path file, String lines) throws IOException, InterruptedException {
         String known = account.read(file);
         String others =
                 known.replaceFirst("(?s)" + Pattern.quote(BEGIN) + ".*?" + Pattern.quote(END), "");
@@ -173,6 +201,7 @@ final class ConfigurationFiles {
         if (!wanted.equals(known)) {
             account.write(file, wanted);
         }
+        return !wanted.equals(known);
     }
 
     /**

@@ -69,6 +69,11 @@ record DataDirectory(Installation installation) {
                 .toList();
     }
 
+    /** Returns whether the control file is known not to exist. */
+    boolean isGone() {
+        return Files.notExists(resolve("global/pg_control"));
+    }
+
     boolean isStandby() {
         return Files.exists(resolve("standby.signal"));
     }

@@ -9,13 +9,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The local server's process, and the daemon's connection to it. Only {@link #connect}, {@link
@@ -28,6 +29,7 @@ final class Instance implements AutoCloseable {
     /** The parameters of a standby that is attached to no primary. */
     static final Map<String, String> DETACHED = Map.of("primary_conninfo", "");
 
+    private static final Logger LOG = LoggerFactory.getLogger(Instance.class);
     private static final int SIGHUP = 1;
     private static final int SIGINT = 2;
     private static final Path SYSTEM_SOCKETS = Path.of("/var/run/postgresql");
@@ -126,9 +128,7 @@ final class Instance implements AutoCloseable {
     void install(boolean bootstrap) throws IOException, InterruptedException {
         files.install(bootstrap);
         installed = true;
-        if (isRunning()) {
-            processes.signal(SIGHUP);
-        }
+        reload();
     }
 
     /** Raises parameters that the configuration files set lower. */
@@ -142,10 +142,29 @@ final class Instance implements AutoCloseable {
         files.set(raised);
     }
 
-    /** Calls {@link #install} unless this object has done so. */
+    /** Calls {@link #install}, or only {@link #restoreRules} if this object has done so. */
     void ensureInstalled() throws IOException, InterruptedException {
-        if (!installed) {
+        if (installed) {
+            restoreRules();
+        } else {
             install(false);
+        }
+    }
+
+    /** Puts Aplomb's lines back into pg_hba.conf and pg_ident.conf, if they have been changed. */
+    void restoreRules() throws IOException, InterruptedException {
+        if (files.restoreRules()) {
+            LOG.warn(
+                    "{}: restored Aplomb's lines in pg_hba.conf and pg_ident.conf",
+                    environment.settings().name());
+            reload();
+        }
+    }
+
+    /** Has the server read its configuration files, if it is running. */
+    void reload() throws IOException {
+        if (isRunning()) {
+            processes.signal(SIGHUP);
         }
     }
 
@@ -167,8 +186,27 @@ final class Instance implements AutoCloseable {
         files.set(parameters);
         files.setAdministratorParameters();
         close();
+        try {
+            launch(List.of(), user);
+        } catch (IOException failed) {
+            // Reading the limits takes six programs, which must not prolong every switchover.
+            List<String> limits =
+                    isRunning() ? List.of() : new ParameterState(environment, this).startOptions();
+            if (limits.isEmpty()) {
+                throw failed;
+            }
+            LOG.info(
+                    "{}: starting with the primary's limits: {}",
+                    environment.settings().name(),
+                    limits);
+            kill();
+            launch(limits, user);
+        }
+    }
+
+    private void launch(List<String> limits, String user) throws IOException, InterruptedException {
         List<String> options = new ArrayList<>(List.of(socketArguments()));
-        options.addAll(new ParameterState(environment, this).startOptions());
+        options.addAll(limits);
         processes.start(
                 installation.account(), installation.postgres(options.toArray(String[]::new)));
         awaitConnection(user);
@@ -224,8 +262,7 @@ final class Instance implements AutoCloseable {
      * authorization specification".
      */
     static boolean isPermanent(IOException refused) {
-        return refused.getCause() instanceof SQLException cause
-                && String.valueOf(cause.getSQLState()).startsWith("28");
+        return Session.sqlState(refused).startsWith("28");
     }
 
     private String lastError() {

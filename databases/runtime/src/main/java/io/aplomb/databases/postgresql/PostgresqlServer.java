@@ -40,11 +40,12 @@ public final class PostgresqlServer implements DatabaseServer {
                     WHERE state IN ('streaming', 'catchup') AND usename = '%s'),
                    (SELECT string_agg(slot_name, ', ' ORDER BY slot_name) FROM pg_replication_slots
                     WHERE slot_type = 'logical'),
+                   %s, current_setting('recovery_min_apply_delay') <> '0',
                    coalesce(greatest((SELECT latest_end_lsn FROM pg_stat_wal_receiver),
                                      pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())
                             - pg_last_wal_replay_lsn(), 0)
             """
-                    .formatted(Session.REPLICATION);
+                    .formatted(Session.REPLICATION, ParameterState.IS_PAUSED);
 
     private static final String ACTIVITY =
             """
@@ -61,6 +62,7 @@ public final class PostgresqlServer implements DatabaseServer {
 
     private final Environment environment;
     private final Upgrader upgrader;
+    private final Access access;
 
     // The following four fields are replaced when the set changes its version.
     private volatile Instance instance;
@@ -76,6 +78,7 @@ public final class PostgresqlServer implements DatabaseServer {
         this.standby = new Standby(environment, instance);
         this.primary = new Primary(environment, instance);
         this.probes = new ProbeConnection(instance, environment.processes());
+        this.access = new Access(environment);
         this.upgrader = new PostgresqlUpgrader(environment, () -> this.instance);
     }
 
@@ -139,6 +142,9 @@ public final class PostgresqlServer implements DatabaseServer {
             return instance.isRunning()
                     ? new Observation.Unavailable(String.valueOf(failed.getMessage()))
                     : new Observation.Stopped();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return new Observation.Unavailable("the observation was interrupted");
         }
     }
 
@@ -147,14 +153,16 @@ public final class PostgresqlServer implements DatabaseServer {
         return lagBytes;
     }
 
-    private Observation observation(List<String> row) {
+    private Observation observation(List<String> row) throws IOException, InterruptedException {
         lagBytes = Long.parseLong(row.getLast());
         long lastWriteMs = Long.parseLong(row.get(2));
         Position position = Lsn.parse(row.get(1)).toPosition(lastWriteMs);
         String problem = DiskSpace.of(instance.installation().data()).problem();
+        if (problem.isEmpty()) {
+            problem = probes.problem();
+        }
         if (row.getFirst().equals("t")) {
-            long lagMs = Math.max(0, System.currentTimeMillis() - lastWriteMs);
-            return new Observation.Replica(position, row.get(3).equals("t"), lagMs, problem);
+            return replica(row, position, problem);
         }
         if (problem.isEmpty() && !row.get(6).isEmpty()) {
             problem = "a failover will lose the logical replication slots " + row.get(6);
@@ -162,6 +170,34 @@ public final class PostgresqlServer implements DatabaseServer {
         Set<String> attached = Set.copyOf(List.of(row.get(5).split(",", -1)));
         return new Observation.Primary(
                 position, SynchronousStandbys.parse(row.get(4)), attached, problem);
+    }
+
+    private Observation replica(List<String> row, Position position, String problem)
+            throws IOException, InterruptedException {
+        long lagMs = Math.max(0, System.currentTimeMillis() - position.lastWriteMs());
+        boolean streaming = row.get(3).equals("t");
+        boolean paused = row.get(7).equals("t");
+        if (paused
+                && new ParameterState(environment, instance).isPausedByLimit(instance.session())) {
+            // The planner then attaches the standby again, which restarts it.
+            return new Observation.Replica(position, false, lagMs, problem);
+        }
+        if (row.get(8).equals("t") && environment.isPromotable()) {
+            return new Observation.Replica(
+                    position,
+                    streaming,
+                    lagMs,
+                    "recovery_min_apply_delay would hold up its promotion; reset it, or set promote=never",
+                    true);
+        }
+        // An election resumes a replay that an administrator has paused.
+        return new Observation.Replica(
+                position,
+                streaming,
+                lagMs,
+                paused && problem.isEmpty()
+                        ? "its replay is paused; to resume it: SELECT pg_wal_replay_resume()"
+                        : problem);
     }
 
     @Override
@@ -175,6 +211,7 @@ public final class PostgresqlServer implements DatabaseServer {
     @Override
     public Health probe(Duration hangLimit, Duration replicaLimit) throws InterruptedException {
         if (!instance.isRunning()) {
+            probes.clearRefusal();
             return Health.ALIVE;
         }
         Session session = null;
@@ -239,7 +276,7 @@ public final class PostgresqlServer implements DatabaseServer {
                 // The promotion has found more log, as in an archive, with commits after that end.
                 instance.recordPromotion(Long.toString(epoch), Map.of());
             }
-            if (new ParameterState(environment, instance).hasRaisedLimits()) {
+            if (new ParameterState(environment, instance).lowersLimits(instance.session())) {
                 // A limit can fall only on a primary, and no client is connected yet.
                 instance.stop();
                 instance.start(Instance.DETACHED, quorum, Session.MONITOR);
@@ -295,6 +332,21 @@ public final class PostgresqlServer implements DatabaseServer {
     @Override
     public void admitServers() throws IOException, InterruptedException {
         instance.install(false);
+    }
+
+    @Override
+    public void restoreAccess() throws IOException, InterruptedException {
+        access.restore(instance, !probes.problem().isEmpty());
+    }
+
+    @Override
+    public boolean lacksData() {
+        return instance.data().isGone();
+    }
+
+    @Override
+    public Map<String, String> comparableParameters() throws IOException {
+        return new ParameterState(environment, instance).comparable();
     }
 
     @Override

@@ -10,15 +10,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * The connection of the periodic probes. Each new one costs the server a process, so it is used
  * again. Only a new one tests the postmaster, however, so it is replaced regularly, and at once if
- * the postmaster is suspended or blocked on a disk. Only {@link #close} is thread-safe.
+ * the postmaster is suspended or blocked on a disk. Only {@link #close} and {@link #problem} are
+ * thread-safe.
  */
 final class ProbeConnection {
     private static final int MAX_USES = 5;
+
+    /** The number of consecutive refusals that is reported. A peak of connections causes fewer. */
+    private static final int REPORTED_REFUSALS = 3;
 
     private final Instance instance;
     private final ServerProcesses processes;
     private final AtomicReference<@Nullable Session> kept = new AtomicReference<>();
     private int uses;
+    private int refusals;
+    private volatile String problem = "";
 
     ProbeConnection(Instance instance, ServerProcesses processes) {
         this.instance = instance;
@@ -27,12 +33,49 @@ final class ProbeConnection {
 
     /** Returns a connection, which the caller must close or {@link #keep}. */
     Session take(Duration timeout) throws IOException {
-        if (uses >= MAX_USES || processes.isStalled()) {
-            close();
-        }
         Session known = kept.getAndSet(null);
-        uses = known == null ? 1 : uses + 1;
-        return known == null ? instance.connect(Session.MONITOR, timeout) : known;
+        if (known != null && uses < MAX_USES && !processes.isStalled()) {
+            uses++;
+            return known;
+        }
+        try {
+            Session opened = instance.connect(Session.MONITOR, timeout);
+            Optional.ofNullable(known).ifPresent(Session::close);
+            uses = 1;
+            clearRefusal();
+            return opened;
+        } catch (IOException failed) {
+            boolean refused = isRefusal(failed);
+            if (refused && ++refusals >= REPORTED_REFUSALS) {
+                problem = "the server refuses the monitor: " + failed.getMessage();
+            }
+            if (refused && known != null) {
+                // The heartbeat goes on through the open connection, or replicas would seem to lag.
+                uses = MAX_USES;
+                return known;
+            }
+            Optional.ofNullable(known).ifPresent(Session::close);
+            throw failed;
+        }
+    }
+
+    /**
+     * Returns whether the server has answered with an error that does not come from its start or
+     * its shutdown. SQLSTATE class 08 is "connection exception", and 57 is "operator intervention".
+     */
+    private static boolean isRefusal(IOException failed) {
+        return !Session.sqlState(failed).matches("|08...|57...");
+    }
+
+    /** Returns why the server refuses new connections, or an empty text. Thread-safe. */
+    String problem() {
+        return problem;
+    }
+
+    /** Forgets that the server has refused connections. */
+    void clearRefusal() {
+        refusals = 0;
+        problem = "";
     }
 
     /** Returns whether the connection that was last taken had not been used before. */

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.postgresql.PGStatement;
 
@@ -40,6 +41,31 @@ final class Session implements AutoCloseable {
     /** The limit of a statement that does little work. */
     static final Duration TIMEOUT = Duration.ofSeconds(5);
 
+    /**
+     * The parameters on which the daemon's statements depend. Those of a login take precedence over
+     * the configuration files, and over ALTER ROLE and ALTER DATABASE. The driver itself sets
+     * client_encoding, DateStyle and TimeZone in this way.
+     */
+    private static final String OPTIONS =
+            Stream.of(
+                            "client_min_messages=error",
+                            "default_transaction_isolation=read\\ committed",
+                            "default_transaction_read_only=off",
+                            "exit_on_error=off",
+                            "idle_in_transaction_session_timeout=0",
+                            "jit=off",
+                            "local_preload_libraries=",
+                            "lock_timeout=1s",
+                            "role=none",
+                            "search_path=pg_catalog",
+                            "standard_conforming_strings=on",
+                            "statement_timeout=0",
+                            "synchronous_commit=local")
+                    .map(each -> "-c " + each)
+                    .collect(Collectors.joining(" "));
+
+    private static final String TOO_MANY_CONNECTIONS = "53300";
+
     private static final Driver DRIVER = new org.postgresql.Driver();
 
     private final Connection connection;
@@ -60,11 +86,6 @@ final class Session implements AutoCloseable {
         properties.setProperty("socketFactory", UnixSocketFactory.class.getName());
         properties.setProperty("socketFactoryArg", socket.toString());
         properties.setProperty("sslmode", "disable");
-        properties.setProperty(
-                "options",
-                "-c synchronous_commit=local -c statement_timeout=0 -c lock_timeout=1s"
-                        + " -c search_path=pg_catalog -c default_transaction_read_only=off"
-                        + " -c role=none");
         return open("127.0.0.1", database, properties);
     }
 
@@ -75,12 +96,19 @@ final class Session implements AutoCloseable {
         properties.setProperty("sslmode", "require");
         properties.setProperty("channelBinding", "require");
         properties.setProperty("connectTimeout", "2");
-        properties.setProperty("options", "-c search_path=pg_catalog");
         String host = upstream.address();
-        return open(
-                (host.contains(":") ? '[' + host + ']' : host) + ':' + upstream.port(),
-                "postgres",
-                properties);
+        String server = (host.contains(":") ? '[' + host + ']' : host) + ':' + upstream.port();
+        try {
+            return open(server, "postgres", properties);
+        } catch (IOException refused) {
+            if (!sqlState(refused).equals(TOO_MANY_CONNECTIONS)) {
+                throw refused;
+            }
+            // A WAL sender does not count against max_connections, and runs simple queries too.
+            properties.setProperty("replication", "database");
+            properties.setProperty("preferQueryMode", "simple");
+            return open(server, "postgres", properties);
+        }
     }
 
     private static Properties properties(String user, Duration timeout) {
@@ -89,6 +117,7 @@ final class Session implements AutoCloseable {
         properties.setProperty("ApplicationName", APPLICATION);
         properties.setProperty("assumeMinServerVersion", "13");
         properties.setProperty("gssEncMode", "disable");
+        properties.setProperty("options", OPTIONS);
         properties.setProperty("socketTimeout", Long.toString(Math.max(1, timeout.toSeconds())));
         return properties;
     }
@@ -96,7 +125,7 @@ final class Session implements AutoCloseable {
     private static Session open(String host, String database, Properties properties)
             throws IOException {
         try {
-            return new Session(
+            return withoutTimeouts(
                     DRIVER.connect(
                             "jdbc:postgresql://"
                                     + host
@@ -106,6 +135,30 @@ final class Session implements AutoCloseable {
         } catch (SQLException failed) {
             throw converted(failed);
         }
+    }
+
+    /** Switches off the timeouts whose names an older server would refuse at the login. */
+    private static Session withoutTimeouts(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            int version = connection.getMetaData().getDatabaseMajorVersion();
+            if (version >= 17) {
+                statement.execute("SET transaction_timeout = 0");
+            }
+            if (version >= 14) {
+                statement.execute("SET idle_session_timeout = 0");
+            }
+            return new Session(connection);
+        } catch (SQLException failed) {
+            connection.close();
+            throw failed;
+        }
+    }
+
+    /** Returns the SQLSTATE of a failure, or an empty text if it has none. */
+    static String sqlState(IOException failure) {
+        return failure.getCause() instanceof SQLException cause
+                ? Objects.requireNonNullElse(cause.getSQLState(), "")
+                : "";
     }
 
     /** Returns whether a failure means that the server has not answered in time. */

@@ -29,7 +29,8 @@ final class Standby {
                    pg_last_wal_replay_lsn() = pg_last_wal_receive_lsn()
                        OR wait_event = 'RecoveryRetrieveRetryInterval',
                    wait_event_type IN ('Lock', 'BufferPin') OR wait_event LIKE 'RecoveryConflict%',
-                   (SELECT pid FROM pg_stat_activity WHERE backend_type = 'walreceiver')
+                   (SELECT pid FROM pg_stat_activity WHERE backend_type = 'walreceiver'),
+                   wait_event = 'RecoveryPause'
             FROM pg_stat_activity WHERE backend_type = 'startup'
             """;
 
@@ -41,7 +42,10 @@ final class Standby {
         this.instance = instance;
     }
 
-    /** Makes the server run as a standby. One that accepts writes is killed first. */
+    /**
+     * Makes the server run as a standby. One that accepts writes is killed first, and one that has
+     * paused because its limits are too low is restarted.
+     */
     void ensureRunning() throws IOException, InterruptedException {
         instance.requireOwnData();
         if (instance.isRunning() && instance.data().isStandby()) {
@@ -50,6 +54,10 @@ final class Standby {
                 instance.session().execute("SELECT 1");
             } catch (IOException notYet) {
                 instance.awaitConnection(Session.MONITOR);
+            }
+            if (new ParameterState(environment, instance).isPausedByLimit(instance.session())) {
+                instance.stop();
+                instance.startStandby(Instance.DETACHED);
             }
         } else {
             instance.startStandby(Instance.DETACHED);
@@ -74,6 +82,12 @@ final class Standby {
                 throw new IOException("the server has left recovery");
             }
             List<String> state = rows.getFirst();
+            if (state.get(5).equals("t")) {
+                // The rest of the WAL may raise a limit.
+                ensureRunning();
+                session = instance.session();
+                session.execute("SELECT pg_wal_replay_resume()");
+            }
             boolean receiving = !state.get(4).isEmpty();
             boolean finished = !receiving && state.get(2).equals("t");
             // The columns are not read at one instant, so the result must occur twice.

@@ -123,6 +123,24 @@ public interface DatabaseServer extends AutoCloseable {
      */
     default void admitServers() throws IOException, InterruptedException {}
 
+    /**
+     * Restores what the daemon and the replicas need in order to log in to the running server. It
+     * is called as often as {@link #observe}, except during a maintenance.
+     */
+    default void restoreAccess() throws IOException, InterruptedException {}
+
+    /**
+     * Returns whether the data directory, or what every server has in it, is known not to exist.
+     * Thread-safe.
+     */
+    boolean lacksData();
+
+    /**
+     * Returns the values of the parameters that should be equal on all members, by name.
+     * Thread-safe.
+     */
+    Map<String, String> comparableParameters() throws IOException;
+
     /** Releases what the server keeps for members that have been removed. */
     default void forgetServers() throws IOException {}
 

@@ -28,6 +28,11 @@ public interface Environment {
         return set().identity();
     }
 
+    /** Returns whether the administrator lets this node become the primary. */
+    default boolean isPromotable() {
+        return set().find(node()).filter(each -> each.tags().promotable()).isPresent();
+    }
+
     /** Returns the value of an option that is a path on this node. */
     default Optional<Path> path(Option option) {
         return path(settings(), option);

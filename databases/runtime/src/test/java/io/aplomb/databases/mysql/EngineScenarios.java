@@ -451,7 +451,7 @@ abstract class EngineScenarios {
         node.server().follow(new Step.Follow(primary().node(), epoch, voter, Member.Request.NONE));
     }
 
-    private void promote(TestNode winner, Position floor, List<TestNode> voters) throws Exception {
+    void promote(TestNode winner, Position floor, List<TestNode> voters) throws Exception {
         Collections.swap(nodes, 0, nodes.indexOf(winner));
         winner.server().promote(++epoch, quorum(voters), floor);
         for (TestNode each : voters) {

@@ -3,20 +3,25 @@ package io.aplomb.databases.mysql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aplomb.databases.failover.Observation;
 import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Phase;
+import io.aplomb.databases.model.Position;
 import io.aplomb.databases.model.Settings;
 import io.aplomb.databases.server.Account;
 import io.aplomb.databases.server.Health;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -77,10 +82,15 @@ final class MariadbServerTest extends EngineScenarios {
         promoteAReplicaKilledBeforeApplying("master.info", "relay-log.info");
     }
 
-    /** The file is empty, or names a relay log that has been purged, as after a power failure. */
+    /**
+     * The file is empty, is damaged, or names a relay log that has been purged, as after a power
+     * failure.
+     */
     @ParameterizedTest
     @CsvSource({
         "master.info, (?s).+, ''",
+        "master.info, (?s)(.{20}).+, $1",
+        "master.info, (?s).+, damaged",
         "relay-log.info, (?s).+, ''",
         "relay-log.info, 'relay\\.\\d+', relay.000777"
     })
@@ -94,6 +104,83 @@ final class MariadbServerTest extends EngineScenarios {
         Files.writeString(file, Files.readString(file).replaceAll(pattern, replacement));
         follow(replica, true);
         assertThat(replica.clones()).isEqualTo(clones);
+    }
+
+    @Test
+    void aFilterOrADelayOnAReplicaIsReportedAsPreventingAPromotion() throws Exception {
+        TestNode replica = replicas().getLast();
+        try (Session session = replica.administrator()) {
+            session.execute("STOP SLAVE", "SET GLOBAL replicate_ignore_table = 'app.other'");
+            assertThat(obstacle(replica)).contains("filter");
+            assertThatThrownBy(replica.server()::freeze).hasMessageContaining("filter");
+
+            session.execute(
+                    "STOP SLAVE",
+                    "SET GLOBAL replicate_ignore_table = ''",
+                    "CHANGE MASTER TO MASTER_DELAY = 3600");
+            assertThat(obstacle(replica)).contains("MASTER_DELAY");
+
+            session.execute("CHANGE MASTER TO MASTER_DELAY = 0");
+            assertThat(obstacle(replica)).isEmpty();
+        }
+        follow(replica, true);
+    }
+
+    private static String obstacle(TestNode node) {
+        Observation.Replica replica = (Observation.Replica) node.server().observe();
+        return replica.preventsPromotion() ? replica.problem() : "";
+    }
+
+    @Test
+    void globalDefaultsDoNotReachTheDaemonsSessions() throws Exception {
+        Map<String, String> defaults =
+                Map.of(
+                        "autocommit", "0",
+                        "tx_read_only", "1",
+                        "tx_isolation", "'SERIALIZABLE'",
+                        "sql_select_limit", "0",
+                        "sql_safe_updates", "1",
+                        "max_join_size", "1",
+                        "max_statement_time", "0.0001",
+                        "completion_type", "'RELEASE'",
+                        "sql_mode", "'ORACLE'",
+                        "init_connect", "'DELETE FROM mysql.db'");
+        List<TestNode> all = Stream.concat(Stream.of(primary()), replicas().stream()).toList();
+        TestNode target = replicas().getFirst();
+        assertThat(target.server().comparableParameters())
+                .isEqualTo(primary().server().comparableParameters());
+        try {
+            for (TestNode each : all) {
+                setGlobal(each, defaults);
+                each.server().close();
+            }
+            assertThat(target.server().comparableParameters()).containsEntry("autocommit", "OFF");
+
+            Position end =
+                    primary()
+                            .server()
+                            .handOver(new Phase.SwitchingOver(target.node(), 60_000, false));
+            promote(target, end, List.of(all.getFirst(), all.getLast()));
+
+            assertThat(target.server().probe(Polling.LIMIT, Polling.LIMIT)).isEqualTo(Health.ALIVE);
+            assertThat(((Observation.Primary) target.server().observe()).quorum().nodes())
+                    .hasSize(2);
+        } finally {
+            for (TestNode each : all) {
+                setGlobal(
+                        each,
+                        defaults.keySet().stream()
+                                .collect(Collectors.toMap(name -> name, _ -> "DEFAULT")));
+            }
+        }
+    }
+
+    private static void setGlobal(TestNode node, Map<String, String> values) throws IOException {
+        try (Session session = node.administrator()) {
+            for (Map.Entry<String, String> each : values.entrySet()) {
+                session.execute("SET GLOBAL %s = %s".formatted(each.getKey(), each.getValue()));
+            }
+        }
     }
 
     @Test

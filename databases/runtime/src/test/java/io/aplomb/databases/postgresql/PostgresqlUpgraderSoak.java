@@ -3,8 +3,6 @@ package io.aplomb.databases.postgresql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.aplomb.cluster.agent.AgentPaths;
-import io.aplomb.cluster.pki.HostIdentity;
 import io.aplomb.databases.failover.Change;
 import io.aplomb.databases.failover.Facts;
 import io.aplomb.databases.failover.Quorum;
@@ -18,8 +16,6 @@ import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.Settings;
 import io.aplomb.databases.server.DatabaseServer;
-import io.aplomb.databases.server.Environment;
-import io.aplomb.databases.server.ServerProcesses;
 import io.aplomb.databases.server.Upgrader;
 import io.aplomb.databases.session.SessionSql;
 import io.aplomb.testkit.NewPostgresql;
@@ -53,64 +49,8 @@ class PostgresqlUpgraderSoak {
     private Path directory;
     private volatile ReplicaSet set;
 
-    private final class Node implements Environment {
-        private final String name;
-        private final Path state;
-        private final ServerProcesses processes;
-
-        Node(String name) throws IOException {
-            this.name = name;
-            this.state = directory.resolve(name + "-state");
-            Files.createDirectories(state.resolve("run"));
-            this.processes = new ServerProcesses("db", AgentPaths.of(name, state), () -> {});
-        }
-
-        @Override
-        public String node() {
-            return name;
-        }
-
-        /**
-         * Returns the set with a directory of this node's for the socket, which both would share.
-         */
-        @Override
-        public ReplicaSet set() {
-            return set.with(
-                    set.settings()
-                            .withParameters(
-                                    Map.of(
-                                            "unix_socket_directories",
-                                            directory.resolve(name).toString())));
-        }
-
-        @Override
-        public String address(String node) {
-            return "127.0.0.1" + node.substring(1);
-        }
-
-        @Override
-        public String secret(String secret) {
-            return "secret";
-        }
-
-        @Override
-        public ServerProcesses processes() {
-            return processes;
-        }
-
-        @Override
-        public HostIdentity certificate() throws IOException {
-            return HostIdentity.of(state);
-        }
-
-        @Override
-        public void progress(String description) {}
-
-        @Override
-        public void rebuilding() {}
-
-        @Override
-        public void diverged(String description) {}
+    private LoopbackNode node(String name) throws IOException {
+        return new LoopbackNode(name, directory, () -> set);
     }
 
     @BeforeEach
@@ -138,10 +78,10 @@ class PostgresqlUpgraderSoak {
                         .toList();
         set = ReplicaSet.create(settings, "n1", members);
         for (Member each : members) {
-            servers.add(PostgresqlServer.open(new Node(each.node())));
+            servers.add(PostgresqlServer.open(node(each.node())));
         }
         // Unlike Aplomb's own clusters and the default of version 18, this one has no checksums.
-        Installation first = Installation.find(new Node("n1"));
+        Installation first = Installation.find(node("n1"));
         first.account().createDirectory(directory.resolve("n1"));
         first.account()
                 .run(first.program("initdb"), "--auth-local=peer", "--pgdata=" + first.data());
@@ -164,7 +104,7 @@ class PostgresqlUpgraderSoak {
     }
 
     private String query(String node, String sql) throws Exception {
-        Node environment = new Node(node);
+        LoopbackNode environment = node(node);
         try (Instance instance = new Instance(environment, Installation.find(environment));
                 Session session = instance.connect(Session.MONITOR, "app", Session.TIMEOUT)) {
             return session.text(sql);

@@ -1,0 +1,334 @@
+package io.aplomb.databases.postgresql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.aplomb.databases.failover.Observation;
+import io.aplomb.databases.failover.Quorum;
+import io.aplomb.databases.failover.Step;
+import io.aplomb.databases.model.Engine;
+import io.aplomb.databases.model.Member;
+import io.aplomb.databases.model.Option;
+import io.aplomb.databases.model.ParameterDifferences;
+import io.aplomb.databases.model.Phase;
+import io.aplomb.databases.model.Position;
+import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.model.Settings;
+import io.aplomb.databases.server.DatabaseServer;
+import io.aplomb.databases.server.Health;
+import io.aplomb.testkit.Polling;
+import io.aplomb.testkit.Ports;
+import io.aplomb.testkit.RequiredPrivileges;
+import io.aplomb.testkit.SystemTest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Tests two real servers whose settings somebody else has changed. Each case begins and ends with a
+ * primary and a standby.
+ */
+@SystemTest
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class PostgresqlSettingsTest {
+    private record Node(String name, DatabaseServer server, Instance instance) {
+        String query(String sql) throws IOException {
+            try (Session session = instance.connect(Session.MONITOR, Session.TIMEOUT)) {
+                return session.text(sql);
+            }
+        }
+
+        void alterSystem(String... clauses) throws IOException {
+            for (String each : clauses) {
+                query("ALTER SYSTEM " + each);
+            }
+            query("SELECT pg_reload_conf()");
+        }
+    }
+
+    /** The primary, and then the standby. */
+    private final List<Node> nodes = new ArrayList<>();
+
+    private volatile ReplicaSet set;
+    private long epoch = 1;
+
+    @BeforeAll
+    void createSet(@TempDir Path directory) throws Exception {
+        RequiredPrivileges.root();
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Settings settings =
+                new Settings("db", Engine.POSTGRESQL, Map.of())
+                        .with(Option.LISTEN, "cluster")
+                        .with(Option.PORT, Integer.toString(Ports.free()))
+                        .with(Option.DATA_DIRECTORY, directory + "/{node}/data")
+                        .with(Option.DATABASE, "app")
+                        .with(Option.PASSWORD_SECRET, "app")
+                        .withParameters(Map.of("max_connections", "12"));
+        List<Member> members =
+                Stream.of("n1", "n2")
+                        .map(
+                                node ->
+                                        new Member(
+                                                node,
+                                                Member.Tags.DEFAULT,
+                                                Member.Status.UNKNOWN,
+                                                Member.Request.NONE))
+                        .toList();
+        set = ReplicaSet.create(settings, "n1", members);
+        for (Member each : members) {
+            LoopbackNode node = new LoopbackNode(each.node(), directory, () -> set);
+            nodes.add(
+                    new Node(
+                            each.node(),
+                            PostgresqlServer.open(node),
+                            new Instance(node, Installation.find(node))));
+        }
+        set = set.withIdentity(primary().server().initialize()).with(new Phase.Serving());
+        primary().server().promote(epoch, Quorum.NONE, Position.START);
+        follow();
+    }
+
+    @AfterAll
+    void killServers() throws Exception {
+        for (Node each : nodes) {
+            each.server().kill();
+            each.server().close();
+        }
+    }
+
+    @Test
+    void defaultsOfTheServerTheRoleAndTheDatabase_doNotReachTheDaemonsSessions() throws Exception {
+        String[] defaults = {
+            "default_transaction_isolation = serializable",
+            "default_transaction_read_only = on",
+            "statement_timeout = 1",
+            "idle_session_timeout = 1000",
+            "exit_on_error = on",
+            "search_path = public",
+            "DateStyle = German",
+            "client_encoding = LATIN1",
+            "local_preload_libraries = absent"
+        };
+        for (String each : defaults) {
+            primary().query("ALTER ROLE ALL SET " + each);
+        }
+        primary().query("ALTER DATABASE postgres SET role = app");
+        try {
+            Polling.await(
+                    "the standby has the defaults",
+                    () -> standby().query("SELECT count(*) FROM pg_db_role_setting").equals("2"),
+                    () -> "");
+            assertThat(standby().query("SHOW idle_session_timeout")).isEqualTo("0");
+            nodes.forEach(each -> each.server().close());
+
+            failOver();
+
+            assertThat(probe(primary())).isEqualTo(Health.ALIVE);
+            awaitStandby(it -> it.streaming() && it.problem().isEmpty());
+        } finally {
+            primary().query("ALTER ROLE ALL RESET ALL; ALTER DATABASE postgres RESET ALL");
+        }
+    }
+
+    @Test
+    void limitRaisedOnlyOnThePrimary_restartsTheStandby_andIsReported() throws Exception {
+        assertThat(differences()).isEmpty();
+        raiseOnPrimary("max_locks_per_transaction = 200");
+        Polling.await(
+                "the replay pauses",
+                () -> standby().query("SELECT pg_is_wal_replay_paused()").equals("t"),
+                () -> "");
+        assertThat(((Observation.Replica) standby().server().observe()).streaming()).isFalse();
+
+        follow();
+
+        assertThat(standby().query("SHOW max_locks_per_transaction")).isEqualTo("200");
+        assertThat(differences())
+                .singleElement()
+                .asString()
+                .contains(
+                        "max_locks_per_transaction",
+                        "'200' on " + primary().name(),
+                        "'64' on " + standby().name());
+        assertThat(standby().server().needsRestart()).isFalse();
+        standby().alterSystem("SET max_locks_per_transaction = 200");
+        assertThat(differences()).isEmpty();
+    }
+
+    @Test
+    void pausedReplay_isReported_andDoesNotPreventAFailover() throws Exception {
+        standby().query("SELECT pg_wal_replay_pause()");
+        awaitStandby(
+                it -> it.streaming() && it.problem().contains("paused") && !it.preventsPromotion());
+
+        failOver();
+
+        awaitStandby(it -> it.streaming() && it.problem().isEmpty());
+    }
+
+    @Test
+    void standbyThatHasPausedForALimit_takesOverWithEveryWrite() throws Exception {
+        raiseOnPrimary("max_worker_processes = 9");
+        primary().query("CREATE TABLE public.marks AS SELECT 7 AS id");
+        Lsn end = Lsn.parse(primary().query("SELECT pg_current_wal_flush_lsn()"));
+        awaitStandby(it -> it.received().includes(end.toPosition(0)));
+
+        failOver();
+
+        assertThat(primary().query("SELECT id FROM public.marks")).isEqualTo("7");
+        assertThat(primary().query("SHOW max_worker_processes")).isEqualTo("9");
+        primary().alterSystem("SET max_worker_processes = 9");
+    }
+
+    @Test
+    void delayedReplay_isReportedAsPreventingAPromotion() throws Exception {
+        standby().alterSystem("SET recovery_min_apply_delay = '1h'");
+        awaitStandby(
+                it -> it.preventsPromotion() && it.problem().contains("recovery_min_apply_delay"));
+
+        standby().alterSystem("RESET recovery_min_apply_delay");
+        awaitStandby(it -> !it.preventsPromotion() && it.problem().isEmpty());
+    }
+
+    @Test
+    void replacedAccessRules_areReported_andRestored() throws Exception {
+        Node node = primary();
+        String own = "host all all 192.0.2.0/24 scram-sha-256\n";
+        Path file = node.instance().data().resolve("pg_hba.conf");
+        node.query("REVOKE CONNECT ON DATABASE postgres FROM PUBLIC");
+        assertThat(node.server().observe()).isInstanceOf(Observation.Primary.class);
+        node.instance().installation().account().write(file, own);
+        node.instance().reload();
+        awaitProblemOfPrimary(problem -> problem.contains("pg_hba.conf"));
+
+        node.server().restoreAccess();
+
+        awaitProblemOfPrimary(String::isEmpty);
+        assertThat(file).content().contains(own, Session.REPLICATION);
+        standby().server().stop();
+        follow();
+    }
+
+    @Test
+    void clientsWithAllConnections_doNotKeepAStandbyFromAttaching() throws Exception {
+        String url =
+                "jdbc:postgresql://127.0.0.1%s:%d/app"
+                        .formatted(primary().name().substring(1), set.settings().port());
+        List<Connection> clients = new ArrayList<>();
+        try {
+            assertThatThrownBy(
+                            () -> {
+                                for (int i = 0; i < 12; i++) {
+                                    clients.add(DriverManager.getConnection(url, "app", "secret"));
+                                }
+                            })
+                    .isInstanceOf(SQLException.class)
+                    .hasMessageContaining("connection slots");
+            standby().server().stop();
+
+            follow();
+
+            assertThat(probe(primary())).isEqualTo(Health.ALIVE);
+        } finally {
+            for (Connection each : clients) {
+                each.close();
+            }
+        }
+    }
+
+    @Test
+    void parameterThatIsResetBeforeARestart_needsNone() throws Exception {
+        ReplicaSet before = set;
+        for (String value : List.of("2000", "")) {
+            set =
+                    before.with(
+                            before.settings()
+                                    .withParameters(
+                                            Map.of(
+                                                    "max_connections",
+                                                    "12",
+                                                    "max_files_per_process",
+                                                    value)));
+            primary().server().admitServers();
+            Polling.await(
+                    "the reload",
+                    () -> primary().server().needsRestart() != value.isEmpty(),
+                    () -> value);
+        }
+        set = before;
+    }
+
+    private Node primary() {
+        return nodes.getFirst();
+    }
+
+    private Node standby() {
+        return nodes.getLast();
+    }
+
+    private void follow() throws Exception {
+        standby()
+                .server()
+                .follow(new Step.Follow(primary().name(), epoch, false, Member.Request.NONE));
+    }
+
+    private void failOver() throws Exception {
+        primary().server().stop();
+        Collections.reverse(nodes);
+        primary().server().promote(++epoch, Quorum.NONE, primary().server().freeze());
+        follow();
+    }
+
+    private void raiseOnPrimary(String assignment) throws Exception {
+        primary().alterSystem("SET " + assignment);
+        primary().server().stop();
+        primary().server().promote(epoch, Quorum.NONE, Position.START);
+    }
+
+    private static Health probe(Node node) throws InterruptedException {
+        return node.server().probe(Polling.LIMIT, Polling.LIMIT);
+    }
+
+    private List<String> differences() throws IOException {
+        return ParameterDifferences.of(
+                Map.of(
+                        primary().name(),
+                        primary().server().comparableParameters(),
+                        standby().name(),
+                        standby().server().comparableParameters()));
+    }
+
+    private void awaitStandby(Predicate<Observation.Replica> condition) throws Exception {
+        DatabaseServer server = standby().server();
+        Polling.await(
+                "the state of the standby",
+                () -> server.observe() instanceof Observation.Replica it && condition.test(it),
+                () -> server.observe().toString());
+    }
+
+    private void awaitProblemOfPrimary(Predicate<String> condition) throws Exception {
+        DatabaseServer server = primary().server();
+        Polling.await(
+                "the problem of the primary",
+                () ->
+                        probe(primary()) == Health.ALIVE
+                                && server.observe() instanceof Observation.Primary it
+                                && condition.test(it.problem()),
+                () -> server.observe().toString());
+    }
+}
