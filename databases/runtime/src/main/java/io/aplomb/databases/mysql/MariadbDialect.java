@@ -348,6 +348,11 @@ record MariadbDialect(Installation installation, DataDirectory data) implements 
     @Override
     public Path copy(Upstream upstream, Session primary, ScratchServer scratch)
             throws IOException, InterruptedException {
+        // mariadb-dump cannot override this variable, and would silently leave out rows and tables.
+        if (!primary.text("@@global.sql_select_limit").equals(Session.NO_ROW_LIMIT)) {
+            throw new IOException(
+                    "sql_select_limit would cut the clone short; on the primary, run: SET GLOBAL sql_select_limit = DEFAULT");
+        }
         String consistency =
                 primary.column(NONTRANSACTIONAL_TABLES).isEmpty()
                         ? "--single-transaction"

@@ -175,6 +175,20 @@ final class MariadbServerTest extends EngineScenarios {
         }
     }
 
+    @Test
+    void aCloneThatWouldLackRowsIsRefused() throws Exception {
+        TestNode replica = replicas().getLast();
+        Instance instance = new Instance(replica, Installation.find(replica));
+        Upstream upstream = Upstream.of(replica, primary().node());
+        setGlobal(primary(), Map.of("sql_select_limit", "1000"));
+        try (Session source = upstream.connect()) {
+            assertThatThrownBy(() -> instance.dialect().copy(upstream, source, instance.scratch()))
+                    .hasMessageContaining("sql_select_limit");
+        } finally {
+            setGlobal(primary(), Map.of("sql_select_limit", "DEFAULT"));
+        }
+    }
+
     private static void setGlobal(TestNode node, Map<String, String> values) throws IOException {
         try (Session session = node.administrator()) {
             for (Map.Entry<String, String> each : values.entrySet()) {
