@@ -132,7 +132,7 @@ final class ProgramSupervisor {
         try {
             int _ = TerminalRelay.copyOutput(started.process);
         } catch (IOException | InterruptedException ended) {
-            // Without the terminal, nobody can be told. The program's next write fails.
+            // The log would go to the same terminal. The program's next write fails.
             return;
         }
     }

@@ -13,7 +13,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The part of a stop in which a program's processes can exit by themselves. Not thread-safe.
@@ -23,40 +25,42 @@ import java.util.Set;
  * process gets it first, and each other process when its parent has exited, so that it also reaches
  * a program behind a shell or npm. A parent with a handler may have passed the signal on before it
  * exited, so a child that also has a handler gets it only after half of the time.
+ *
+ * <p>Processes that ignore the signal are not awaited. Nor are those that appear during the stop,
+ * which their parents wait for if they are needed.
  */
 final class GracefulStop {
     private static final int NO_MAIN_PROCESS = -1;
 
-    private final List<StopStep.Target> targets;
     private final int signal;
     private final Duration limit;
     private final Poll poll;
 
     /** The processes before the first signal, after which a program may remove its handler. */
-    private final Map<Integer, Member> initial = new HashMap<>();
+    private final Map<Integer, Member> members = new HashMap<>();
 
     private final Set<Integer> signalled = new HashSet<>();
 
-    private record Member(int parent, Disposition disposition) {}
+    private record Member(ProcessStatus status, boolean hasHandler) {}
 
     /** Examines the processes, and begins the time that they have together. */
     GracefulStop(List<StopStep.Target> targets, int signal, Duration limit) throws IOException {
-        this.targets = targets;
         this.signal = signal;
         this.limit = limit;
         this.poll = new Poll(limit);
         for (int pid : TargetProcesses.of(targets)) {
-            ProcessTable.running(pid)
-                    .map(
-                            status ->
-                                    new Member(
-                                            status.parent(), ProcessTable.disposition(pid, signal)))
-                    .ifPresent(member -> initial.put(pid, member));
+            Optional<ProcessStatus> status = ProcessTable.running(pid);
+            Disposition disposition = ProcessTable.disposition(pid, signal);
+            if (status.isPresent() && disposition != Disposition.IGNORED) {
+                members.put(pid, new Member(status.get(), disposition == Disposition.CAUGHT));
+            }
         }
     }
 
     /** Stops a program, beginning with its main process. Returns false if the time runs out. */
     boolean run(ProcessStatus main) throws IOException, InterruptedException {
+        // The main process is awaited even if it ignores the signal.
+        members.putIfAbsent(main.pid(), new Member(main, false));
         send(main.pid());
         return poll.until(() -> advance(main.pid()));
     }
@@ -67,53 +71,43 @@ final class GracefulStop {
     }
 
     /** Waits for processes that get the signal from elsewhere. Returns false on timeout. */
-    boolean await() throws IOException, InterruptedException {
-        return poll.until(() -> awaited(NO_MAIN_PROCESS).isEmpty());
+    boolean await() throws InterruptedException {
+        return poll.until(() -> running().isEmpty());
     }
 
     /** Signals the processes whose turn has come, and returns whether all have exited. */
     private boolean advance(int mainPid) throws IOException {
-        Map<Integer, ProcessStatus> awaited = awaited(mainPid);
-        for (ProcessStatus process : awaited.values()) {
-            if (!awaited.containsKey(process.parent())
-                    && isDue(process.pid(), awaited.containsKey(mainPid))) {
-                send(process.pid());
+        Set<Integer> running = running();
+        for (Member member : members.values()) {
+            int pid = member.status().pid();
+            if (running.contains(pid) && isDue(member, running, mainPid)) {
+                send(pid);
             }
         }
-        return awaited.isEmpty();
+        return running.isEmpty();
     }
 
-    /**
-     * Returns the running processes, except for the helpers that have always ignored the signal.
-     */
-    private Map<Integer, ProcessStatus> awaited(int mainPid) throws IOException {
-        Map<Integer, ProcessStatus> awaited = new HashMap<>();
-        for (int pid : TargetProcesses.of(targets)) {
-            if (pid == mainPid || initialDisposition(pid) != Disposition.IGNORED) {
-                ProcessTable.running(pid).ifPresent(status -> awaited.put(pid, status));
-            }
-        }
-        return awaited;
+    private Set<Integer> running() {
+        return members.values().stream()
+                .map(Member::status)
+                .filter(
+                        known ->
+                                ProcessTable.running(known.pid()).filter(known::isSame).isPresent())
+                .map(ProcessStatus::pid)
+                .collect(Collectors.toSet());
     }
 
-    /** Returns whether a process without a parent in the program gets the signal now. */
-    private boolean isDue(int pid, boolean mainRuns) {
-        Member member = initial.get(pid);
-        if (member == null
-                || !initial.containsKey(member.parent())
-                || initialDisposition(member.parent()) == Disposition.IGNORED) {
+    private boolean isDue(Member member, Set<Integer> running, int mainPid) {
+        Member parent = members.get(member.status().parent());
+        if (parent == null) {
             // The main process may need a helper that runs in the background.
-            return !mainRuns;
+            return !running.contains(mainPid);
         }
-        boolean mayHaveSignal =
-                member.disposition() == Disposition.CAUGHT
-                        && initialDisposition(member.parent()) == Disposition.CAUGHT;
+        if (running.contains(parent.status().pid())) {
+            return false;
+        }
+        boolean mayHaveSignal = member.hasHandler() && parent.hasHandler();
         return !mayHaveSignal || poll.elapsed().compareTo(limit.dividedBy(2)) >= 0;
-    }
-
-    private Disposition initialDisposition(int pid) {
-        Member member = initial.get(pid);
-        return member == null ? Disposition.DEFAULT : member.disposition();
     }
 
     private void send(int pid) throws IOException {
