@@ -2,7 +2,6 @@
 
 It inserts one key in each transaction, on one connection, and prints the key with the result of the commit. It ignores all other errors.
 """
-import contextlib
 import importlib
 import os
 import sys
@@ -10,14 +9,22 @@ import time
 
 driver = importlib.import_module(sys.argv[1])
 connection = driver.connect("postgresql://app:app@127.0.0.1/app")
+
+
+def execute(*statement):
+    try:
+        connection.cursor().execute(*statement)
+    except driver.Error:
+        if connection.closed:
+            raise
+
+
 key = int(sys.argv[2])
 end = time.monotonic() + 7200
 while not os.path.exists(sys.argv[3]) and time.monotonic() < end:
-    with contextlib.suppress(driver.Error):
-        connection.cursor().execute("INSERT INTO answers VALUES (%s)", [key])
+    execute("INSERT INTO answers VALUES (%s)", [key])
     time.sleep(0.02)
-    with contextlib.suppress(driver.Error):
-        connection.cursor().execute("SELECT 1")
+    execute("SELECT 1")
     try:
         connection.commit()
         print(key, "success", flush=True)

@@ -159,6 +159,12 @@ class DatabaseSessionsSoak {
                     new CommonScenarios(lab).killPrimaryServer();
                 }
                 System.out.println("crash " + i);
+                for (String driver : SCRIPTS.keySet()) {
+                    assertThat(Files.readAllLines(balancer.directory().resolve(driver)))
+                            .filteredOn(line -> !line.matches("\\d+ .*"))
+                            .as("the errors of " + driver)
+                            .isEmpty();
+                }
             }
         } finally {
             stopped.set(true);

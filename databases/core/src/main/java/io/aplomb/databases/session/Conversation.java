@@ -208,7 +208,13 @@ final class Conversation {
                 endBatch();
             }
         }
-        aborted = interruption.inBlock() ? outcome.error() : null;
+        aborted = null;
+        if (interruption.inBlock()) {
+            // The server must be in a block that the client's ROLLBACK can end, and nothing commit.
+            aborted = outcome.error();
+            calls.query("BEGIN", List.of(), Conversation::requireSuccess);
+            calls.query(SessionSql.FAIL, List.of(), _ -> {});
+        }
     }
 
     private boolean isOnlyBeginning() {

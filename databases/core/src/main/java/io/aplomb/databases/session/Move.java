@@ -146,11 +146,6 @@ final class Move {
         }
         query(SessionSql.RESTORE, List.of(state.settings()), _ -> {});
         state.statements().forEach(this::prepare);
-        if (interruption.inBlock()) {
-            // The server itself then refuses every statement until the client ends the block.
-            query("BEGIN", List.of(), _ -> {});
-            calls.query(SessionSql.FAIL, List.of(), _ -> {});
-        }
         calls.call(List.of(), _ -> finish(server));
     }
 

@@ -26,7 +26,8 @@ public record StoredCode(String hidden, String listable, boolean foreignTables) 
                     + "|format\\('select set_config\\(%L[^']*',\\s*'(?!seed')\\w+'\\s*,";
 
     /** A SET that continues a text, which is a clause of UPDATE or ALTER if the code has those. */
-    private static final String SET_CLAUSE = "(?<!;\\s*'\\s*)\\|\\|\\s*e?'\\s*(re)?set\\s+'";
+    private static final String SET_CLAUSE =
+            "([^;\\s]\\s*'|[^'\\s])\\s*\\|\\|\\s*e?'\\s*(re)?set\\s+'";
 
     private static final String LISTABLE =
             "set_config|advisory_lock|pg_settings|pg_temp|set_limit|query_to_xml"
@@ -58,6 +59,7 @@ public record StoredCode(String hidden, String listable, boolean foreignTables) 
                   UNION ALL SELECT typdefaultbin::text FROM pg_type WHERE oid >= 16384
                   UNION ALL SELECT 'funcid ' || oprcode::oid FROM pg_operator WHERE oid >= 16384
                   UNION ALL SELECT concat(polqual, polwithcheck) FROM pg_policy) t (tree)))
+              OFFSET 0
               ) c (name, code)
             """
                     .formatted(

@@ -92,7 +92,7 @@ class SessionSimulationTest {
         database.exchange(STARTUP);
         client.run("BEGIN");
         client.run("INSERT 1");
-        database.failOver();
+        database.failOver("");
         assertThat(client.run("SHOW")).isEqualTo("40001");
         return client;
     }
@@ -105,7 +105,7 @@ class SessionSimulationTest {
         database.exchange(STARTUP);
         client.send("", parse);
         client.run("DEALLOCATE pdo_stmt_1");
-        database.failOver();
+        database.failOver("");
         assertThat(client.send("", parse)).isEqualTo("ok");
         assertThat(database.listings).isZero();
     }
@@ -121,6 +121,19 @@ class SessionSimulationTest {
                 assertThat(database.table).isEmpty();
             }
         }
+    }
+
+    @Test
+    void interruptedBeginOfTheExtendedProtocol_succeeds_andTheNextRequestFails() {
+        SimulatedDatabase database = new SimulatedDatabase(new Random(1), -1, true);
+        Client client = new Client(database, new Random(1), "begin");
+        database.exchange(STARTUP);
+        database.failOver(extended("BEGIN") + SYNC);
+        assertThat(database.exchange(""))
+                .map(Message::type)
+                .containsExactly('1', '2', 'n', 'C', 'Z');
+        assertThat(client.run("INSERT 1")).isEqualTo("40001");
+        assertThat(client.run("ROLLBACK")).isEqualTo("ok");
     }
 
     @ParameterizedTest

@@ -62,8 +62,10 @@ final class SimulatedDatabase implements RelayEffects {
         relay.serverLeaving();
     }
 
-    /** Replaces the server now, and lets the session move. */
-    void failOver() {
+    /** Replaces the server before it has read a request, and lets the session move. */
+    void failOver(String request) {
+        fromClient.append(request);
+        process();
         crash();
         messagesLeft = -1;
         settle();
@@ -161,13 +163,18 @@ final class SimulatedDatabase implements RelayEffects {
                 }
                 case 'P' -> {
                     String name = request.readString();
+                    String sql = request.readString();
+                    if (status.equals("E") && !sql.equals("COMMIT") && !sql.equals("ROLLBACK")) {
+                        fail();
+                        return;
+                    }
                     assertThat(
                                     name.isEmpty()
                                             || name.startsWith("aplomb")
                                             || !statements.containsKey(name))
                             .as("%s is new", name)
                             .isTrue();
-                    statements.put(name, request.readString());
+                    statements.put(name, sql);
                     output.add(message('1', ""));
                 }
                 case 'B' -> {
@@ -202,13 +209,17 @@ final class SimulatedDatabase implements RelayEffects {
             status = "I";
         }
 
+        void fail() {
+            status = "E";
+            skipping = true;
+            output.add(message('E', "VERROR\0C25P02\0\0"));
+        }
+
         void execute(String sql) {
             if (sql.equals("COMMIT") || sql.startsWith("ROLLBACK") && !sql.contains(" TO ")) {
                 end(sql.equals("COMMIT") && status.equals("T"));
             } else if (status.equals("E") || sql.equals(SessionSql.FAIL)) {
-                status = "E";
-                skipping = true;
-                output.add(message('E', "VERROR\0C25P02\0\0"));
+                fail();
                 return;
             } else if (sql.startsWith("INSERT")) {
                 executed.add(sql);
