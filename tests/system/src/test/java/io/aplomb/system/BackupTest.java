@@ -42,7 +42,7 @@ class BackupTest {
             assertThat(backup(one, "restore files --into one:/srv/files")).contains("is not empty");
             assertThat(one.runChecked("cat", "/srv/files/thesis")).contains("mistake");
             assertThat(backup(one, "restore files --overwrite one:/srv/files"))
-                    .contains("is restored");
+                    .contains("is restored", "from the backup that began at 20");
             assertThat(one.runChecked("cat", "/srv/files/thesis")).contains("draft");
 
             refuseToChangeTheKey(one);

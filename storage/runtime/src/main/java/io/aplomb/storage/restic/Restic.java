@@ -411,6 +411,16 @@ public final class Restic implements AutoCloseable {
         supplement.apply(target, !sparse);
     }
 
+    /**
+     * Reads all files of a snapshot, and writes nothing. restic compares each part with its
+     * checksum when it loads it.
+     */
+    public void readAll(String snapshot) throws IOException, InterruptedException {
+        List<String> command = command("dump", "--no-lock", "--archive=tar", snapshot, "/");
+        command.addAll(0, List.of("sh", "-c", "exec \"$@\" >/dev/null", "sh"));
+        run(command);
+    }
+
     /** Returns the size of the holes for which {@link #extract} needs no space at any time. */
     public long savedBytes(Supplement supplement) throws IOException, InterruptedException {
         return supplement.holesBytes() > 0 && minorVersion() >= SPARSE_VERSION

@@ -14,6 +14,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -73,6 +74,14 @@ public record ScratchDirectory(Path path) implements AutoCloseable {
 
     /** Requires the file system of a path, which need not exist, to have room for some data. */
     public static void requireSpace(Path path, long bytes) throws IOException {
+        Optional<String> shortage = shortage(path, bytes);
+        if (shortage.isPresent()) {
+            throw new IOException(shortage.get());
+        }
+    }
+
+    /** Returns the message of {@link #requireSpace}, or nothing if there is room. */
+    public static Optional<String> shortage(Path path, long bytes) {
         Path existing = path;
         while (!Files.exists(existing)) {
             existing = Objects.requireNonNull(existing.getParent());
@@ -82,11 +91,12 @@ public record ScratchDirectory(Path path) implements AutoCloseable {
                 bytes
                         + Math.min(
                                 MAX_RESERVED_BYTES, (long) (disk.getTotalSpace() * RESERVED_SHARE));
-        if (disk.getUsableSpace() < neededBytes) {
-            throw new IOException(
-                    "%s has %s free, and %s are needed"
-                            .formatted(existing, size(disk.getUsableSpace()), size(neededBytes)));
+        if (disk.getUsableSpace() >= neededBytes) {
+            return Optional.empty();
         }
+        return Optional.of(
+                "%s has %s free, and %s are needed"
+                        .formatted(existing, size(disk.getUsableSpace()), size(neededBytes)));
     }
 
     /** Returns a size as users read it. */

@@ -193,6 +193,17 @@ class ResticTest {
     }
 
     @Test
+    void readAll_ofOddAndSparseFiles_succeeds_andFindsDamageInTheLastOne() throws Exception {
+        sh("touch source/socket; " + ALL_KINDS + "head -c 400k /dev/urandom >zz");
+        String snapshot = store(false);
+        restic.readAll(snapshot);
+
+        sh(
+                "dd if=/dev/zero of=$(ls -S vault/data/*/* | head -n 1) bs=1 seek=200000 count=16 conv=notrunc");
+        assertThatThrownBy(() -> restic.readAll(snapshot)).isInstanceOf(DamageException.class);
+    }
+
+    @Test
     void repair_ofADamagedIndexAndSnapshot_leavesAConsistentRepository() throws Exception {
         sh("echo one >source/note");
         store(false);

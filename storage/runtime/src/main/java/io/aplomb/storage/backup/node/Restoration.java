@@ -56,11 +56,27 @@ record Restoration(RunContext context) {
                             work.resolve("data"));
                 }
                 case Source.SharedVolume _, Source.Directory _ ->
-                        extract(backup, supplement(backup), privateDirectory(scratch, "data"));
+                        tryFiles(backup, privateDirectory(scratch, "data"));
             };
         } finally {
             context.restic().useCache(context.local().cacheDirectory());
         }
+    }
+
+    /**
+     * Extracts the files of a backup. Before version 0.15, restic fills the holes of sparse files,
+     * which can be larger than any disk. If they do not fit, the files are only read.
+     */
+    private String tryFiles(Backup backup, Path target) throws IOException, InterruptedException {
+        Supplement supplement = supplement(backup);
+        boolean fillsHoles = context.restic().savedBytes(supplement) < supplement.holesBytes();
+        if (!fillsHoles || ScratchDirectory.shortage(target, backup.sizeBytes()).isEmpty()) {
+            return extract(backup, supplement, target);
+        }
+        context.task().step("reading backup " + backup.snapshot());
+        context.restic().readAll(backup.snapshot());
+        return "%s, read but not extracted; a restore needs that much space, or restic 0.15 or later, which keeps files sparse"
+                .formatted(ScratchDirectory.size(backup.sizeBytes()));
     }
 
     private static Path privateDirectory(ScratchDirectory scratch, String name) throws IOException {
@@ -179,9 +195,12 @@ record Restoration(RunContext context) {
                 };
         try (ScratchDirectory work = context.scratch()) {
             FileRestore restore = new FileRestore(supplement, work.path());
-            return into.isPresent()
-                    ? restore.fill(target, producer)
-                    : restore.merge(target, producer);
+            String result =
+                    into.isPresent()
+                            ? restore.fill(target, producer)
+                            : restore.merge(target, producer);
+            return "%s, from the backup that began at %s"
+                    .formatted(result, JobReport.time(backup.startedAtMs()));
         }
     }
 
