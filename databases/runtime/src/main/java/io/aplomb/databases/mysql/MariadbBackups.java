@@ -22,6 +22,10 @@ public final class MariadbBackups implements BackupEngine {
     private static final List<String> POSITION_FILES =
             List.of("xtrabackup_binlog_info", "mariadb_backup_binlog_info");
 
+    /** The options with which a server on a restored copy joins neither a primary nor a cluster. */
+    private static final List<String> RESTORED_OPTIONS =
+            List.of("--skip-slave-start", "--loose-wsrep-on=OFF", "--loose-wsrep-provider=none");
+
     private final Environment environment;
     private final Installation installation;
     private final Account account;
@@ -169,12 +173,8 @@ public final class MariadbBackups implements BackupEngine {
                 Map.of(),
                 "",
                 Instance.LONG_LIMIT);
-        List<String> options =
-                List.of(
-                        "--skip-slave-start",
-                        "--loose-wsrep-on=OFF",
-                        "--loose-wsrep-provider=none");
-        try (RestoredServer server = new RestoredServer(installation, work, data, options)) {
+        try (RestoredServer server =
+                new RestoredServer(installation, work, data, RESTORED_OPTIONS)) {
             server.connect().close();
             for (BinlogReplay part : parts) {
                 server.apply(
@@ -186,6 +186,15 @@ public final class MariadbBackups implements BackupEngine {
             // A new set begins a new log, which must not seem to be behind the old one.
             return server.finish("SET GLOBAL gtid_slave_pos = ''");
         }
+    }
+
+    @Override
+    public String makeStandalone(Path data) {
+        return RestoredServer.instructions(
+                new ScratchServer(installation, data),
+                RESTORED_OPTIONS,
+                "mariadb-dump",
+                "mariadb-admin");
     }
 
     private List<BinlogReplay> plan(Path data, Replay replay)

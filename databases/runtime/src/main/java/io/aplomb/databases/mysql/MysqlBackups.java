@@ -166,15 +166,9 @@ public final class MysqlBackups implements BackupEngine {
     @Override
     public Recovered recover(Path work, Path data, Replay replay)
             throws IOException, InterruptedException {
-        List<String> options = new ArrayList<>(instance.dialect().commonOptions());
-        options.addAll(
-                List.of(
-                        "--gtid-mode=ON",
-                        "--enforce-gtid-consistency=ON",
-                        "--skip-replica-start",
-                        "--super-read-only=OFF"));
         String user = REPLAY_USER + "@localhost";
-        try (RestoredServer server = new RestoredServer(installation, work, data, options)) {
+        try (RestoredServer server =
+                new RestoredServer(installation, work, data, restoredOptions())) {
             try (Session session = server.connect()) {
                 session.execute(
                         "CREATE USER IF NOT EXISTS %s IDENTIFIED WITH auth_socket AS %s"
@@ -184,6 +178,27 @@ public final class MysqlBackups implements BackupEngine {
             apply(server, replay);
             return server.finish("DROP USER " + user);
         }
+    }
+
+    private List<String> restoredOptions() {
+        List<String> options = new ArrayList<>(instance.dialect().commonOptions());
+        options.addAll(
+                List.of(
+                        "--gtid-mode=ON",
+                        "--enforce-gtid-consistency=ON",
+                        "--skip-replica-start",
+                        "--super-read-only=OFF"));
+        return options;
+    }
+
+    @Override
+    public String makeStandalone(Path data) {
+        // The primary would refuse a dump that sets the GTIDs.
+        return RestoredServer.instructions(
+                new ScratchServer(installation, data),
+                restoredOptions(),
+                "mysqldump --set-gtid-purged=OFF",
+                "mysqladmin");
     }
 
     /**

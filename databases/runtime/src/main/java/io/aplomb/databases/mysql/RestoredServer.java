@@ -1,5 +1,6 @@
 package io.aplomb.databases.mysql;
 
+import io.aplomb.cluster.pcs.ShellQuoting;
 import io.aplomb.databases.server.Account;
 import io.aplomb.databases.server.TemporaryServer;
 import io.aplomb.host.backup.BackupEngine;
@@ -24,19 +25,44 @@ final class RestoredServer implements AutoCloseable {
     /** Starts the server. The machine's option files must not lead it to the files of another. */
     RestoredServer(Installation installation, Path work, Path data, List<String> engineOptions) {
         List<String> options = new ArrayList<>(engineOptions);
+        options.add("--tmpdir=" + work);
+        this.account = installation.account();
+        this.scratch = new ScratchServer(installation, data);
+        this.server = new TemporaryServer(account, command(scratch, options), work);
+    }
+
+    private static List<String> command(ScratchServer scratch, List<String> engineOptions) {
+        List<String> options = new ArrayList<>(engineOptions);
         options.addAll(
                 List.of(
                         "--innodb-buffer-pool-size=128M",
                         "--skip-log-error",
                         "--slow-query-log=OFF",
-                        "--general-log=OFF",
-                        "--tmpdir=" + work));
+                        "--general-log=OFF"));
         Inspector.EXTERNAL_FILES.stream()
-                .filter(name -> installation.option(name).isPresent())
-                .forEach(name -> options.add("--%s=%s".formatted(name, data)));
-        this.account = installation.account();
-        this.scratch = new ScratchServer(installation, data);
-        this.server = new TemporaryServer(account, scratch.command(options), work);
+                .filter(name -> scratch.installation().option(name).isPresent())
+                .forEach(name -> options.add("--%s=%s".formatted(name, scratch.data())));
+        return scratch.command(options);
+    }
+
+    /**
+     * Returns the commands with which an administrator starts the same server on a recovered copy,
+     * dumps a table, and stops the server.
+     *
+     * @param dump the name of the dump program, with the options that the engine needs
+     * @param admin the name of the administration program
+     */
+    static String instructions(
+            ScratchServer scratch, List<String> engineOptions, String dump, String admin) {
+        List<String> start = command(scratch, engineOptions);
+        start.add("--user=" + scratch.installation().account().name());
+        String socket = ShellQuoting.quoted("--socket=" + scratch.socket());
+        return """
+               to start a server without a network, run: %s &
+               to dump a table from it: %s %s DATABASE TABLE >table.sql
+               to stop it: %s %3$s shutdown\
+               """
+                .formatted(ShellQuoting.line(start), dump, socket, admin);
     }
 
     /** Connects as the administrator, once the server has recovered. */

@@ -149,6 +149,27 @@ final class BinlogRecoverySoak {
                         Stream.of("replicated", "lost", "promoted", "lagging", "late", "slow")
                                 .filter(name -> Files.exists(data.resolve(name))))
                 .containsExactly("replicated", "promoted", "lagging");
+        if (engine instanceof MariadbBackups) {
+            followInstructions(engine.makeStandalone(data), directory);
+        }
+    }
+
+    /** MySQL's programs are not on the search path of the tests. */
+    private static void followInstructions(String text, Path directory) throws Exception {
+        List<String> commands = text.lines().map(line -> line.split(": ", 2)[1]).toList();
+        String script =
+                """
+                exec >instructions.log; %s
+                trap 'kill $! 2>/dev/null || true' EXIT
+                for i in $(seq 300); do %s && break; sleep 0.2; done
+                %s; wait $!
+                """
+                        .formatted(
+                                commands.get(0),
+                                commands.get(1).replace("DATABASE TABLE", "app t"),
+                                commands.get(2));
+        run(new ProcessBuilder("sh", "-ec", script).directory(directory.toFile()));
+        assertThat(directory.resolve("table.sql")).content().contains("(1)", "(2)");
     }
 
     private void start(Path directory, Settings engine) throws Exception {
