@@ -1,6 +1,7 @@
 package io.aplomb.linux;
 
 import static io.aplomb.linux.Libc.intFunction;
+import static io.aplomb.linux.Libc.longFunction;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
@@ -23,6 +24,8 @@ public final class FileNodes {
     private static final MethodHandle SYMLINK = intFunction("symlink", ADDRESS, ADDRESS);
     private static final MethodHandle MKNOD = intFunction("mknod", ADDRESS, JAVA_INT, JAVA_LONG);
     private static final MethodHandle LREMOVEXATTR = intFunction("lremovexattr", ADDRESS, ADDRESS);
+    private static final MethodHandle LGETXATTR =
+            longFunction("lgetxattr", ADDRESS, ADDRESS, ADDRESS, JAVA_LONG);
 
     private FileNodes() {}
 
@@ -56,6 +59,35 @@ public final class FileNodes {
             if (failed.errno() != ENODATA && failed.errno() != EOPNOTSUPP) {
                 throw failed;
             }
+        }
+    }
+
+    /**
+     * Returns an extended attribute of a file, or of a symbolic link itself (lgetxattr(2)). The
+     * result is empty if the attribute or the file does not exist. A longer value is an error.
+     */
+    public static byte[] attribute(byte[] path, String name, int maxBytes)
+            throws SystemCallException {
+        try (Arena buffers = Arena.ofConfined()) {
+            MemorySegment value = buffers.allocate(maxBytes);
+            int length =
+                    Libc.call(
+                            "lgetxattr",
+                            (arena, state) ->
+                                    (int)
+                                            (long)
+                                                    LGETXATTR.invokeExact(
+                                                            state,
+                                                            text(arena, path),
+                                                            arena.allocateFrom(name),
+                                                            value,
+                                                            (long) maxBytes));
+            return value.asSlice(0, length).toArray(JAVA_BYTE);
+        } catch (SystemCallException failed) {
+            if (failed.errno() != ENODATA && failed.errno() != SystemCallException.ENOENT) {
+                throw failed;
+            }
+            return new byte[0];
         }
     }
 

@@ -31,6 +31,7 @@ class VolumeTest {
             lab.replaceDisk("fs2", "files");
             assertThat(lab.sh("fs2", "cat %s/secret".formatted(BRICK)))
                     .contains(UnprivilegedUser.SECRET);
+            fullBrickRaisesAnAlertAndHealsAfterwards(lab);
             FileChecker files = lab.startWriters();
             lab.awaitHealthy();
             standbyProtectsTheMountPointAndTheLastCopy(lab);
@@ -63,6 +64,24 @@ class VolumeTest {
                 .contains("fs1: a user other than root can rename or replace /srv/home/files");
         assertThat(lab.trySh("fs1", "pidof glusterd").exitCode()).isNotZero();
         lab.sh("fs2", "rm -r " + MOUNT);
+    }
+
+    private static void fullBrickRaisesAnAlertAndHealsAfterwards(VolumeLab lab) throws Exception {
+        lab.sh("fs1", "mkdir %s/full".formatted(MOUNT));
+        // Gluster measures the free space every 5 s, and refuses new files once it has noticed.
+        lab.sh(
+                "fs2",
+                """
+                cd %s; fallocate -l 1G filler || true; for i in $(seq 99); do yes | head -c 1k >filler$i || break; done
+                cd %s/full; for i in $(seq 12); do echo $i >$i; done; ln -s 3 link; mv 1 moved; rm 2
+                """
+                        .formatted(DISK, MOUNT));
+        lab.awaitAlert("files on fs2", "a brick is nearly full");
+        lab.sh("fs2", "rm %s/filler*".formatted(DISK));
+
+        lab.volume("heal files");
+        String contents = "cd %s/full; stat -c '%%N %%h' *; cat *".formatted(BRICK);
+        assertThat(lab.sh("fs2", contents)).isEqualTo(lab.sh("fs1", contents)).contains("link");
     }
 
     private static void standbyProtectsTheMountPointAndTheLastCopy(VolumeLab lab) throws Exception {

@@ -9,7 +9,7 @@ import java.util.function.Function;
 /**
  * A change in the condition of a brick, which becomes an alert. Immutable.
  *
- * @param text the brick's path, or the files concerned
+ * @param text the brick's path, with its use if that has changed, or the files concerned
  */
 public record BrickEvent(Kind kind, String node, String text) {
     /** The kinds of change. */
@@ -17,6 +17,9 @@ public record BrickEvent(Kind kind, String node, String text) {
         BRICK_DOWN,
         BRICK_NO_DISK,
         BRICK_UP,
+        /** The brick's file system is full, or nearly. */
+        BRICK_FULL,
+        BRICK_HAS_SPACE,
         SPLIT_BRAIN,
         HEAL_STALLED,
         /** No brick has split or stalled files any more. */
@@ -37,6 +40,13 @@ public record BrickEvent(Kind kind, String node, String text) {
             String node = after.node(brick);
             stateChange(old.state(), now.state())
                     .ifPresent(kind -> events.add(new BrickEvent(kind, node, brick.path())));
+            if (old.isFull() != now.isFull() && now.sizeBytes() > 0) {
+                events.add(
+                        new BrickEvent(
+                                now.isFull() ? Kind.BRICK_FULL : Kind.BRICK_HAS_SPACE,
+                                node,
+                                "%s is %d %% full".formatted(brick.path(), now.usedPercent())));
+            }
             if (isNew(before, now, BrickReport::splitFiles)) {
                 events.add(
                         new BrickEvent(

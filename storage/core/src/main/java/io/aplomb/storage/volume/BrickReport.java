@@ -21,6 +21,9 @@ public record BrickReport(
         List<String> splitFiles,
         List<String> stalledFiles,
         Set<Protection> protections) {
+    /** The use from which a brick counts as nearly full. Gluster refuses writes at 99 %. */
+    static final int FULL_PERCENT = 95;
+
     /** Enough to recognize the problem. The reports are replicated, and appear in alerts. */
     private static final int MAX_FILES = 5;
 
@@ -76,6 +79,11 @@ public record BrickReport(
                 && protections.equals(other.protections)
                 && splitFiles.equals(other.splitFiles)
                 && stalledFiles.equals(other.stalledFiles);
+    }
+
+    /** Returns whether the file system is full, or nearly. */
+    boolean isFull() {
+        return usedPercent() >= FULL_PERCENT;
     }
 
     /** Returns the used part of the file system, in whole percent. */

@@ -1,5 +1,8 @@
 package io.aplomb.storage.volume;
 
+import java.util.HashMap;
+import java.util.Map;
+
 /**
  * The timers with which a server supervises one brick: when it counts as unconnected, when it is
  * restarted, and when its heals count as stalled. Times are from a monotonic clock. Not
@@ -24,6 +27,12 @@ public final class BrickWatch {
     /** How often statistics are committed that change nothing in the diagnosis. */
     static final long STATISTICS_MS = 10_000;
 
+    /**
+     * How far the use of a full brick must fall for a commit, so that its alert is not repeated.
+     */
+    static final long FULL_MARGIN_PERCENT = 3;
+
+    private final Map<String, Long> smallestDifferences = new HashMap<>();
     private long connectedMs;
     private long restartAtMs;
     private long restartDelayMs = RESTART_DELAY_MS;
@@ -72,6 +81,7 @@ public final class BrickWatch {
     /**
      * Records the number of pending heals, and returns whether to examine them now.
      *
+     * @param count those of the whole replica set; 0 if this brick has none
      * @param possible whether all bricks of the replica set are online
      */
     public boolean takeExamination(long count, boolean possible, long nowMs) {
@@ -83,24 +93,49 @@ public final class BrickWatch {
     }
 
     /**
-     * Records an examination, and returns whether the heals are stalled.
+     * Records by how many names the copies of some directories differ, and returns whether one of
+     * them differs less than ever. Gluster first creates all names of a directory, and the number
+     * of pending heals does not fall meanwhile. What clients create appears in all copies, and so
+     * does not count.
      *
-     * @param healing whether a file is being copied, which takes long if it is large
+     * @param differences by any text that identifies the directory and the other brick
      */
-    public boolean examined(boolean healing, long nowMs) {
-        examinedMs = nowMs;
-        if (healing) {
-            progressMs = nowMs;
+    public boolean takeDifferences(Map<String, Long> differences) {
+        smallestDifferences.keySet().retainAll(differences.keySet());
+        boolean smaller = false;
+        for (Map.Entry<String, Long> each : differences.entrySet()) {
+            long difference = each.getValue();
+            smaller |= difference < smallestDifferences.getOrDefault(each.getKey(), difference);
+            smallestDifferences.merge(each.getKey(), difference, Math::min);
         }
-        return nowMs - progressMs >= STALLED_MS;
+        return smaller;
+    }
+
+    /** Records progress that the number of pending heals does not show. */
+    public void advanced(long nowMs) {
+        progressMs = nowMs;
+    }
+
+    /** Records the end of an examination, and so postpones the next. */
+    public void examined(long nowMs) {
+        examinedMs = nowMs;
+    }
+
+    /** Returns whether the heals had made no progress for too long at a time. */
+    public boolean isStalled(long timeMs) {
+        return timeMs - progressMs >= STALLED_MS;
     }
 
     /** Returns whether a report is worth a commit now. */
     public boolean takeReport(BrickReport committed, BrickReport fresh, long nowMs) {
+        boolean barelyBelowFull =
+                committed.isFull()
+                        && !fresh.isFull()
+                        && fresh.usedPercent() > BrickReport.FULL_PERCENT - FULL_MARGIN_PERCENT;
         boolean statistics =
                 committed.pending() != fresh.pending()
                         || committed.sizeBytes() != fresh.sizeBytes()
-                        || committed.usedPercent() != fresh.usedPercent();
+                        || (committed.usedPercent() != fresh.usedPercent() && !barelyBelowFull);
         if (committed.hasSameCondition(fresh)
                 && !(statistics && nowMs - reportedMs >= STATISTICS_MS)) {
             return false;

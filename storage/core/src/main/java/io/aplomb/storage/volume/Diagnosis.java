@@ -13,9 +13,6 @@ import java.util.stream.Collectors;
 
 /** Derives the status of a volume from its definition and its reports. */
 public final class Diagnosis {
-    /** Gluster refuses writes at 99 %. */
-    private static final int FULL_PERCENT = 95;
-
     private static final String SPLIT_BRAIN = "split-brain";
     private static final String HEAL_STALLED = "heal-stalled";
 
@@ -66,7 +63,7 @@ public final class Diagnosis {
      * Returns the problem that makes it pointless to wait for the heals. A stall counts only after
      * a while, because it can have been reported before the heals were started or became possible.
      *
-     * @param waitedMs the time since then
+     * @param waitedMs the time since then, or since the number of pending heals last fell
      */
     public static Optional<VolumeProblem> obstacleToHeals(VolumeStatus status, long waitedMs) {
         return status.problems().stream()
@@ -133,12 +130,26 @@ public final class Diagnosis {
         }
         String stalled = files(BrickReport::stalledFiles);
         if (!stalled.isEmpty()) {
-            add(
-                    HEAL_STALLED,
-                    false,
-                    "healing makes no progress: " + stalled,
-                    "aplomb volume heal %s, and see /var/log/glusterfs/glustershd.log");
+            add(HEAL_STALLED, false, "healing makes no progress: " + stalled, adviceForStall());
         }
+    }
+
+    /** The servers start the heals again every few seconds, so no command is needed for that. */
+    private String adviceForStall() {
+        String full = nodes(BrickReport::isFull);
+        return full.isEmpty()
+                ? "the cause is in /var/log/glusterfs/glustershd.log on "
+                        + nodes(report -> !report.stalledFiles().isEmpty())
+                        + "; to list all files: gluster volume heal %s info"
+                : "free some space for the brick on " + full + "; healing then continues by itself";
+    }
+
+    private String nodes(Predicate<BrickReport> selected) {
+        return definition.bricks().stream()
+                .filter(each -> selected.test(volume.report(each)))
+                .map(volume::node)
+                .distinct()
+                .collect(Collectors.joining(", "));
     }
 
     private void checkBrick(Brick brick) {
@@ -146,12 +157,14 @@ public final class Diagnosis {
         String name = "brick " + volume.node(brick) + ':' + brick.path();
         switch (report.state()) {
             case ONLINE -> {
-                if (report.usedPercent() >= FULL_PERCENT) {
+                if (report.isFull()) {
                     add(
                             "brick-full",
                             false,
                             name + " is %d %% full".formatted(report.usedPercent()),
-                            "aplomb volume grow %s --disk DIRECTORY");
+                            brick.arbiter()
+                                    ? "free some space on its file system"
+                                    : "delete files, enlarge its file system, or add bricks: aplomb volume grow %s --disk DIRECTORY");
                 }
             }
             case STOPPED, UNCONNECTED ->

@@ -59,6 +59,16 @@ public final class Safety {
         return missing;
     }
 
+    /**
+     * Returns whether a rebalance can delete files, as it does in GlusterFS 11.0. Source: Gluster's
+     * issue 4148.
+     *
+     * @param version the output of {@code gluster --version}
+     */
+    public static boolean hasUnsafeRebalance(String version) {
+        return Pattern.compile("(?m)^glusterfs 11\\.0(?!\\d)").matcher(version).find();
+    }
+
     /** Returns the time for which clients wait for a silent brick; 0 means for ever. */
     static int pingTimeoutS(Definition volume) {
         Matcher time =

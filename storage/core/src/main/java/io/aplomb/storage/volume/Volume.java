@@ -93,11 +93,21 @@ public record Volume(
                 : this;
     }
 
-    /** Returns a copy that knows more servers. */
+    /**
+     * Returns a copy that knows more servers. If a node takes the place of another, the reports of
+     * the former are dropped, because they describe its disks.
+     */
     public Volume withServers(Map<String, String> added) {
         Map<String, String> all = new HashMap<>(servers);
         all.putAll(added);
-        return new Volume(name, engine, version, definition, all, reports);
+        Map<String, BrickReport> valid = new HashMap<>(reports);
+        for (Brick brick : definition.bricks()) {
+            String former = servers.get(brick.server());
+            if (former != null && !former.equals(all.get(brick.server()))) {
+                valid.remove(brick.name());
+            }
+        }
+        return new Volume(name, engine, version, definition, all, valid);
     }
 
     /** Returns a copy that knows only the servers that have bricks. */

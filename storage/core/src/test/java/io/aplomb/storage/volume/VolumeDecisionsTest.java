@@ -277,8 +277,83 @@ class VolumeDecisionsTest {
         assertThat(watch.takeExamination(9, false, 100_000)).as("a brick is down").isFalse();
         assertThat(watch.takeExamination(8, true, 110_000)).as("they shrink").isFalse();
         assertThat(watch.takeExamination(8, true, 150_000)).isTrue();
-        assertThat(watch.examined(true, 150_000)).as("a large file is being copied").isFalse();
-        assertThat(watch.examined(false, 179_000)).isFalse();
-        assertThat(watch.examined(false, 180_000)).isTrue();
+        watch.advanced(150_000);
+        assertThat(watch.isStalled(179_000)).as("a large file was being copied").isFalse();
+        assertThat(watch.isStalled(180_000)).isTrue();
+        assertThat(watch.takeExamination(7, true, 181_000)).isFalse();
+        assertThat(watch.isStalled(181_000)).as("they shrink again").isFalse();
+    }
+
+    @Test
+    void watch_copyOfADirectoryThatCatchesUp_advances_butNotOneThatWavers() {
+        BrickWatch watch = new BrickWatch(0);
+        assertThat(watch.takeDifferences(Map.of("b/d", 470L))).isFalse();
+        assertThat(watch.takeDifferences(Map.of("b/d", 303L, "b/d/new", 900L))).isTrue();
+        assertThat(watch.takeDifferences(Map.of("b/d", 304L, "b/d/new", 900L))).isFalse();
+        assertThat(watch.takeDifferences(Map.of("b/d", 303L, "b/d/new", 900L))).isFalse();
+        assertThat(watch.takeDifferences(Map.of("b/d/new", 899L))).isTrue();
+    }
+
+    private static Volume filled(Volume volume, Brick brick, int percent) {
+        return volume.withReports(
+                List.of(
+                        new BrickReport(
+                                brick.name(),
+                                ONLINE,
+                                0,
+                                100,
+                                100 - percent,
+                                List.of(),
+                                List.of(),
+                                PROTECTED)));
+    }
+
+    @Test
+    void events_brickThatFillsAndIsEmptied_areSentOnceEach() {
+        Volume full = filled(HEALTHY, A, 95);
+        assertThat(BrickEvent.between(HEALTHY, filled(HEALTHY, A, 94))).isEmpty();
+        assertThat(BrickEvent.between(HEALTHY, full))
+                .containsExactly(
+                        new BrickEvent(BrickEvent.Kind.BRICK_FULL, "a", "/b is 95 % full"));
+        assertThat(BrickEvent.between(full, filled(full, A, 100))).isEmpty();
+        assertThat(BrickEvent.between(full, full.reportedBy(_ -> false))).isEmpty();
+        assertThat(BrickEvent.between(full, filled(full, A, 40)))
+                .extracting(BrickEvent::kind)
+                .containsExactly(BrickEvent.Kind.BRICK_HAS_SPACE);
+
+        BrickWatch watch = new BrickWatch(0);
+        assertThat(watch.takeReport(full.report(A), filled(full, A, 93).report(A), 60_000))
+                .isFalse();
+        assertThat(watch.takeReport(full.report(A), filled(full, A, 92).report(A), 60_000))
+                .isTrue();
+    }
+
+    @Test
+    void stall_advice_namesTheFullBrickOrTheLog_andNotTheCommandThatWaits() {
+        Volume healing = with(HEALTHY, A, ONLINE, 2);
+        Volume stalled =
+                healing.withReports(List.of(healing.report(A).withFiles(List.of(), List.of("/f"))));
+
+        assertThat(status(stalled).problems().getFirst().advice())
+                .contains("glustershd.log on a")
+                .doesNotContain("aplomb volume heal");
+        assertThat(status(filled(stalled, B, 100)).problems().getFirst().advice())
+                .startsWith("free some space for the brick on b;");
+    }
+
+    @Test
+    void server_thatTakesThePlaceOfAnother_doesNotInheritItsReport() {
+        assertThat(HEALTHY.withServers(Map.of("1", "new")).report(A).state()).isEqualTo(UNKNOWN);
+        assertThat(HEALTHY.withServers(Map.of("1", "a", "2", "b")).reports())
+                .isEqualTo(HEALTHY.reports());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10.3, false", "11.0, true", "11.0rc0, true", "11.1, false", "11.10, false"})
+    void rebalance_isUnsafeOnlyInOneVersion(String version, boolean unsafe) {
+        assertThat(
+                        Safety.hasUnsafeRebalance(
+                                "glusterfs %s\nRepository revision".formatted(version)))
+                .isEqualTo(unsafe);
     }
 }

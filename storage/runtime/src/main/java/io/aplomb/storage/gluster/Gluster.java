@@ -87,11 +87,26 @@ public record Gluster(Shell shell) {
         expect("has been successful", List.of("volume", "heal", volume));
     }
 
-    /** Returns the files in split brain. It takes 10 s if a brick is down. */
-    public List<Conflict> conflicts(String volume) throws IOException, InterruptedException {
+    /** Returns the pending heals of all bricks. It takes 10 s if a brick is down. */
+    public List<GlusterReply.HealEntry> pendingHeals(String volume)
+            throws IOException, InterruptedException {
+        return run("volume", "heal", volume, "info").healEntries();
+    }
+
+    /** Returns the files in split brain, given the {@link #pendingHeals}. */
+    public List<Conflict> conflicts(String volume, List<GlusterReply.HealEntry> pending)
+            throws IOException, InterruptedException {
         return Conflict.find(
-                run("volume", "heal", volume, "info").healEntries(),
-                run("volume", "heal", volume, "info", "split-brain").healEntries());
+                pending, run("volume", "heal", volume, "info", "split-brain").healEntries());
+    }
+
+    /** Returns the text with which the installed programs state their version. */
+    public String version() throws IOException, InterruptedException {
+        String text = shell.run(List.of("--version"));
+        if (!text.startsWith("glusterfs ")) {
+            throw new IOException("gluster does not state its version: " + text.strip());
+        }
+        return text;
     }
 
     /** Overwrites the other copies of a file in split brain with that of one brick. */

@@ -3,7 +3,9 @@ package io.aplomb.storage.gluster;
 import io.aplomb.cluster.pki.ClusterIdentity;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.security.Pem;
+import io.aplomb.storage.program.Program;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -13,9 +15,11 @@ import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The files with which all Gluster programs of this machine use TLS: glusterd, the bricks, the
@@ -42,9 +46,17 @@ public record GlusterTls(Path state) {
      */
     private static final Path ORIGIN = COPIES.resolve("origin");
 
-    /** The files that Gluster expects in OpenSSL's directory, with the targets of those links. */
+    /**
+     * The files that Gluster expects in its {@link #directory}, with the targets of those links.
+     */
     private static final Map<String, Path> LINKS =
             Map.of("glusterfs.pem", IDENTITY, "glusterfs.key", IDENTITY, "glusterfs.ca", TRUSTED);
+
+    /** The directory that Gluster uses unless it was built with another. */
+    private static final Path USUAL_DIRECTORY = Path.of("/etc/ssl");
+
+    /** The path of the certificate among the strings of a library. */
+    private static final Pattern BUILT_IN = Pattern.compile("\0(/[\\w/.-]+)/glusterfs\\.pem\0");
 
     private static final Object LOCK = new Object();
 
@@ -80,18 +92,39 @@ public record GlusterTls(Path state) {
                 MountPoint.volumes());
     }
 
-    /** Returns OpenSSL's directory on Debian, on Red Hat's systems, or on the others. */
-    private static Path directory() {
-        return Stream.of("/usr/lib/ssl", "/etc/pki/tls")
-                .map(Path::of)
-                .filter(Files::isDirectory)
-                .findFirst()
-                .orElse(Path.of("/etc/ssl"));
+    /**
+     * Returns the directory in which Gluster looks for its certificate. It is chosen when Gluster
+     * is built, and no command prints it: Debian 12 has /usr/lib/ssl, and Debian 13 has /etc/ssl.
+     * It is therefore read from the library that opens the files.
+     */
+    static Path directory() throws IOException {
+        if (Program.GLUSTERFS.path().isEmpty()) {
+            return USUAL_DIRECTORY;
+        }
+        String translators;
+        try {
+            translators = Program.GLUSTERFS.attempt(List.of("--print-xlatordir")).output().strip();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException();
+        }
+        return builtInDirectory(Path.of(translators).resolveSibling("rpc-transport/socket.so"))
+                .orElse(USUAL_DIRECTORY);
+    }
+
+    /** Returns the directory of the certificate that a library names, if it exists and does. */
+    static Optional<Path> builtInDirectory(Path library) throws IOException {
+        if (!Files.isRegularFile(library)) {
+            return Optional.empty();
+        }
+        Matcher path = BUILT_IN.matcher(Files.readString(library, StandardCharsets.ISO_8859_1));
+        return path.find() ? Optional.of(Path.of(path.group(1))) : Optional.empty();
     }
 
     private static boolean hasOwnCertificate() throws IOException {
+        Path directory = directory();
         for (String name : LINKS.keySet()) {
-            Path file = directory().resolve(name);
+            Path file = directory.resolve(name);
             if (Files.exists(file)
                     && !(Files.isSymbolicLink(file)
                             && Files.readSymbolicLink(file).startsWith(COPIES))) {
@@ -132,11 +165,16 @@ public record GlusterTls(Path state) {
     private void install() throws IOException {
         write(ORIGIN, state.toAbsolutePath().toString());
         copy();
+        link(directory());
+        link(USUAL_DIRECTORY);
+    }
+
+    private static void link(Path directory) throws IOException {
         for (Map.Entry<String, Path> each : LINKS.entrySet()) {
-            Path link = Files.createDirectories(directory()).resolve(each.getKey());
+            Path link = Files.createDirectories(directory).resolve(each.getKey());
             if (!Files.exists(link, LinkOption.NOFOLLOW_LINKS)) {
                 Files.createSymbolicLink(link, each.getValue());
-                AtomicFile.syncDirectory(directory());
+                AtomicFile.syncDirectory(directory);
             }
         }
     }
@@ -147,6 +185,8 @@ public record GlusterTls(Path state) {
             if (Files.isReadable(ORIGIN)
                     && Files.readString(ORIGIN).equals(state.toAbsolutePath().toString())) {
                 copy();
+                // An upgrade from Debian 12 to 13 must find the links when it restarts Gluster.
+                link(USUAL_DIRECTORY);
             }
         }
     }

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -120,9 +121,14 @@ public record MountPoint(Path directory) {
                     "-o",
                     "nosuid,nodev,%s,backup-volfile-servers=%s".formatted(NO_META, others));
         } catch (IOException failed) {
+            String reason =
+                    GlusterLog.ofMount(directory)
+                            .tlsFailure(Instant.now())
+                            .orElse("see /var/log/glusterfs");
             throw new IOException(
-                    "cannot mount %s from %s; see /var/log/glusterfs (%s)"
-                            .formatted(volume, String.join(", ", hosts), failed.getMessage()),
+                    "cannot mount %s from %s; %s (%s)"
+                            .formatted(
+                                    volume, String.join(", ", hosts), reason, failed.getMessage()),
                     failed);
         }
     }

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 public enum Program {
     GLUSTER("gluster", "glusterfs-server"),
     GLUSTERD("glusterd", "glusterfs-server"),
+    GLUSTERFS("glusterfs", "glusterfs-client"),
     MOUNT_GLUSTERFS("mount.glusterfs", "glusterfs-client"),
     GANESHA("ganesha.nfsd", "nfs-ganesha-gluster"),
     RPCBIND("rpcbind", "rpcbind"),

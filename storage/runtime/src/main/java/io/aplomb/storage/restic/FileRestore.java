@@ -2,6 +2,7 @@ package io.aplomb.storage.restic;
 
 import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.linux.FileNodes;
+import io.aplomb.storage.program.RawNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

@@ -6,6 +6,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.linux.FileNodes;
+import io.aplomb.storage.program.RawNames;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.FileSystems;

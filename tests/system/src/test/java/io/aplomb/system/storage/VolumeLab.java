@@ -93,19 +93,24 @@ public final class VolumeLab implements AutoCloseable {
         return lab;
     }
 
-    /** Mounts a machine's disk for a directory, after formatting it the first time. */
+    /**
+     * Mounts a machine's disk for a directory, after formatting it the first time. The inodes have
+     * room for Gluster's attributes, as its manual recommends.
+     */
     public void mountDisk(String machine, String directory) throws IOException {
         String image =
                 lab.machine(machine).directory() + "/" + directory.replace('/', '-') + ".img";
         sh(
                 machine,
-                "[ -e %1$s ] || mkfs.ext4 -q -m0 %1$s 256M; mkdir -p %2$s; mount -o loop %1$s %2$s"
+                "[ -e %1$s ] || mkfs.ext4 -q -m0 -I 1024 %1$s 256M; mkdir -p %2$s; mount -o loop %1$s %2$s"
                         .formatted(image, directory));
     }
 
-    /** Gives a server a new, empty {@link #DISK}, and follows the advice of the status. */
+    /**
+     * Gives a server a new, empty {@link #DISK} while its brick runs, and follows the advice of the
+     * status.
+     */
     public void replaceDisk(String machine, String name) throws Exception {
-        signalBrick(machine, name, "KILL");
         sh(
                 machine,
                 "umount -l %s; rm %s/%s.img"

@@ -6,6 +6,7 @@ import io.aplomb.host.time.Poll;
 import io.aplomb.storage.volume.Brick;
 import io.aplomb.storage.volume.Definition;
 import io.aplomb.storage.volume.GlusterReply;
+import io.aplomb.storage.volume.Safety;
 import io.aplomb.storage.volume.Volume;
 import java.io.IOException;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** The subcommand {@code grow}. Clients keep reading and writing meanwhile. */
 final class GrowCommand {
@@ -45,6 +47,7 @@ final class GrowCommand {
         } else if (arguments.has(NewBricks.ARBITER)) {
             command.addArbiters(call.required(NewBricks.ARBITER));
         } else {
+            command.requireSafeRebalance();
             command.rebalance();
         }
         return call.finish(name);
@@ -75,7 +78,26 @@ final class GrowCommand {
             throw CommandFailure.because(
                     "the volume has no arbiter; add it in a command of its own");
         }
+        requireSafeRebalance();
         add(bricks.arguments());
+    }
+
+    /** Each server, present or new, runs a part of the rebalance. */
+    private void requireSafeRebalance() throws CommandFailure, IOException, InterruptedException {
+        Set<String> servers = new TreeSet<>(volume.nodes());
+        servers.addAll(bricks.nodes());
+        List<String> unsafe = new ArrayList<>();
+        for (String node : servers) {
+            if (Safety.hasUnsafeRebalance(call.peers().gluster(node).version())) {
+                unsafe.add(node);
+            }
+        }
+        if (!unsafe.isEmpty()) {
+            throw CommandFailure.because(
+                    "the rebalance of GlusterFS 11.0 can delete files; nothing was changed",
+                    "  install GlusterFS 11.1 or later on %s, or enlarge the file systems of the bricks"
+                            .formatted(String.join(", ", unsafe)));
+        }
     }
 
     private void addArbiters(String place)
@@ -132,7 +154,7 @@ final class GrowCommand {
         if (!result.complete() || result.failures() > 0) {
             throw CommandFailure.because(
                     "the rebalance did not complete, so some files are still on their former bricks",
-                    "  see /var/log/glusterfs/%s-rebalance.log, and repeat it: aplomb volume grow %s"
+                    "  the cause is in /var/log/glusterfs/%s-rebalance.log on the servers; once it is corrected, the rebalance continues with: aplomb volume grow %s"
                             .formatted(name, name));
         }
     }

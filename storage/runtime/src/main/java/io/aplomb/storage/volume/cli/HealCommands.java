@@ -17,7 +17,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** The subcommands {@code heal} and {@code resolve}. */
 final class HealCommands {
@@ -116,24 +118,30 @@ final class HealCommands {
     /** Waits until nothing is pending, and fails if a brick is lost or the heals are blocked. */
     static void awaitHealed(VolumeCall call, String name)
             throws CommandFailure, IOException, InterruptedException {
-        long startMs = SystemClock.nowMs();
+        AtomicLong progressMs = new AtomicLong(SystemClock.nowMs());
+        AtomicLong lastTotal = new AtomicLong();
         call.await(
                 HEAL_LIMIT,
                 () -> {
                     Volume volume = call.whole(name);
+                    LongSummaryStatistics pending =
+                            volume.reports().values().stream()
+                                    .mapToLong(BrickReport::pending)
+                                    .summaryStatistics();
+                    if (pending.getSum() < lastTotal.getAndSet(pending.getSum())) {
+                        progressMs.set(SystemClock.nowMs());
+                    }
                     Optional<VolumeProblem> obstacle =
                             Diagnosis.obstacleToHeals(
-                                    call.store().status(volume), SystemClock.nowMs() - startMs);
+                                    call.store().status(volume),
+                                    SystemClock.nowMs() - progressMs.get());
                     if (obstacle.isPresent()) {
                         throw CommandFailure.because(
                                 obstacle.get().text(), "  " + obstacle.get().advice());
                     }
-                    long pending =
-                            volume.reports().values().stream()
-                                    .mapToLong(BrickReport::pending)
-                                    .max()
-                                    .orElse(0);
-                    return Optional.of("pending heals: " + pending).filter(_ -> pending > 0);
+                    return pending.getSum() == 0
+                            ? Optional.empty()
+                            : Optional.of("pending heals: " + pending.getMax());
                 });
     }
 

@@ -150,17 +150,45 @@ final class NewBricks {
         for (Planned each : planned) {
             call.peers().createParent(each.node, each.path);
             if (!each.node.equals(host)) {
-                call.peers().gluster(host).run("peer", "probe", each.address);
+                probe(host, each);
             }
         }
         awaitPool(call, servers);
         return servers;
     }
 
+    private void probe(String host, Planned brick)
+            throws CommandFailure, IOException, InterruptedException {
+        try {
+            call.peers().gluster(host).run("peer", "probe", brick.address);
+        } catch (IOException failed) {
+            refuseFailedTls(call, List.of(host, brick.node), String.valueOf(failed.getMessage()));
+            throw failed;
+        }
+    }
+
     /** Waits until some servers, given by UUID, are all connected to each other. */
     static void awaitPool(VolumeCall call, Map<String, String> servers)
             throws CommandFailure, IOException, InterruptedException {
-        call.await(POOL_LIMIT, () -> missingPeer(call, servers));
+        try {
+            call.await(POOL_LIMIT, () -> missingPeer(call, servers));
+        } catch (CommandFailure failed) {
+            refuseFailedTls(call, servers.values(), "the servers do not connect to each other");
+            throw failed;
+        }
+    }
+
+    /** Fails if one of the nodes has logged a failure of TLS, which then explains a symptom. */
+    private static void refuseFailedTls(VolumeCall call, Collection<String> nodes, String symptom)
+            throws CommandFailure {
+        List<String> failures = new ArrayList<>();
+        for (String node : nodes) {
+            call.peers().tlsFailure(node).ifPresent(each -> failures.add(node + ": " + each));
+        }
+        if (!failures.isEmpty()) {
+            throw CommandFailure.because(
+                    String.join("; ", failures), "  the result was: " + symptom);
+        }
     }
 
     /**

@@ -6,6 +6,7 @@ import io.aplomb.host.control.ParallelCalls;
 import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.rpc.Operation.Empty;
 import io.aplomb.host.rpc.Transport;
+import io.aplomb.storage.gluster.BrickRepair;
 import io.aplomb.storage.gluster.FileCopy;
 import io.aplomb.storage.gluster.Gluster;
 import io.aplomb.storage.gluster.GlusterTls;
@@ -72,6 +73,21 @@ public record ServerClient(Transport transport) {
             Operation.of("volumes.assume-identity", Identity.class);
     static final Operation<BrickPair, Boolean> HAS_CHANGES =
             new Operation<>("volumes.has-changes", BrickPair.class, Boolean.class);
+
+    static final Operation<BrickDirectories, NameCounts> COUNT_NAMES =
+            new Operation<>("volumes.count-names", BrickDirectories.class, NameCounts.class);
+    static final Operation<Repair, Integer> REPAIR =
+            new Operation<>("volumes.repair", Repair.class, Integer.class);
+    static final Operation<Empty, TlsFailure> TLS_FAILURE =
+            new Operation<>("volumes.tls-failure", Empty.class, TlsFailure.class);
+
+    record BrickDirectories(BrickName brick, List<String> directories) {}
+
+    record NameCounts(Map<String, Long> byDirectory) {}
+
+    record Repair(BrickName brick, BrickRepair.Request request) {}
+
+    record TlsFailure(Optional<String> description) {}
 
     record Identity(String id, Map<String, String> peers) {}
 
@@ -174,6 +190,33 @@ public record ServerClient(Transport transport) {
                         volume.node(source),
                         HAS_CHANGES,
                         new BrickPair(new BrickName(volume, source), other));
+    }
+
+    /** Returns the number of names in each of some directories that a brick has. */
+    Map<String, Long> countNames(Volume volume, Brick brick, List<String> directories)
+            throws IOException {
+        return named().call(
+                        volume.node(brick),
+                        COUNT_NAMES,
+                        new BrickDirectories(new BrickName(volume, brick), directories))
+                .byDirectory();
+    }
+
+    /** Implements {@link BrickRepair#run} on a brick. */
+    int repair(Volume volume, Brick brick, BrickRepair.Request request) throws IOException {
+        return named().call(
+                        volume.node(brick),
+                        REPAIR,
+                        new Repair(new BrickName(volume, brick), request));
+    }
+
+    /** Describes a recent failure of TLS in a node's glusterd; nothing if it does not answer. */
+    public Optional<String> tlsFailure(String node) {
+        try {
+            return named().call(node, TLS_FAILURE, EMPTY).description();
+        } catch (IOException _) {
+            return Optional.empty();
+        }
     }
 
     /** Returns the UUID of a node's glusterd if it knows a volume, after starting it. */

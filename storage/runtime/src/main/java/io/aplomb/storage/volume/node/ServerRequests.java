@@ -3,9 +3,12 @@ package io.aplomb.storage.volume.node;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.host.rpc.CallFailedException;
 import io.aplomb.host.rpc.Operations;
+import io.aplomb.storage.gluster.BrickFiles;
+import io.aplomb.storage.gluster.BrickRepair;
 import io.aplomb.storage.gluster.FileCopy;
 import io.aplomb.storage.gluster.Ganesha;
 import io.aplomb.storage.gluster.Gluster;
+import io.aplomb.storage.gluster.GlusterLog;
 import io.aplomb.storage.gluster.GlusterTls;
 import io.aplomb.storage.gluster.Glusterd;
 import io.aplomb.storage.gluster.LocalBrick;
@@ -19,6 +22,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +88,15 @@ record ServerRequests(
                 .onVoid(
                         ServerClient.RELEASE_MOUNT_POINT,
                         path -> new MountPoint(path).protect(false))
+                .on(ServerClient.COUNT_NAMES, this::countNames)
+                .on(
+                        ServerClient.REPAIR,
+                        repair -> BrickRepair.run(files(repair.brick()), repair.request()))
+                .on(
+                        ServerClient.TLS_FAILURE,
+                        _ ->
+                                new ServerClient.TlsFailure(
+                                        GlusterLog.GLUSTERD.tlsFailure(Instant.now())))
                 .onVoid(ServerClient.ERASE, name -> erase(name.volume(), brick(name)));
     }
 
@@ -176,7 +189,7 @@ record ServerRequests(
 
     private static List<Conflict> conflicts(String name, String path)
             throws IOException, InterruptedException {
-        return Gluster.LOCAL.conflicts(name).stream()
+        return Gluster.LOCAL.conflicts(name, Gluster.LOCAL.pendingHeals(name)).stream()
                 .filter(
                         each ->
                                 path.isEmpty()
@@ -208,6 +221,22 @@ record ServerRequests(
                 .find(name)
                 .map(each -> each.bricksOn(node.self()))
                 .orElse(List.of());
+    }
+
+    private ServerClient.NameCounts countNames(ServerClient.BrickDirectories request)
+            throws IOException {
+        return new ServerClient.NameCounts(
+                files(request.brick()).countNames(request.directories()));
+    }
+
+    /** Returns the files of a brick that is online, and so has its disk. */
+    private BrickFiles files(ServerClient.BrickName name) throws IOException {
+        Brick brick = brick(name);
+        if (!new LocalBrick(name.volume(), brick).examine().isOnline()) {
+            throw CallFailedException.unavailable(
+                    "the brick %s is not online".formatted(name.name()));
+        }
+        return new BrickFiles(Path.of(brick.path()));
     }
 
     private Path directory(ServerClient.BrickFile file) throws IOException {

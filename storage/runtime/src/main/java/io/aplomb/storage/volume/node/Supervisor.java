@@ -10,9 +10,7 @@ import io.aplomb.storage.volume.Brick;
 import io.aplomb.storage.volume.BrickReport;
 import io.aplomb.storage.volume.BrickState;
 import io.aplomb.storage.volume.BrickWatch;
-import io.aplomb.storage.volume.Conflict;
 import io.aplomb.storage.volume.Definition;
-import io.aplomb.storage.volume.GlusterReply;
 import io.aplomb.storage.volume.Safety;
 import io.aplomb.storage.volume.Volume;
 import java.io.IOException;
@@ -115,13 +113,31 @@ final class Supervisor {
                         "restart " + brick.path(),
                         () -> restart(volume, local, report, restingNodes));
             }
-            Volume reachable = store.reachable(volume);
-            boolean whole =
-                    volume.definition().setOf(brick).stream()
-                            .allMatch(each -> reachable.report(each).isOnline());
-            if (watch.takeExamination(report.pending(), whole, SystemClock.nowMs())) {
-                attempt("examine the heals of " + brick.path(), () -> examine(report, watch));
-            }
+            watchHeals(store.reachable(volume), brick, report, watch);
+        }
+    }
+
+    private void watchHeals(Volume volume, Brick brick, BrickReport report, BrickWatch watch)
+            throws InterruptedException {
+        List<BrickReport> set =
+                volume.definition().setOf(brick).stream()
+                        .map(each -> each.equals(brick) ? report : volume.report(each))
+                        .toList();
+        boolean whole = set.stream().allMatch(BrickReport::isOnline);
+        long pending =
+                report.pending() == 0 ? 0 : set.stream().mapToLong(BrickReport::pending).sum();
+        if (watch.takeExamination(pending, whole, SystemClock.nowMs())) {
+            attempt(
+                    "examine the heals of " + brick.path(),
+                    () -> {
+                        HealExamination.Findings found =
+                                new HealExamination(volume, brick, peers).run(watch);
+                        latest.put(brick.name(), report.withFiles(found.split(), found.stalled()));
+                        // By themselves, the self-heal daemons try again only after ten minutes.
+                        Gluster.LOCAL.startHeal(name);
+                    });
+        } else if (whole && !watch.isStalled(SystemClock.nowMs())) {
+            latest.put(brick.name(), report.withFiles(report.splitFiles(), List.of()));
         }
     }
 
@@ -148,11 +164,7 @@ final class Supervisor {
             BrickReport known = latest.getOrDefault(found.brick(), volume.report(local.brick()));
             report =
                     found.withState(watch.observe(found.state(), connected, SystemClock.nowMs()))
-                            .withFiles(
-                                    known.splitFiles(),
-                                    found.pending() < known.pending()
-                                            ? List.of()
-                                            : known.stalledFiles());
+                            .withFiles(known.splitFiles(), known.stalledFiles());
         } catch (IOException failed) {
             log("examine " + local.brick().path(), failed);
             report =
@@ -188,33 +200,6 @@ final class Supervisor {
         }
         LOG.info("{}: restarting the brick {}", name, local.brick().path());
         Gluster.LOCAL.change("start", name, List.of("force"));
-    }
-
-    private void examine(BrickReport report, BrickWatch watch)
-            throws IOException, InterruptedException {
-        boolean healing = false;
-        boolean stalled;
-        try {
-            healing = Gluster.LOCAL.run("volume", "heal", name, "info", "summary").isHealing();
-        } finally {
-            stalled = watch.examined(healing, SystemClock.nowMs());
-        }
-        List<String> split =
-                Gluster.LOCAL.conflicts(name).stream()
-                        .filter(each -> each.bricks().contains(report.brick()))
-                        .map(Conflict::path)
-                        .toList();
-        List<String> waiting = List.of();
-        if (stalled && split.isEmpty()) {
-            waiting =
-                    Gluster.LOCAL.run("volume", "heal", name, "info").healEntries().stream()
-                            .filter(each -> each.brick().equals(report.brick()))
-                            .map(GlusterReply.HealEntry::path)
-                            .toList();
-        }
-        latest.put(report.brick(), report.withFiles(split, waiting));
-        // By themselves, the self-heal daemons try again only after ten minutes.
-        Gluster.LOCAL.startHeal(name);
     }
 
     private void attempt(String what, Loop.Task work) throws InterruptedException {

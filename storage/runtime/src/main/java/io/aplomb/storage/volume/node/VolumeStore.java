@@ -73,15 +73,17 @@ public record VolumeStore(ClusterNode node) {
 
     private static void events(Volume before, Volume after, ValueEvents events) {
         for (BrickEvent event : BrickEvent.between(before, after)) {
-            EventKind kind =
-                    switch (event.kind()) {
-                        case BRICK_DOWN, BRICK_NO_DISK -> EventKind.BRICK_DOWN;
-                        case BRICK_UP -> EventKind.BRICK_UP;
-                        case SPLIT_BRAIN, HEAL_STALLED -> EventKind.HEAL_BLOCKED;
-                        case HEALED -> EventKind.HEAL_UNBLOCKED;
-                    };
             events.alert(after.name(), event.node(), event.kind().label(), event.text());
-            events.timeline(kind, after.name(), event.text());
+            Optional<EventKind> kind =
+                    switch (event.kind()) {
+                        case BRICK_DOWN, BRICK_NO_DISK -> Optional.of(EventKind.BRICK_DOWN);
+                        case BRICK_UP -> Optional.of(EventKind.BRICK_UP);
+                        case SPLIT_BRAIN, HEAL_STALLED -> Optional.of(EventKind.HEAL_BLOCKED);
+                        case HEALED -> Optional.of(EventKind.HEAL_UNBLOCKED);
+                        // A warning about space is not a failure.
+                        case BRICK_FULL, BRICK_HAS_SPACE -> Optional.empty();
+                    };
+            kind.ifPresent(each -> events.timeline(each, after.name(), event.text()));
         }
     }
 }

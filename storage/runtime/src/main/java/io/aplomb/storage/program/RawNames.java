@@ -1,4 +1,4 @@
-package io.aplomb.storage.restic;
+package io.aplomb.storage.program;
 
 import java.io.ByteArrayOutputStream;
 import java.net.URI;
@@ -9,11 +9,11 @@ import java.util.HexFormat;
  * Conversions between paths and the bytes of their names, in any encoding. A file URI is the only
  * form in which the JDK accepts and returns those bytes.
  */
-final class RawNames {
+public final class RawNames {
     private RawNames() {}
 
     /** Returns the path of an absolute name, or of one that is relative to a directory. */
-    static Path resolve(Path directory, byte[] name) {
+    public static Path resolve(Path directory, byte[] name) {
         StringBuilder uri = new StringBuilder("file:///");
         for (byte each : name) {
             uri.append(each == '/' ? "/" : "%" + HexFormat.of().toHexDigits(each));
@@ -25,7 +25,7 @@ final class RawNames {
     }
 
     /** Returns the bytes of an absolute path. */
-    static byte[] bytes(Path path) {
+    public static byte[] bytes(Path path) {
         String text = path.toUri().getRawPath();
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         int i = 0;

@@ -1,0 +1,112 @@
+package io.aplomb.storage.volume.node;
+
+import io.aplomb.host.time.SystemClock;
+import io.aplomb.storage.gluster.BrickFiles;
+import io.aplomb.storage.gluster.BrickRepair;
+import io.aplomb.storage.gluster.Gluster;
+import io.aplomb.storage.volume.Brick;
+import io.aplomb.storage.volume.BrickWatch;
+import io.aplomb.storage.volume.Conflict;
+import io.aplomb.storage.volume.GlusterReply.HealEntry;
+import io.aplomb.storage.volume.Volume;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One examination of the pending heals of a brick on this machine, whose number has not fallen. It
+ * looks for other progress, and without any, has the other bricks repair what blocks the heals.
+ */
+record HealExamination(Volume volume, Brick brick, ServerClient peers) {
+    private static final Logger LOG = LoggerFactory.getLogger(HealExamination.class);
+
+    /**
+     * The outcome.
+     *
+     * @param split the files in split brain
+     * @param stalled the pending files, if healing makes no progress
+     */
+    record Findings(List<String> split, List<String> stalled) {}
+
+    Findings run(BrickWatch watch) throws IOException, InterruptedException {
+        // The count is not watched meanwhile, so the duration of this must not count as a stall.
+        long startMs = SystemClock.nowMs();
+        try {
+            String name = volume.name();
+            boolean copying =
+                    Gluster.LOCAL.run("volume", "heal", name, "info", "summary").isHealing();
+            List<HealEntry> all = Gluster.LOCAL.pendingHeals(name);
+            List<HealEntry> pending =
+                    all.stream().filter(each -> each.brick().equals(brick.name())).toList();
+            List<String> split =
+                    Gluster.LOCAL.conflicts(name, all).stream()
+                            .filter(each -> each.bricks().contains(brick.name()))
+                            .map(Conflict::path)
+                            .toList();
+            BrickFiles files = new BrickFiles(Path.of(brick.path()));
+            List<String> directories = files.directoriesOf(pending);
+            boolean growing = watch.takeDifferences(differences(files, directories));
+            if (copying || growing) {
+                watch.advanced(SystemClock.nowMs());
+            } else if (split.isEmpty() && !directories.isEmpty()) {
+                repair(files.missedChanges(directories));
+            }
+            return new Findings(
+                    split,
+                    watch.isStalled(startMs) && split.isEmpty()
+                            ? pending.stream().map(HealEntry::path).toList()
+                            : List.of());
+        } finally {
+            watch.examined(SystemClock.nowMs());
+        }
+    }
+
+    private List<Brick> others() {
+        return volume.definition().setOf(brick).stream()
+                .filter(each -> !each.equals(brick))
+                .toList();
+    }
+
+    /** Returns by how many names each directory of each other brick differs from this brick's. */
+    private Map<String, Long> differences(BrickFiles files, List<String> directories)
+            throws IOException {
+        Map<String, Long> own = files.countNames(directories);
+        Map<String, Long> differences = new HashMap<>();
+        for (Brick other : others()) {
+            try {
+                Map<String, Long> counts = peers.countNames(volume, other, directories);
+                own.forEach(
+                        (path, count) ->
+                                differences.put(
+                                        other.name() + path,
+                                        Math.abs(count - counts.getOrDefault(path, 0L))));
+            } catch (IOException failed) {
+                // A server of an earlier release does not know the request.
+                LOG.debug("cannot count the names of {}: {}", other.name(), failed.getMessage());
+            }
+        }
+        return differences;
+    }
+
+    /** A repair fails for as long as the disk is full, which the status reports. */
+    private void repair(BrickRepair.Request request) {
+        for (Brick other : others()) {
+            try {
+                int repaired = peers.repair(volume, other, request);
+                if (repaired > 0) {
+                    LOG.info(
+                            "{}: repaired {} incomplete entries of the brick {}",
+                            volume.name(),
+                            repaired,
+                            other.name());
+                }
+            } catch (IOException failed) {
+                LOG.debug("cannot repair {}: {}", other.name(), failed.getMessage());
+            }
+        }
+    }
+}
