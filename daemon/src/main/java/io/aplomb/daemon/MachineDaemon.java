@@ -43,6 +43,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
     private final ClusterDaemon cluster;
     private final ControlSocket socket;
     private final AcmeSharing acme;
+    private final BalancerAttribute attribute;
 
     /**
      * Opens the sockets and starts the node. The components start with {@link #applyConfiguration}.
@@ -92,6 +93,9 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
         this.socket = ControlSocket.openHosted(environment, "cluster", new ClusterDaemonService());
         this.acme = new AcmeSharing(state, cluster.lifecycle()::node, components::acmeBalancer);
         acme.start();
+        this.attribute =
+                new BalancerAttribute(cluster.lifecycle()::node, components::isBalancerServing);
+        attribute.start();
         LOG.info("the daemon is listening on {}", settings.state().socket());
     }
 
@@ -149,6 +153,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
     /** Makes {@link #close} leave the balancers, addresses and resources running. */
     void detach() {
         acme.close();
+        attribute.close();
         components.detach();
         cluster.detach();
     }
@@ -163,6 +168,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
                 cluster;
                 caches) {
             acme.close();
+            attribute.close();
             cluster.announceStop();
             components.releaseAddresses();
             try {

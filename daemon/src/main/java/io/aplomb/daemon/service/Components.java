@@ -44,6 +44,7 @@ public final class Components implements ConfigDirectory {
     private final List<BalancerComponent> balancers = new ArrayList<>();
     private final Map<String, ComponentSupervisor> byFile = new HashMap<>();
     private final ComponentSupervisor virtualIps;
+    private final BalancerComponent haproxy;
 
     /** The daemon, as its components see it. The methods are not called before {@link #apply}. */
     public interface Host {
@@ -73,7 +74,7 @@ public final class Components implements ConfigDirectory {
             VrrpSupervisor vrrp,
             Host host) {
         this.directory = directory;
-        Function<DataPlane.Kind, Component> balancer =
+        Function<DataPlane.Kind, BalancerComponent> balancer =
                 kind -> {
                     balancers.add(
                             new BalancerComponent(
@@ -82,7 +83,8 @@ public final class Components implements ConfigDirectory {
                 };
         add("cache", "default.vcl", balancer.apply(DataPlane.Kind.VCL));
         add("nginx", "nginx.conf", balancer.apply(DataPlane.Kind.NGINX));
-        add("balancer", "haproxy.cfg", balancer.apply(DataPlane.Kind.HAPROXY));
+        this.haproxy = balancer.apply(DataPlane.Kind.HAPROXY);
+        add("balancer", "haproxy.cfg", haproxy);
         this.virtualIps =
                 add(
                         "virtual-ip",
@@ -152,6 +154,11 @@ public final class Components implements ConfigDirectory {
                 .flatMap(each -> each.plane().stream())
                 .filter(DataPlane::usesAcme)
                 .findFirst();
+    }
+
+    /** Returns whether the balancer of haproxy.cfg has a process that accepts connections. */
+    public boolean isBalancerServing() {
+        return haproxy.plane().filter(each -> each.processId().isPresent()).isPresent();
     }
 
     /** Returns the status of the configured components. Does not block. */

@@ -21,6 +21,9 @@ public record ProxyStatus(
         List<BackendStatus> backends,
         List<CacheStatus> caches) {
 
+    /** The attribute that a cluster node has while the balancer of its haproxy.cfg serves. */
+    public static final String NODE_ATTRIBUTE = "#balancer";
+
     public ProxyStatus {
         configuration = List.copyOf(configuration);
         frontends = List.copyOf(frontends);

@@ -31,7 +31,8 @@ public record Definition(String id, List<Element> elements) {
                     "after-files",
                     "with-files",
                     "after-address",
-                    "with-address");
+                    "with-address",
+                    "with-balancer");
 
     /** The meta attributes that belong to the administrator. */
     private static final Set<String> STATES = Set.of("target-role", "is-managed", "maintenance");

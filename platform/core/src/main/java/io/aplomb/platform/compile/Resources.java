@@ -1,5 +1,6 @@
 package io.aplomb.platform.compile;
 
+import io.aplomb.api.platform.ProxyStatus;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.platform.model.Account;
 import io.aplomb.platform.model.Alerts;
@@ -64,7 +65,26 @@ record Resources(Platform platform, LocalFiles files) {
                 Script.split(
                         "drain_ms=%d op monitor interval=5s%s meta resource-stickiness=100 %s"
                                 .formatted(DRAIN_MS, start, RETRY)));
-        return Optional.of(new Script(ADDRESS, List.of(create, only(ADDRESS, entry.on()))));
+        List<List<String>> commands = new ArrayList<>(List.of(create, only(ADDRESS, entry.on())));
+        if (entry.balanced()) {
+            commands.add(withBalancer());
+        }
+        return Optional.of(new Script(ADDRESS, commands));
+    }
+
+    /**
+     * Returns the constraint that keeps the address off a machine whose balancer does not serve,
+     * while that of another does. Its score outweighs the stickiness. It is finite, because the
+     * address must precede a balancer that orders a certificate, and because a daemon of version
+     * 1.0.0-rc1 does not set the attribute.
+     */
+    private static List<String> withBalancer() {
+        return Script.split(
+                "constraint location %s rule constraint-id=%s score=-1000 not_defined %s"
+                        .formatted(
+                                ADDRESS,
+                                Definition.constraint(ADDRESS, "with-balancer"),
+                                ProxyStatus.NODE_ATTRIBUTE));
     }
 
     /** Returns the constraint that limits the volume's mounts to some machines. */
