@@ -45,7 +45,8 @@ final class SystemChanges {
     }
 
     /**
-     * Applies the changes. If one fails, all are rolled back.
+     * Applies the changes. If one fails, all are rolled back; those for which that fails too stay
+     * in the log.
      *
      * @param at the timestamp to record
      * @throws IOException with a message for the operator
@@ -57,23 +58,33 @@ final class SystemChanges {
                 items.write(change.item(), change.after());
             }
         } catch (IOException refused) {
-            restore(entry.changes(), refused);
-            undo.remove(entry);
-            throw refused;
+            List<HostChange> left = restore(entry.changes());
+            if (left.isEmpty()) {
+                undo.remove(entry);
+                throw refused;
+            }
+            undo.write(entry.with(left));
+            throw new IOException(
+                    "%s\n%d earlier change(s) could not be undone; to try again: aplomb system undo"
+                            .formatted(refused.getMessage(), left.size()),
+                    refused);
         }
         undo.write(entry.finished());
     }
 
-    private void restore(List<HostChange> changes, IOException refused) {
+    /** Returns the changes that have been made and stay, in their order. */
+    private List<HostChange> restore(List<HostChange> changes) {
+        List<HostChange> left = new ArrayList<>();
         for (HostChange change : changes.reversed()) {
             try {
                 if (!Objects.equals(items.read(change.item()), change.before())) {
                     items.write(change.item(), change.before());
                 }
-            } catch (IOException further) {
-                refused.addSuppressed(further);
+            } catch (IOException refused) {
+                left.addFirst(change);
             }
         }
+        return left;
     }
 
     /** Undoes the last run; empty if there is none. */

@@ -59,6 +59,7 @@ final class SystemChangesTest {
     private static final class Machine implements HostItems {
         private final Map<HostItem, String> texts = new HashMap<>();
         private @Nullable HostItem refusing;
+        private int writesLeft = Integer.MAX_VALUE;
 
         Machine() {
             // The last line has no terminator, as is common after manual edits.
@@ -76,7 +77,7 @@ final class SystemChangesTest {
 
         @Override
         public void write(HostItem item, @Nullable String text) throws IOException {
-            if (item.equals(refusing)) {
+            if (item.equals(refusing) || writesLeft-- <= 0) {
                 throw new IOException("refused: " + item.label());
             }
             if (text == null) {
@@ -168,5 +169,17 @@ final class SystemChangesTest {
 
         assertThat(MarkedBlock.without(whole)).isEqualTo("127.0.0.1 localhost\n");
         assertThat(MarkedBlock.without(damaged)).isEqualTo(damaged);
+    }
+
+    @Test
+    void apply_whoseRollbackFails_saysSo_andCanBeUndoneLater() throws Exception {
+        Map<HostItem, String> before = Map.copyOf(machine.texts);
+        machine.writesLeft = 1;
+        assertThatThrownBy(() -> changes().apply(plan(), "now"))
+                .hasMessageContaining("1 earlier change(s) could not be undone");
+
+        machine.writesLeft = Integer.MAX_VALUE;
+        assertThat(changes().undo()).isPresent();
+        assertThat(machine.texts).isEqualTo(before);
     }
 }
