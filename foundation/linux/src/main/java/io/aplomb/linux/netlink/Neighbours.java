@@ -7,6 +7,7 @@ import io.aplomb.linux.netlink.NetlinkReply.Attributes;
 import java.io.Closeable;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.HexFormat;
 import java.util.Optional;
 
 /**
@@ -15,15 +16,21 @@ import java.util.Optional;
  */
 public final class Neighbours implements Closeable {
     private static final int RTM_NEWNEIGH = 28;
+    private static final int RTM_DELNEIGH = 29;
     private static final int RTM_GETNEIGH = 30;
     private static final int NDA_DST = 1;
+    private static final int NDA_LLADDR = 2;
+    private static final int NTF_USE = 1;
     private static final int NUD_NONE = 0;
     private static final int NUD_INCOMPLETE = 1;
+    private static final int NUD_REACHABLE = 2;
+    private static final int NUD_PERMANENT = 0x80;
 
-    /** The size of {@code struct ndmsg}, and the offset of its state. */
+    /** The size of {@code struct ndmsg}, and the offsets of its state and its flags. */
     private static final int NEIGHBOUR_BYTES = 12;
 
     private static final int STATE_OFFSET = 8;
+    private static final int FLAGS_OFFSET = 10;
 
     /** The next hop to a destination: the destination itself, or a gateway. */
     private record Hop(int linkIndex, IpAddress address) {}
@@ -50,11 +57,47 @@ public final class Neighbours implements Closeable {
      */
     public boolean restartResolution(IpAddress destination) throws SystemCallException {
         Optional<Hop> hop = nextHop(destination);
-        if (hop.isEmpty() || !isIncomplete(hop.get())) {
+        if (hop.isEmpty() || entry(hop.get(), NUD_INCOMPLETE).isEmpty()) {
             return false;
         }
-        socket.request(message(RTM_NEWNEIGH, Rtnetlink.NLM_F_REPLACE, hop.get()));
+        socket.request(message(RTM_NEWNEIGH, Rtnetlink.NLM_F_REPLACE, hop.get(), 0));
         return true;
+    }
+
+    /**
+     * Forgets what is known about a neighbour, and sends a request for it at once. A permanent
+     * entry stays as it is.
+     */
+    public void resolveAgain(int linkIndex, IpAddress address) throws SystemCallException {
+        Hop hop = new Hop(linkIndex, address);
+        try {
+            if (entry(hop, NUD_PERMANENT).isPresent()) {
+                return;
+            }
+            socket.request(message(RTM_DELNEIGH, 0, hop, 0));
+        } catch (SystemCallException failed) {
+            requireAbsent(failed);
+        }
+        socket.request(message(RTM_NEWNEIGH, Rtnetlink.NLM_F_CREATE, hop, NTF_USE));
+    }
+
+    /** Returns the link-layer address of a neighbour, if that has answered a recent request. */
+    public Optional<String> reachableAt(int linkIndex, IpAddress address)
+            throws SystemCallException {
+        try {
+            return entry(new Hop(linkIndex, address), NUD_REACHABLE)
+                    .flatMap(reply -> reply.body().attributes(NEIGHBOUR_BYTES).bytes(NDA_LLADDR))
+                    .map(HexFormat.ofDelimiter(":")::formatHex);
+        } catch (SystemCallException failed) {
+            requireAbsent(failed);
+            return Optional.empty();
+        }
+    }
+
+    private static void requireAbsent(SystemCallException failed) throws SystemCallException {
+        if (failed.errno() != SystemCallException.ENOENT) {
+            throw failed;
+        }
     }
 
     private Optional<Hop> nextHop(IpAddress destination) throws SystemCallException {
@@ -76,19 +119,21 @@ public final class Neighbours implements Closeable {
         return Optional.empty();
     }
 
-    private boolean isIncomplete(Hop hop) throws SystemCallException {
-        return socket.request(message(RTM_GETNEIGH, 0, hop)).stream()
+    private Optional<NetlinkReply> entry(Hop hop, int state) throws SystemCallException {
+        return socket.request(message(RTM_GETNEIGH, 0, hop, 0)).stream()
                 .filter(reply -> reply.type() == RTM_NEWNEIGH)
-                .anyMatch(reply -> reply.body().shortAt(STATE_OFFSET) == NUD_INCOMPLETE);
+                .filter(reply -> reply.body().shortAt(STATE_OFFSET) == state)
+                .findFirst();
     }
 
-    private static NetlinkMessage message(int type, int flags, Hop hop) {
+    private static NetlinkMessage message(int type, int flags, Hop hop, int entryFlags) {
         byte[] header =
                 ByteBuffer.allocate(NEIGHBOUR_BYTES)
                         .order(ByteOrder.nativeOrder())
                         .put(0, family(hop.address()))
                         .putInt(Integer.BYTES, hop.linkIndex())
                         .putShort(STATE_OFFSET, (short) NUD_NONE)
+                        .put(FLAGS_OFFSET, (byte) entryFlags)
                         .array();
         return new NetlinkMessage(type, Rtnetlink.NLM_F_ACK | flags, header)
                 .attribute(NDA_DST, hop.address().toBytes());

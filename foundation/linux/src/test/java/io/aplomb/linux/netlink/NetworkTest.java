@@ -9,12 +9,15 @@ import io.aplomb.base.net.IpAddress;
 import io.aplomb.linux.Namespaces;
 import io.aplomb.linux.Poller;
 import io.aplomb.linux.SystemCallException;
+import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -145,6 +148,44 @@ class NetworkTest {
                 .filteredOn(event -> event instanceof NetworkEvent.LinkChanged)
                 .extracting(event -> ((NetworkEvent.LinkChanged) event).link())
                 .anyMatch(link -> link.name().equals("port") && !link.up());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"192.0.2., /24", "2001:db8::, /64 nodad"})
+    void neighbour_isReachableOnlyWhileItAnswers(String network, String suffix) throws Exception {
+        IpAddress used = Objects.requireNonNull(IpAddress.parse(network + 2));
+        inNewNamespace(
+                () -> {
+                    ip("link add port type veth peer name other address 02:00:00:00:00:02");
+                    // Both ends are in this namespace, which would ignore requests from its own
+                    // address.
+                    Files.writeString(Path.of("/proc/sys/net/ipv4/conf/other/accept_local"), "1");
+                    Files.writeString(Path.of("/proc/sys/net/ipv4/conf/port/accept_local"), "1");
+                    ip("link set port up");
+                    ip("link set other up");
+                    ip("address add %s1%s dev port".formatted(network, suffix));
+                    ip("address add %s2%s dev other".formatted(network, suffix));
+                    try (Network links = Network.open();
+                            Neighbours neighbours = Neighbours.open()) {
+                        int port = links.link("port").orElseThrow().index();
+                        assertThat(neighbours.reachableAt(port, used)).isEmpty();
+                        // IPv6 begins to work a moment after the link.
+                        Polling.await(
+                                "an answer",
+                                () -> {
+                                    neighbours.resolveAgain(port, used);
+                                    return neighbours.reachableAt(port, used).isPresent();
+                                },
+                                () -> "");
+                        assertThat(neighbours.reachableAt(port, used))
+                                .contains("02:00:00:00:00:02");
+
+                        ip("address flush dev other");
+                        neighbours.resolveAgain(port, used);
+                        assertThat(neighbours.reachableAt(port, used)).isEmpty();
+                    }
+                    return true;
+                });
     }
 
     @Test

@@ -91,16 +91,20 @@ public record DataOperations(Platform platform) {
     public Optional<Operation> databaseOptions(boolean everSet) {
         return platform.database()
                 .filter(database -> everSet || !database.options().isEmpty())
-                .map(DataOperations::databaseOptions);
+                .map(database -> databaseOptions(database, database.options()));
     }
 
-    private static Operation databaseOptions(Database database) {
+    /** Returns the operation that gives all options of the database their defaults. */
+    public Operation defaultOptions() {
+        return databaseOptions(platform.database().orElseThrow(), Map.of());
+    }
+
+    private static Operation databaseOptions(Database database, Map<String, String> given) {
         Map<String, String> options = new LinkedHashMap<>();
         for (Option option : Option.values()) {
             if (option.isChangeable() && option.appliesTo(database.engine())) {
                 options.put(
-                        option.label(),
-                        database.options().getOrDefault(option.label(), option.defaultValue()));
+                        option.label(), given.getOrDefault(option.label(), option.defaultValue()));
             }
         }
         return new Operation.ConfigureSet(options);
@@ -204,13 +208,18 @@ public record DataOperations(Platform platform) {
         return operations;
     }
 
-    private List<Operation> siteDirectory(SharedFiles files) {
+    /** Returns the operation that makes the shared files follow the ticket. */
+    public Operation.Share sharedDirectory(SharedFiles files) {
         String end = String.join(",", platform.applicationMachines()) + ":" + files.mount();
-        Operation item = share(Item.Kind.DIRECTORY, MIRROR, end);
+        return share(Item.Kind.DIRECTORY, MIRROR, end);
+    }
+
+    private List<Operation> siteDirectory(SharedFiles files) {
+        Operation item = sharedDirectory(files);
         return files.isVolume() ? List.of(item, new Operation.OrderMirror(MIRROR)) : List.of(item);
     }
 
-    private static Operation share(Item.Kind kind, String name, String end) {
+    private static Operation.Share share(Item.Kind kind, String name, String end) {
         return new Operation.Share(new Item(kind, name), end);
     }
 

@@ -75,7 +75,12 @@ public record Instance(
 
     /** Returns the Host header of its health check. */
     public String host() {
-        return Definition.metaAttributes(definition.main()).getOrDefault(HOST, "localhost");
+        return routedHost().orElse("localhost");
+    }
+
+    /** Returns the name to whose requests its application is limited, if there is one. */
+    public Optional<String> routedHost() {
+        return Optional.ofNullable(Definition.metaAttributes(definition.main()).get(HOST));
     }
 
     /** Returns the port on which it listens. */

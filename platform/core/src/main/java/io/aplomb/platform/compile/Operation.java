@@ -4,6 +4,7 @@ import io.aplomb.api.admin.ReplicaSetSpec;
 import io.aplomb.databases.model.Option;
 import io.aplomb.sites.model.Item;
 import io.aplomb.sites.model.ItemSpec;
+import io.aplomb.sites.model.SiteOption;
 import io.aplomb.storage.backup.DestinationSpec;
 import io.aplomb.storage.backup.JobOption;
 import io.aplomb.storage.backup.JobReport;
@@ -447,9 +448,12 @@ public sealed interface Operation {
 
     /** Orders a mirror after the mounts of the volume. */
     record OrderMirror(String mirror) implements Operation {
+        /** The key of this operation. */
+        public static final String KEY = "site-order";
+
         @Override
         public String key() {
-            return "site-order";
+            return KEY;
         }
 
         @Override
@@ -468,6 +472,18 @@ public sealed interface Operation {
         @Override
         public String description() {
             return "set the options of the site";
+        }
+
+        /** Returns the defaults of the options that only an earlier operation has. */
+        public Map<String, String> resets(ConfigureSite earlier) {
+            Map<String, String> defaults = new TreeMap<>();
+            for (SiteOption each : SiteOption.values()) {
+                if (earlier.options.containsKey(each.label())
+                        && !options.containsKey(each.label())) {
+                    defaults.put(each.label(), each.defaultValue());
+                }
+            }
+            return defaults;
         }
     }
 

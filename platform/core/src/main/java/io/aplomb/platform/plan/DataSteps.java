@@ -20,6 +20,9 @@ import java.util.stream.Stream;
  * The part of a plan for the database and the shared files. It deletes no data. Not thread-safe.
  */
 record DataSteps(Draft draft) {
+    /** The journal's key for the owner of the shared directory. */
+    private static final String OWNER = "files-owner";
+
     private Platform platform() {
         return draft.desired.platform();
     }
@@ -39,6 +42,8 @@ record DataSteps(Draft draft) {
                 .flatMap(_ -> platform().database())
                 .ifPresent(this::confirmOtherDatabases);
         platform().files().filter(SharedFiles::isVolume).ifPresent(_ -> volume());
+        platform().files().ifPresent(this::confirmOtherAccounts);
+        platform().files().filter(_ -> platform().isRecoverySite()).ifPresent(this::checkCopy);
         platform().files().ifPresent(this::directories);
         platform().backups().flatMap(_ -> platform().files()).ifPresent(this::firstFile);
     }
@@ -70,37 +75,98 @@ record DataSteps(Draft draft) {
     }
 
     /**
+     * Asks for confirmation if an application would run as an account that does not own its files.
+     */
+    private void confirmOtherAccounts(SharedFiles files) {
+        for (Application each : platform().applications()) {
+            if (losesFiles(each, files)) {
+                draft.confirm(
+                        "user:" + each.name(),
+                        "%s runs as %s, and its files in %s keep their owner"
+                                .formatted(
+                                        each.name(), each.account().name(), files.directory(each)));
+            }
+        }
+    }
+
+    private boolean losesFiles(Application application, SharedFiles files) {
+        String account = application.account().name();
+        if (application.account().equals(Account.ROOT)) {
+            return false;
+        }
+        if (files.owner().isEmpty()) {
+            return !formerOwner(OWNER + ":" + application.name()).orElse(account).equals(account);
+        }
+        String owner = files.owner().get();
+        return !account.equals(owner)
+                && Instance.of(draft.observed.cib(), application.name()).stream()
+                        .anyMatch(each -> owner.equals(each.definition().parameters().get("user")));
+    }
+
+    private Optional<String> formerOwner(String key) {
+        return draft.observed.entry(key).map(Journal.Entry::operation).orElse(null)
+                        instanceof Operation.OwnDirectory it
+                ? Optional.of(it.owner())
+                : Optional.empty();
+    }
+
+    /**
+     * Refuses to move a recovery site's copy of the files into or out of a plain directory. Nothing
+     * would carry the files along, and the main site would continue to send them to the former
+     * place.
+     */
+    private void checkCopy(SharedFiles files) {
+        Operation.Share wanted = new DataOperations(platform()).sharedDirectory(files);
+        Optional<Journal.Entry> entry =
+                draft.observed.entry(wanted.key()).filter(Journal.Entry::done);
+        if (!(entry.map(Journal.Entry::operation).orElse(null) instanceof Operation.Share known)) {
+            return;
+        }
+        boolean wasVolume =
+                draft.observed.hasVolume()
+                        || draft.observed.entry(Operation.OrderMirror.KEY).isPresent();
+        if (files.isVolume() != wasVolume || (!wasVolume && !known.end().equals(wanted.end()))) {
+            draft.obstacles.add(
+                    "this site's copy of the files is in %s, and cannot move; remove the recovery site, and add it again"
+                            .formatted(known.end()));
+        }
+    }
+
+    /**
      * Plans the directories in the shared files, and their owners. The standby site gets the
      * directories with its copy of the files, which is read-only.
      */
     private void directories(SharedFiles files) {
-        String key = "files-owner";
-        Optional<Journal.Entry> before = draft.observed.entry(key);
+        Optional<Journal.Entry> before = draft.observed.entry(OWNER);
         String root = Account.ROOT.name();
         boolean active = Health.isActive(draft.observed.snapshot());
         if (!active && before.filter(Journal.Entry::done).isPresent()) {
             return;
         }
-        if (before.map(Journal.Entry::operation).orElse(null)
-                        instanceof Operation.OwnDirectory earlier
-                && earlier.owner().equals(root) != files.owner().orElse(root).equals(root)) {
-            draft.confirmations.add(
-                    new Plan.Confirmation(
-                            "files:owner",
-                            "the applications get other directories in %s, to which you must move their files"
-                                    .formatted(files.mount())));
+        String owner = files.owner().orElse(root);
+        String former = formerOwner(OWNER).orElse(owner);
+        if (former.equals(root) != owner.equals(root)) {
+            draft.confirm(
+                    "files:owner",
+                    "the applications get other directories in %s, to which you must move their files"
+                            .formatted(files.mount()));
+        } else if (!former.equals(owner)) {
+            draft.confirm(
+                    "files:owner",
+                    "%s gets %s, but the files in it still belong to %s"
+                            .formatted(owner, files.mount(), former));
         }
         draft.perform(
                 new Operation.OwnDirectory(
-                        key,
+                        OWNER,
                         platform().applicationMachines().getFirst(),
                         files.mount(),
-                        List.of(files.owner().orElse(root))));
+                        List.of(owner)));
         if (active && files.owner().isEmpty()) {
             for (Application each : platform().applications()) {
                 draft.perform(
                         new Operation.OwnDirectory(
-                                key + ":" + each.name(),
+                                OWNER + ":" + each.name(),
                                 each.on().getFirst(),
                                 files.directory(each),
                                 List.of(each.account().name())));

@@ -15,11 +15,6 @@ import java.util.Set;
 
 /** A plan in the making. Not thread-safe. */
 final class Draft {
-    private static final Plan.Confirmation FORMER_BACKUPS =
-            new Plan.Confirmation(
-                    "backups",
-                    "backup jobs are removed, and this cluster can no longer restore their backups; they stay in the repository");
-
     final Desired desired;
 
     /** The cluster as it is once the lost machines have been removed. */
@@ -63,6 +58,13 @@ final class Draft {
         this.observed = initial.without(lost);
     }
 
+    /** Asks for a confirmation, unless the plan has one of that name. */
+    void confirm(String name, String consequence) {
+        if (confirmations.stream().noneMatch(each -> each.name().equals(name))) {
+            confirmations.add(new Plan.Confirmation(name, consequence));
+        }
+    }
+
     /** Adds the steps of an operation unless it is done, and returns whether it has added any. */
     boolean perform(Operation operation) {
         wantedKeys.add(operation.key());
@@ -81,6 +83,15 @@ final class Draft {
                                         CommandLines.settings(earlier),
                                         CommandLines.settings(operation)));
                 return false;
+            }
+            if (operation instanceof Operation.ScheduleJob next
+                    && earlier instanceof Operation.ScheduleJob last
+                    && done
+                    && next.keep() < last.keep()) {
+                confirm(
+                        "backups:keep",
+                        "only the newest %d of %d backups are kept, and the others are deleted"
+                                .formatted(next.keep(), last.keep()));
             }
             if (!operation.equals(earlier)) {
                 forget(entry.get());
@@ -105,10 +116,10 @@ final class Draft {
 
     private void forget(Journal.Entry entry) {
         Operation operation = entry.operation();
-        if (operation instanceof Operation.CreateJob
-                && entry.done()
-                && !confirmations.contains(FORMER_BACKUPS)) {
-            confirmations.add(FORMER_BACKUPS);
+        if (operation instanceof Operation.CreateJob && entry.done()) {
+            confirm(
+                    "backups",
+                    "backup jobs are removed, and this cluster can no longer restore their backups; they stay in the repository");
         }
         if (operation.isReversible()) {
             changes.add(

@@ -140,6 +140,12 @@ public final class Health {
                 .flatMap(each -> each.nodes().stream().findFirst());
     }
 
+    /** Returns whether a resource is not running, after a failure. */
+    static boolean hasFailed(PlatformSnapshot snapshot, String id) {
+        return location(snapshot, id).isEmpty()
+                && resource(snapshot, id).filter(each -> !each.trouble().isEmpty()).isPresent();
+    }
+
     /** Returns whether a resource is not running, after an error that a retry does not correct. */
     public static boolean hasHardError(PlatformSnapshot snapshot, String id) {
         return location(snapshot, id).isEmpty()

@@ -128,10 +128,13 @@ record MachineSteps(Draft draft) {
                             .formatted(name));
             return;
         }
+        Observed.Machine machine = draft.observed.machines().get(name);
         if (!platform().machines().containsKey(name)) {
+            if (machine != null) {
+                checkSuccessor(name, machine.address());
+            }
             return;
         }
-        Observed.Machine machine = draft.observed.machines().get(name);
         if (node.witness() != platform().witness().equals(Optional.of(name))) {
             draft.obstacles.add(
                     "%s is %s in the cluster, but not in the file; remove it from the cluster first"
@@ -153,6 +156,20 @@ record MachineSteps(Draft draft) {
                                                             .name()
                                                             .toLowerCase(Locale.ROOT)));
         }
+    }
+
+    /** Refuses a new name for a member that works. */
+    private void checkSuccessor(String former, String address) {
+        platform()
+                .machines()
+                .forEach(
+                        (name, wanted) -> {
+                            if (wanted.equals(IpAddress.parse(address))) {
+                                draft.obstacles.add(
+                                        "%s has the address of the member %s, which cannot be renamed; remove it from the file first"
+                                                .formatted(name, former));
+                            }
+                        });
     }
 
     private void checkRequirements() {

@@ -21,6 +21,7 @@ import java.util.Set;
  * @param machines the members that have answered
  * @param databaseData the directories, as {@code NODE:DIRECTORY}, in which the machines of a
  *     database that is yet to be set up have data
+ * @param addressProblems the reasons for which the machines cannot take a new entry address
  */
 public record Observed(
         PlatformSnapshot snapshot,
@@ -28,7 +29,8 @@ public record Observed(
         Set<String> secrets,
         Journal journal,
         Map<String, Machine> machines,
-        List<String> databaseData) {
+        List<String> databaseData,
+        List<String> addressProblems) {
 
     /**
      * The state of one machine.
@@ -47,6 +49,7 @@ public record Observed(
                 Set.of(),
                 Journal.EMPTY,
                 Map.of(),
+                List.of(),
                 List.of());
     }
 
@@ -61,7 +64,13 @@ public record Observed(
         Map<String, Machine> left = new HashMap<>(machines);
         left.keySet().removeAll(lost);
         return new Observed(
-                snapshot, others, secrets, journal.withoutMachines(lost), left, databaseData);
+                snapshot,
+                others,
+                secrets,
+                journal.withoutMachines(lost),
+                left,
+                databaseData,
+                addressProblems);
     }
 
     Optional<ClusterOverview> cluster() {

@@ -65,6 +65,7 @@ final class Planner {
         membership.addAll(machines.membership());
         removals.rotation().ifPresent(membership::add);
         timing();
+        new ClientAccess(draft).check();
         boolean partial = platform.isRecoverySite() && !observed.isLinked();
         List<Operation> backups = new ArrayList<>(operations.backups(desired.sourceDirectory()));
         // A machine that leaves has no copy of the file, and so must not be asked for its backup.

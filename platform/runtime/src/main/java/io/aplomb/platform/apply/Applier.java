@@ -13,15 +13,18 @@ import io.aplomb.platform.plan.Health;
 import io.aplomb.platform.plan.Observed;
 import io.aplomb.platform.plan.Plan;
 import io.aplomb.platform.plan.Rebuild;
+import io.aplomb.platform.plan.Rollback;
 import io.aplomb.platform.plan.Step;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** One run of {@code aplomb apply} at one site. Not thread-safe. */
 public final class Applier {
@@ -42,6 +45,10 @@ public final class Applier {
     private final Consumer<String> out;
     private final StepRunner runner;
     private final Set<Plan.Confirmation> confirmed = new HashSet<>();
+
+    /** The steps that have changed the members or the link, which no rollback undoes. */
+    private final List<Step> membership = new ArrayList<>();
+
     private Set<String> replaced = Set.of();
     private Optional<Rebuild> rebuild = Optional.empty();
 
@@ -105,7 +112,7 @@ public final class Applier {
             plan = plan(observed);
             confirm(plan);
         }
-        change(plan.changes());
+        change(observed, plan.changes());
         Element cib = new Observer(cluster).cib();
         cluster.local()
                 .applications()
@@ -146,8 +153,11 @@ public final class Applier {
         for (Plan.Confirmation each : plan.confirmations()) {
             if (confirmed.add(each) && !options.consent().test(each)) {
                 throw new IOException(
-                        "nothing was changed, because %s\n  to accept that, add: --confirm %s"
-                                .formatted(each.consequence(), each.name()));
+                        "%s was changed, because %s\n  to accept that, add: --confirm %s"
+                                .formatted(
+                                        membership.isEmpty() ? "nothing" : "nothing else",
+                                        each.consequence(),
+                                        each.name()));
             }
         }
     }
@@ -211,6 +221,7 @@ public final class Applier {
 
     private void unlink(Step step) throws IOException, InterruptedException {
         out.accept("[site] " + step.description());
+        membership.add(step);
         runner.run(step);
         cluster.await(
                 JOIN_LIMIT,
@@ -228,6 +239,9 @@ public final class Applier {
                 awaitMembers();
             }
             out.accept("[cluster] " + step.description());
+            if (!(step instanceof Step.CheckFiles)) {
+                membership.add(step);
+            }
             try {
                 runner.run(step);
             } catch (IOException failed) {
@@ -258,7 +272,8 @@ public final class Applier {
                 .findFirst();
     }
 
-    private void change(List<Step> steps) throws IOException, InterruptedException {
+    private void change(Observed before, List<Step> steps)
+            throws IOException, InterruptedException {
         int begun = 0;
         try (RunningSteps running = new RunningSteps(cluster.concurrentSteps(), runner::run)) {
             for (Step step : steps) {
@@ -269,20 +284,22 @@ public final class Applier {
             running.awaitAll();
         } catch (IOException failed) {
             throw new IOException(
-                    failed.getMessage() + "\n" + rollBack(steps.subList(0, begun)), failed);
+                    failed.getMessage()
+                            + "\n"
+                            + rollBack(new Rollback(desired, before, steps.subList(0, begun))),
+                    failed);
         }
     }
 
     /** Undoes the steps, one of which has failed, and describes the outcome. */
-    private String rollBack(List<Step> begun) throws InterruptedException {
+    private String rollBack(Rollback rollback) throws InterruptedException {
         if (rebuild.isPresent()) {
             return "The earlier steps stay in place. Repeat the command to continue.";
         }
-        if (!options.rollBack() || begun.stream().anyMatch(Step::isFinal)) {
+        if (!options.rollBack() || rollback.begun().stream().anyMatch(Step::isFinal)) {
             return "The earlier steps stay in place. Apply the file again to continue.";
         }
-        for (Step step :
-                begun.reversed().stream().flatMap(each -> each.inverse().stream()).toList()) {
+        for (Step step : rollback.steps()) {
             out.accept("[rollback] " + step.description());
             try {
                 runner.run(step);
@@ -291,7 +308,33 @@ public final class Applier {
                         .formatted(step.description(), failed.getMessage());
             }
         }
-        return "The changes have been rolled back. Machines, secrets, databases and volumes that were added stay.";
+        try {
+            cluster.local().record(rollback::withFormerReleases);
+            cluster.await(
+                    HEALTH_LIMIT,
+                    () -> rollback.regressions(cluster.snapshot()).stream().findFirst());
+        } catch (IOException failed) {
+            return "The rollback has not restored the platform: %s%s\nSee: aplomb status"
+                    .formatted(failed.getMessage(), lasting(rollback));
+        }
+        String lasting = lasting(rollback);
+        return lasting.isEmpty()
+                ? "The changes have been rolled back. Secrets, accounts, directories and backup destinations that were added stay."
+                : "The rollback is partial." + lasting;
+    }
+
+    private String lasting(Rollback rollback) {
+        List<Step> steps = new ArrayList<>(membership);
+        steps.addAll(rollback.lasting());
+        return steps.isEmpty()
+                ? ""
+                : steps.stream()
+                        .map(each -> "\n  " + each.description())
+                        .collect(
+                                Collectors.joining(
+                                        "",
+                                        "\nThese steps cannot be undone, so whatever they have done stays:",
+                                        ""));
     }
 
     /** Keeps the releases that are in use or in the history. */
@@ -344,5 +387,9 @@ public final class Applier {
             }
         }
         plan.notes().forEach(each -> out.accept("Note: " + each));
+        if (!plan.isPartial() && desired.address().isPresent()) {
+            // An interrupted run can leave an address that matches the file, and fails to start.
+            cluster.await(REFRESH_LIMIT, new EntryAddress(cluster)::problem);
+        }
     }
 }

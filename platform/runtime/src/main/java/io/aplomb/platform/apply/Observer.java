@@ -7,8 +7,10 @@ import io.aplomb.cluster.cib.CibReader;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.platform.compile.DataOperations;
+import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Operation;
+import io.aplomb.platform.model.Entry;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.node.MachineClient;
 import io.aplomb.platform.plan.Health;
@@ -18,6 +20,8 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,13 +56,41 @@ public record Observer(Cluster cluster) {
         boolean isNew =
                 Health.database(snapshot).isEmpty()
                         && state.journal().find(Operation.CreateSet.KEY).isEmpty();
+        Element cib = parse(state.cib());
         return new Observed(
                 snapshot,
-                parse(state.cib()),
+                cib,
                 state.secrets(),
                 state.journal(),
                 machines,
-                isNew ? databaseData(desired.platform()) : List.of());
+                isNew ? databaseData(desired.platform()) : List.of(),
+                addressProblems(desired.platform().entry(), cib, machines.keySet()));
+    }
+
+    /** A provider's address belongs to none of the machines' networks, and cannot be examined. */
+    private List<String> addressProblems(Entry entry, Element cib, Set<String> answering) {
+        Optional<String> current =
+                Definition.find(cib, Desired.ADDRESS).map(each -> each.parameters().get("ip"));
+        if (entry.external()
+                || entry.move().isPresent()
+                || current.equals(Optional.of(entry.address().toString()))) {
+            return List.of();
+        }
+        for (String machine : entry.on().stream().filter(answering::contains).toList()) {
+            try {
+                Optional<String> problem = cluster.machine(machine).checkAddress(entry.address());
+                if (problem.isPresent()) {
+                    return List.of(
+                            "%s cannot take the entry address %s, because %s"
+                                    .formatted(machine, entry.address(), problem.get()));
+                }
+            } catch (IOException failed) {
+                // A daemon of version 1.0.0-rc1 does not know the request.
+                LOG.warn(
+                        "cannot examine the entry address on {}: {}", machine, failed.getMessage());
+            }
+        }
+        return List.of();
     }
 
     private List<String> databaseData(Platform platform) throws IOException, InterruptedException {

@@ -38,6 +38,14 @@ record OperationRunner(Cluster cluster, List<String> overwrite, Consumer<String>
      */
     void perform(Operation operation) throws CommandFailure, IOException, InterruptedException {
         Journal before = new Observer(cluster).journal();
+        if (operation instanceof Operation.ConfigureSite next
+                && before.find(next.key()).map(Journal.Entry::operation).orElse(null)
+                        instanceof Operation.ConfigureSite last
+                && !next.resets(last).isEmpty()) {
+            // Once the journal has the new options, nothing names the former ones.
+            cluster.local().record(journal -> journal.with(last, false));
+            cluster.sites().configure(next.resets(last));
+        }
         cluster.local().record(journal -> journal.with(operation, false));
         Outcome outcome = ensure(operation);
         cluster.local()

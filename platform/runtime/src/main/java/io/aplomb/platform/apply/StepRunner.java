@@ -2,6 +2,7 @@ package io.aplomb.platform.apply;
 
 import io.aplomb.cluster.cli.AdminCalls;
 import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.model.SharedFiles;
 import io.aplomb.platform.plan.ClusterChange;
 import io.aplomb.platform.plan.Health;
@@ -72,6 +73,8 @@ record StepRunner(
             case Step.CompareErrors it -> new ErrorCheck(cluster, it).run();
             case Step.Watch it -> new BackgroundCheck(cluster, it.resources()).run();
             case Step.Configure it -> configure(it);
+            case Step.Define it when it.definition().id().equals(Desired.ADDRESS) ->
+                    new EntryAddress(cluster).install(it.definition());
             case Step.Define it -> new Definitions(cluster).install(it.definition(), 0);
             case Step.Delete it -> new Definitions(cluster).delete(it.definition().id());
             case Step.Start it -> instances.start(it.instance());

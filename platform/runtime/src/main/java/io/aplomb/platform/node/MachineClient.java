@@ -4,6 +4,7 @@ import static io.aplomb.host.rpc.Operation.EMPTY;
 
 import com.google.protobuf.ByteString;
 import io.aplomb.base.Bytes;
+import io.aplomb.base.net.IpAddress;
 import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.rpc.Operation.Empty;
 import io.aplomb.host.rpc.Transport;
@@ -52,6 +53,8 @@ public record MachineClient(Transport transport, String machine) {
             Operation.of("platform.secret-file", SecretFile.class);
     static final Operation<Page, Problem> CHECK =
             new Operation<>("platform.check", Page.class, Problem.class);
+    static final Operation<String, Problem> CHECK_ADDRESS =
+            new Operation<>("platform.check-address", String.class, Problem.class);
     static final Operation<Integer, Integer> CONNECTIONS =
             new Operation<>("platform.connections", Integer.class, Integer.class);
     static final Operation<Long, Report.Sessions> SESSIONS =
@@ -228,6 +231,11 @@ public record MachineClient(Transport transport, String machine) {
     /** Requests a page from the machine, and returns the problem unless its status is below 400. */
     public Optional<String> check(URI page, String host) throws IOException {
         return transport.call(machine, CHECK, new Page(page, host)).text();
+    }
+
+    /** Returns why the machine cannot take an address on its network, if there is a reason. */
+    public Optional<String> checkAddress(IpAddress address) throws IOException {
+        return transport.call(machine, CHECK_ADDRESS, address.toString()).text();
     }
 
     /** Returns the number of established TCP connections to a port of the machine. */

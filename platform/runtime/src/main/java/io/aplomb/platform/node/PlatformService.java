@@ -1,5 +1,6 @@
 package io.aplomb.platform.node;
 
+import io.aplomb.base.net.IpAddress;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.daemon.capability.DaemonContext;
 import io.aplomb.daemon.capability.DaemonService;
@@ -48,6 +49,7 @@ public final class PlatformService implements DaemonService {
                         page ->
                                 new MachineClient.Problem(
                                         LocalSystem.check(page.address(), page.host())))
+                .on(MachineClient.CHECK_ADDRESS, PlatformService::checkAddress)
                 .on(MachineClient.CONNECTIONS, TcpSockets::connections)
                 .on(MachineClient.SESSIONS, PlatformService::sessions);
         addDrillHandlers(operations, journal);
@@ -93,6 +95,15 @@ public final class PlatformService implements DaemonService {
     /** Returns whether a platform file has been applied to a cluster. */
     public static boolean isApplied(ClusterState state) {
         return JournalStore.exists(state);
+    }
+
+    private static MachineClient.Problem checkAddress(String text)
+            throws IOException, InterruptedException {
+        IpAddress address = IpAddress.parse(text);
+        if (address == null) {
+            throw new IOException(text + " is not an IP address");
+        }
+        return new MachineClient.Problem(AddressCheck.problem(address));
     }
 
     private static Report.Sessions sessions(long periodMs) throws IOException {

@@ -85,21 +85,22 @@ class DeploymentTest {
 
     @ParameterizedTest
     @CsvSource({
-        "make, exit 3, cannot build web on n1",
-        "./migrate, exit 3, the command exited with status 3",
-        "./mail, ./broken, web.worker-mail.n1 does not keep running",
-        "./server, ./faulty, the new version has failed"
+        "make, exit 3, cannot build web on n1, have been rolled back",
+        "./migrate, exit 3, the command exited with status 3, whatever they have done stays",
+        "./mail, ./broken, web.worker-mail.n1 does not keep running, whatever they have done stays",
+        "./server, ./faulty, the new version has failed, whatever they have done stays"
     })
-    void failingPart_leavesTheOldVersion(String part, String replacement, String message)
-            throws Exception {
+    void failingPart_leavesTheOldVersion(
+            String part, String replacement, String message, String outcome) throws Exception {
         apply(FILE, 1);
         String before = cluster.configuration();
         for (int attempt = 0; attempt < 2; attempt++) {
             assertThatThrownBy(() -> apply(FILE.replace(part, replacement), 2))
-                    .hasMessageContainingAll(message, "rolled back");
+                    .hasMessageContainingAll(message, outcome);
         }
         assertThat(cluster.configuration()).isEqualTo(before);
         assertThat(cluster.applications.history.of("web")).hasSize(1);
+        assertThat(apply(FILE, 1)).isEmpty();
     }
 
     @ParameterizedTest

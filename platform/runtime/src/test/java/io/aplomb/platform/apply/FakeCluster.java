@@ -68,6 +68,9 @@ final class FakeCluster implements Cluster {
             Pattern.compile("server (\\S+) (\\d+\\.\\d+\\.\\d+\\.\\d+:\\d+)");
     private static final Pattern RELEASE = Pattern.compile("/srv/aplomb/releases/([0-9a-f]+)");
 
+    /** An address that another host uses. */
+    static final String ROUTER = "192.0.2.1";
+
     /** The changes so far, as command lines and similar texts. */
     final List<String> log = new ArrayList<>();
 
@@ -182,6 +185,13 @@ final class FakeCluster implements Cluster {
         }
     }
 
+    private boolean addressFails() {
+        return sick.contains("entry-address")
+                || Definition.find(cib, "entry-address")
+                        .filter(each -> xml(each).contains("broken"))
+                        .isPresent();
+    }
+
     private String holder() {
         return possibleHolders().stream().findFirst().orElse("");
     }
@@ -284,7 +294,17 @@ final class FakeCluster implements Cluster {
                                                 xml(each.definition()).contains("broken")
                                                         ? ""
                                                         : self)));
-        resources.add(started("entry-address", holder()));
+        resources.add(
+                addressFails()
+                        ? new ResourceStatus(
+                                "entry-address",
+                                "",
+                                "",
+                                "Stopped",
+                                List.of(),
+                                true,
+                                "the move has failed")
+                        : started("entry-address", holder()));
         List<NodeStatus> nodes =
                 addresses.keySet().stream()
                         .map(
@@ -429,6 +449,12 @@ final class FakeCluster implements Cluster {
             return instances.stream()
                     .anyMatch(
                             each -> each.health().equals(page) && FakeCluster.this.isHealthy(each));
+        }
+
+        @Override
+        public Optional<String> addressProblem(String address) {
+            return Optional.of("the host 02:00:00:00:00:01 uses it")
+                    .filter(_ -> address.equals(ROUTER));
         }
 
         @Override

@@ -56,6 +56,7 @@ final class FakeData {
     final Set<String> onlyCopies = new HashSet<>();
 
     Map<String, String> parameters = Map.of();
+    final Map<String, String> siteOptions = new HashMap<>();
     final Map<String, JobSpec> jobs = new HashMap<>();
 
     /** The directories, as {@code NODE:DIRECTORY}, with the data of a server outside any set. */
@@ -518,7 +519,7 @@ final class FakeData {
 
         @Override
         public void configure(Map<String, String> options) throws IOException {
-            cluster.change("site set " + options, () -> {});
+            cluster.change("site set " + options, () -> siteOptions.putAll(options));
         }
 
         @Override

@@ -21,6 +21,9 @@ public interface FakeMachine {
 
     boolean isHealthy(URI page);
 
+    /** Returns why it cannot take an address. */
+    Optional<String> addressProblem(String address);
+
     void record(Journal journal) throws IOException;
 
     Optional<Maintenance> maintenance();
@@ -84,6 +87,9 @@ public interface FakeMachine {
                                 MachineClient.SECRET_FILE,
                                 request -> change("create " + request.file()))
                         .onVoid(MachineClient.OWN, request -> change("own " + request))
+                        .on(
+                                MachineClient.CHECK_ADDRESS,
+                                address -> new MachineClient.Problem(addressProblem(address)))
                         .on(MachineClient.CONNECTIONS, _ -> 0);
         return new MachineClient(operations.local(), "");
     }

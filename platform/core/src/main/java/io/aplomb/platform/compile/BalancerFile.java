@@ -1,0 +1,52 @@
+package io.aplomb.platform.compile;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * What an installed or planned haproxy.cfg offers to clients. It is the only record of the entry
+ * that an earlier platform file had. Immutable.
+ *
+ * @param text empty for a machine without the file
+ */
+public record BalancerFile(String text) {
+    /** Returns whether {@link BalancerText} has routed requests to an application in it. */
+    public boolean routes(String application) {
+        return text.startsWith(Desired.MARKER) && text.contains("\nbackend " + application + "\n");
+    }
+
+    /** Returns the prefix of an application's paths, which is empty for all paths. */
+    public String path(String application) {
+        return values("acl " + application + "-path path (\\S+)").stream().findFirst().orElse("");
+    }
+
+    /** Returns the ports on which it listens, other than those of a loopback address. */
+    public List<Integer> ports() {
+        return values("bind\\s+(?!127\\.|localhost:|\\[?::1]?:)\\S*:(\\d{1,5})\\b").stream()
+                .map(Integer::valueOf)
+                .toList();
+    }
+
+    /** Returns the directory of the ACME authority, if it orders a certificate. */
+    public Optional<String> authority() {
+        return values("directory\\s+(https://\\S+)").stream().findFirst();
+    }
+
+    /** Returns the names of the certificates that it orders, in lower case. */
+    public List<String> domains() {
+        return values("load\\s.*\\sdomains\\s+\"?([^\\s\"]+)").stream()
+                .flatMap(Pattern.compile(",")::splitAsStream)
+                .map(each -> each.toLowerCase(Locale.ROOT))
+                .toList();
+    }
+
+    private List<String> values(String directive) {
+        return Pattern.compile("^[ \\t]*" + directive, Pattern.MULTILINE)
+                .matcher(text)
+                .results()
+                .map(each -> each.group(1))
+                .toList();
+    }
+}
