@@ -24,8 +24,9 @@ import java.util.function.Function;
  * output goes to a log file in the lab's directory.
  */
 final class LabSupervisor {
-    static final String READY = "\u0004";
-    static final String ERROR_PREFIX = "\u0015";
+    // The markers are printable, because every command replaces control characters in its output.
+    static final String READY = "[lab ready]";
+    static final String ERROR_PREFIX = "[lab error]";
 
     private static final String REQUESTED_REASON = "requested with `lab up --loopback`";
 
