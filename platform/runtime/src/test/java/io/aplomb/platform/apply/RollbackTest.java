@@ -144,30 +144,41 @@ whatever they have done stays:
         platform.apply(next);
         List<String> changes = List.copyOf(cluster.log);
 
-// Each kind of change once. The journal's own entries are not changes of the platform.
-Map<String, String> kinds = new LinkedHashMap<>();
-changes.stream().filter(each -> !each.equals("record")).forEach(each -> kinds.putIfAbsent(each.replaceFirst("^(\\S+( [a-z]+)?).*", "$1"), each));
+        // Each kind of change once. The journal's own entries are not changes of the platform.
+        Map<String, String> kinds = new LinkedHashMap<>();
+        changes.stream()
+                .filter(each -> !each.equals("record"))
+                .forEach(
+                        each ->
+                                kinds.putIfAbsent(
+                                        each.replaceFirst("^(\\S+( [a-z]+)?).*", "$1"), each));
 
-platform.apply(EVERYTHING);
-for (String change : kinds.values()) {
-for (boolean killed : List.of(true, false)) {
-cluster.afterChange = made -> cluster.killedAfter = made.equals(change) ? cluster.log.size() - 1 : -1;
-cluster.refused = killed ? "nothing" : change;
-// An account or a copy is not needed a second time, and so cannot fail.
-assertThat(catchThrowable(() -> platform.apply(next)) instanceof AssertionError).isFalse();
-cluster.afterChange = _ -> {};
-cluster.killedAfter = -1;
-cluster.refused = "nothing";
+        platform.apply(EVERYTHING);
+        for (String change : kinds.values()) {
+            for (boolean killed : List.of(true, false)) {
+                cluster.afterChange =
+                        made ->
+                                cluster.killedAfter =
+                                        made.equals(change) ? cluster.log.size() - 1 : -1;
+                cluster.refused = killed ? "nothing" : change;
+                // An account or a copy is not needed a second time, and so cannot fail.
+                assertThat(catchThrowable(() -> platform.apply(next)) instanceof AssertionError)
+                        .isFalse();
+                cluster.afterChange = _ -> {};
+                cluster.killedAfter = -1;
+                cluster.refused = "nothing";
 
-platform.apply(EVERYTHING);
-assertThat(cluster.data.sets.values()).flatMap(each -> each.nodes()).containsOnly("n1", "n2");
-assertThat(cluster.data.parameters).isEmpty();
-assertThat(cluster.data.siteOptions).containsEntry("max-lag", "300");
-assertThat(cluster.data.jobs).isEqualTo(jobs);
-assertThat(cluster.files()).containsAllEntriesOf(files);
-assertThat(cluster.configuration()).doesNotContain("192.0.2.101", "www", "web-n3");
-}
-}
-assertThat(platform.apply(EVERYTHING)).isEmpty();
-}
+                platform.apply(EVERYTHING);
+                assertThat(cluster.data.sets.values())
+                        .flatMap(each -> each.nodes())
+                        .containsOnly("n1", "n2");
+                assertThat(cluster.data.parameters).isEmpty();
+                assertThat(cluster.data.siteOptions).containsEntry("max-lag", "300");
+                assertThat(cluster.data.jobs).isEqualTo(jobs);
+                assertThat(cluster.files()).containsAllEntriesOf(files);
+                assertThat(cluster.configuration()).doesNotContain("192.0.2.101", "www", "web-n3");
+            }
+        }
+        assertThat(platform.apply(EVERYTHING)).isEmpty();
+    }
 }
