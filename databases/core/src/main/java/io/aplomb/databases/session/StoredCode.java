@@ -1,6 +1,7 @@
 package io.aplomb.databases.session;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The code in a database through which an ordinary statement can change the state of a session:
@@ -68,6 +69,21 @@ public record StoredCode(String hidden, String listable, boolean foreignTables) 
     /** Reads the row of {@link #QUERY}, which has an empty string for NULL. */
     public static StoredCode of(List<String> row) {
         return new StoredCode(row.get(0), row.get(1), row.get(2).equals("t"));
+    }
+
+    /** Returns a sentence for the administrator, or empty if the code prevents no move. */
+    public Optional<String> warning(String database) {
+        if (!hidden.isEmpty()) {
+            return Optional.of(
+                    "A switchover or a failover closes the sessions of the database %s, because its function %s may create state that cannot be moved."
+                            .formatted(database, hidden));
+        }
+        if (!listable.isEmpty()) {
+            return Optional.of(
+                    "A crash, but not a switchover, closes the sessions of the database %s, because its function %s may change their state."
+                            .formatted(database, listable));
+        }
+        return Optional.empty();
     }
 
     /** Returns a constant that does not depend on standard_conforming_strings. */

@@ -78,13 +78,28 @@ public record SetStatus(
     /** Asks the nodes that are online for their live state, in parallel. */
     public static SetStatus collect(SetStore store, MemberClient peers) {
         ReplicaSet set = store.set();
-        return of(set, store.isPaused(), askAll(set, node -> peers.status(node, set.name())));
+        return of(
+                set,
+                store.isPaused(),
+                askAll(set.members(), node -> peers.status(node, set.name())));
     }
 
-    /** Returns a sentence for each parameter that differs between the servers that answer. */
-    public static List<String> differences(ReplicaSet set, MemberClient peers) {
-        return ParameterDifferences.of(
-                askAll(set, node -> peers.comparableParameters(node, set.name())));
+    /**
+     * Returns a sentence for each parameter that differs between the servers that answer, and for
+     * each database of the primary whose sessions cannot move.
+     */
+    public static List<String> warnings(ReplicaSet set, MemberClient peers) {
+        Map<String, Map<String, String>> parameters =
+                askAll(set.members(), node -> peers.comparableParameters(node, set.name()));
+        List<String> warnings = new ArrayList<>(ParameterDifferences.of(parameters));
+        if (parameters.containsKey(set.primary())) {
+            askAll(
+                            List.of(set.member(set.primary())),
+                            node -> peers.sessionWarnings(node, set.name()))
+                    .values()
+                    .forEach(warnings::addAll);
+        }
+        return warnings;
     }
 
     /** A request to a node. */
@@ -92,9 +107,9 @@ public record SetStatus(
         T ask(String node) throws IOException;
     }
 
-    private static <T> Map<String, T> askAll(ReplicaSet set, Question<T> question) {
+    private static <T> Map<String, T> askAll(List<Member> members, Question<T> question) {
         Map<String, CompletableFuture<Optional<T>>> asked = new HashMap<>();
-        for (Member member : set.members()) {
+        for (Member member : members) {
             asked.put(
                     member.node(),
                     CompletableFuture.supplyAsync(

@@ -2,6 +2,7 @@ package io.aplomb.databases.cli;
 
 import io.aplomb.base.TextTable;
 import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.cli.Subcommands;
 import io.aplomb.databases.admin.SetStatus;
 import io.aplomb.databases.failover.Explanation;
 import io.aplomb.databases.model.HistoryEntry;
@@ -23,14 +24,14 @@ final class StatusCommands {
         if (!named.isEmpty()) {
             SetStore store = call.store(named.getFirst());
             SetStatus status = SetStatus.collect(store, call.peers());
-            return call.print(status, status.text() + differences(call, store));
+            return call.print(status, status.text() + warnings(call, store));
         }
         List<SetStatus> all = new ArrayList<>();
         List<String> texts = new ArrayList<>();
         for (String name : call.admin().names()) {
             SetStore store = new SetStore(call.node(), name);
             all.add(SetStatus.collect(store, call.peers()));
-            texts.add(all.getLast().text() + differences(call, store));
+            texts.add(all.getLast().text() + warnings(call, store));
         }
         String text = String.join("\n", texts);
         return call.print(
@@ -38,8 +39,11 @@ final class StatusCommands {
                 all.isEmpty() ? "There is no replica set. Create one: aplomb db setup\n" : text);
     }
 
-    private static String differences(DatabaseCall call, SetStore store) {
-        return SetStatus.differences(store.set(), call.peers()).stream()
+    private static String warnings(DatabaseCall call, SetStore store) {
+        if (call.arguments().has(Subcommands.JSON)) {
+            return "";
+        }
+        return SetStatus.warnings(store.set(), call.peers()).stream()
                 .map(line -> line + "\n")
                 .collect(Collectors.joining());
     }
@@ -65,7 +69,7 @@ final class StatusCommands {
         List<String> lines =
                 new ArrayList<>(
                         Explanation.of(store.set(), store.isPaused(), System.currentTimeMillis()));
-        lines.addAll(SetStatus.differences(store.set(), call.peers()));
+        lines.addAll(SetStatus.warnings(store.set(), call.peers()));
         return call.print(lines, String.join("\n", lines) + "\n");
     }
 }

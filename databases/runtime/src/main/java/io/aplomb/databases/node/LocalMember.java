@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -193,6 +194,10 @@ final class LocalMember {
 
     Map<String, String> comparableParameters() throws IOException {
         return server.comparableParameters();
+    }
+
+    List<String> sessionWarnings() throws IOException {
+        return server.sessionWarnings();
     }
 
     Upgrader upgrader() throws IOException {

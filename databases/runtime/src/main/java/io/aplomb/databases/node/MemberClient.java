@@ -12,6 +12,7 @@ import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.rpc.Operation.Empty;
 import io.aplomb.host.rpc.Transport;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -39,6 +40,8 @@ public record MemberClient(Transport transport) {
 
     static final Operation<String, Parameters> COMPARABLE_PARAMETERS =
             new Operation<>("databases.comparable-parameters", String.class, Parameters.class);
+    static final Operation<String, Warnings> SESSION_WARNINGS =
+            new Operation<>("databases.session-warnings", String.class, Warnings.class);
     static final Operation<Upgrade, Upgrader.Findings> INSPECT_UPGRADE =
             new Operation<>("databases.inspect-upgrade", Upgrade.class, Upgrader.Findings.class);
     static final Operation<UpgradeTask, UpgradeTask.State> POLL_UPGRADE =
@@ -49,6 +52,8 @@ public record MemberClient(Transport transport) {
     record Upgrade(String set, OtherVersion target) {}
 
     record Parameters(String set, Map<String, String> values) {}
+
+    record Warnings(List<String> sentences) {}
 
     record Load(Optional<DatabaseLoad> load) {}
 
@@ -134,6 +139,11 @@ public record MemberClient(Transport transport) {
     /** Returns the parameters of a node's server that should be equal on all members. */
     public Map<String, String> comparableParameters(String node, String set) throws IOException {
         return transport.call(node, COMPARABLE_PARAMETERS, set).values();
+    }
+
+    /** Returns a sentence for each database on a node whose code keeps sessions from moving. */
+    public List<String> sessionWarnings(String node, String set) throws IOException {
+        return transport.call(node, SESSION_WARNINGS, set).sentences();
     }
 
     /** Returns whether a node's server has a parameter that takes effect only with a restart. */

@@ -17,9 +17,11 @@ import io.aplomb.databases.server.Health;
 import io.aplomb.databases.server.Inspection;
 import io.aplomb.databases.server.Upgrader;
 import io.aplomb.databases.session.SessionSql;
+import io.aplomb.databases.session.StoredCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -347,6 +349,20 @@ public final class PostgresqlServer implements DatabaseServer {
     @Override
     public Map<String, String> comparableParameters() throws IOException {
         return new ParameterState(environment, instance).comparable();
+    }
+
+    @Override
+    public List<String> sessionWarnings() throws IOException {
+        List<String> warnings = new ArrayList<>();
+        for (String database : instance.databases()) {
+            try (Session session = instance.connect(Session.MONITOR, database, Session.TIMEOUT)) {
+                if (session.holds(SessionSql.HAS_KEY_FUNCTION)) {
+                    StoredCode code = StoredCode.of(session.rows(StoredCode.QUERY).getFirst());
+                    code.warning(database).ifPresent(warnings::add);
+                }
+            }
+        }
+        return warnings;
     }
 
     @Override

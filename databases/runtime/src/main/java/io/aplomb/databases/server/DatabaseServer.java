@@ -10,6 +10,7 @@ import io.aplomb.databases.model.Settings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -140,6 +141,11 @@ public interface DatabaseServer extends AutoCloseable {
      * Thread-safe.
      */
     Map<String, String> comparableParameters() throws IOException;
+
+    /** Returns a sentence for each database whose code keeps sessions from moving. Thread-safe. */
+    default List<String> sessionWarnings() throws IOException {
+        return List.of();
+    }
 
     /** Releases what the server keeps for members that have been removed. */
     default void forgetServers() throws IOException {}

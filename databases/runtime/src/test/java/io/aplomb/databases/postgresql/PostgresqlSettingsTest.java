@@ -146,6 +146,26 @@ final class PostgresqlSettingsTest {
     }
 
     @Test
+    void functionThatKeepsSessionsFromMoving_isNamed() throws Exception {
+        assertThat(primary().server().sessionWarnings()).isEmpty();
+        String function = "CREATE FUNCTION public.%s() RETURNS void LANGUAGE sql AS '%s'";
+        try (Session session =
+                primary().instance().connect(Session.MONITOR, "app", Session.TIMEOUT)) {
+            session.execute(function.formatted("tune", "SET work_mem = 100"));
+            assertThat(primary().server().sessionWarnings())
+                    .singleElement()
+                    .asString()
+                    .contains("but not a switchover", "database app", "function public.tune");
+
+            session.execute(function.formatted("tenant", "SET my.tenant = 1"));
+            assertThat(primary().server().sessionWarnings())
+                    .singleElement()
+                    .asString()
+                    .contains("A switchover or a failover", "function public.tenant");
+        }
+    }
+
+    @Test
     void limitRaisedOnlyOnThePrimary_restartsTheStandby_andIsReported() throws Exception {
         assertThat(differences()).isEmpty();
         raiseOnPrimary("max_locks_per_transaction = 200");
