@@ -237,6 +237,7 @@ public final class HeadParser {
             return Result.ERROR;
         }
         in.skipBytes(headEnd);
+        head.receivedBytes = headEnd;
         started = false;
         return Result.COMPLETE;
     }

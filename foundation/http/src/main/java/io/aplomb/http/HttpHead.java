@@ -46,6 +46,9 @@ public final class HttpHead {
     /** Number of Host fields received. */
     int hostCount;
 
+    /** Size of the received bytes. Edits are stored after them. */
+    int receivedBytes;
+
     long contentLength;
     long tolerated;
 
@@ -83,6 +86,7 @@ public final class HttpHead {
     /** Clears the head for the next message. */
     public void reset() {
         bytes.length = 0;
+        receivedBytes = 0;
         fields.clear();
         start.clear();
         flags = 0;
@@ -102,6 +106,7 @@ public final class HttpHead {
     public void copyFrom(HttpHead other) {
         bytes.array = other.bytes.array.clone();
         bytes.length = other.bytes.length;
+        receivedBytes = other.receivedBytes;
         fields.rows = other.fields.rows.clone();
         fields.count = other.fields.count;
         fields.encodedBytes = other.fields.encodedBytes;
@@ -351,6 +356,11 @@ public final class HttpHead {
 
     public int valueLength(int index) {
         return fields.at(index, FieldList.VALUE_LENGTH);
+    }
+
+    /** Returns whether a field was added or changed after the head was received. */
+    public boolean isEdited(int index) {
+        return nameOffset(index) >= receivedBytes;
     }
 
     /** Adds a field after all others. */

@@ -8,9 +8,12 @@ import io.aplomb.http.HttpHead;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** Handling of hop-by-hop fields (RFC 9110 section 7.6.1) in each {@link Dialect}. */
 final class HopFields {
@@ -32,6 +35,12 @@ final class HopFields {
                     "cookie",
                     "set-cookie",
                     "cache-control");
+
+    /** Fields that concern one hop, also if this proxy has set them. */
+    private static final Set<String> HOP_FIELDS = Set.of("connection", "upgrade", "te");
+
+    /** Characters that no field name has. Some servers split an option at them, as Varnish does. */
+    private static final Pattern SEPARATORS = Pattern.compile("[^-!#$%&'*+.^_`|~0-9a-z]+");
 
     private static final String TRAILERS = "trailers";
     private static final byte[] CLOSE = "close".getBytes(StandardCharsets.US_ASCII);
@@ -71,6 +80,29 @@ final class HopFields {
     }
 
     /**
+     * Removes from a client's Connection field the names of the fields that this proxy has set. The
+     * HAProxy dialect forwards that field, and the next hop would drop them, such as
+     * X-Forwarded-For. HAProxy does not do this.
+     */
+    static void protectEditedFields(HttpHead request) {
+        if (!request.hasOtherConnectionOption()) {
+            return;
+        }
+        Set<String> edited = new HashSet<>();
+        for (int i = 0; i < request.fieldCount(); i++) {
+            if (request.isEdited(i)) {
+                edited.add(request.name(i).toLowerCase(Locale.ROOT));
+            }
+        }
+        edited.removeAll(HOP_FIELDS);
+        removeOptions(request, option -> namesAny(option, edited));
+    }
+
+    private static boolean namesAny(String option, Set<String> names) {
+        return SEPARATORS.splitAsStream(option.toLowerCase(Locale.ROOT)).anyMatch(names::contains);
+    }
+
+    /**
      * Restores the Transfer-Encoding added for an HTTP/2 message, which {@link #afterReceive} hides
      * from the rules because the peer did not send it.
      */
@@ -105,7 +137,7 @@ final class HopFields {
             boolean alone =
                     head.valueEqualsIgnoreCase(at, KEEP_ALIVE)
                             || head.valueEqualsIgnoreCase(at, CLOSE);
-            if (!alone && keepOtherOptions(head, at)) {
+            if (!alone && keepOtherOptions(head, at, HopFields::isPersistence)) {
                 at++;
             } else {
                 head.removeAt(at);
@@ -113,17 +145,26 @@ final class HopFields {
         }
     }
 
-    /**
-     * Removes {@code close} and {@code keep-alive} from a Connection field. Returns whether other
-     * options remain.
-     */
-    private static boolean keepOtherOptions(HttpHead head, int at) {
+    private static boolean isPersistence(String option) {
+        return option.equalsIgnoreCase("close") || option.equalsIgnoreCase("keep-alive");
+    }
+
+    private static void removeOptions(HttpHead head, Predicate<String> removed) {
+        for (int at = head.indexOf(FieldName.CONNECTION);
+                at >= 0;
+                at = head.indexOf(FieldName.CONNECTION, at)) {
+            if (keepOtherOptions(head, at, removed)) {
+                at++;
+            } else {
+                head.removeAt(at);
+            }
+        }
+    }
+
+    /** Removes options from a Connection field. Returns whether other options remain. */
+    private static boolean keepOtherOptions(HttpHead head, int at, Predicate<String> removed) {
         List<String> all = options(head, at);
-        List<String> others =
-                all.stream()
-                        .filter(option -> !option.equalsIgnoreCase("close"))
-                        .filter(option -> !option.equalsIgnoreCase("keep-alive"))
-                        .toList();
+        List<String> others = all.stream().filter(removed.negate()).toList();
         return !others.isEmpty()
                 && (others.size() == all.size() || head.setValueAt(at, String.join(",", others)));
     }

@@ -115,6 +115,7 @@ final class MessageHeads {
                 Authority.syncWithHost(head);
             }
         }
+        HopFields.protectEditedFields(head);
         if (head.majorVersion() == 2 && !connection.isStream()) {
             translate(head, stream);
         }

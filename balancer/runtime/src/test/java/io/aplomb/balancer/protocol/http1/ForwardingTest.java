@@ -24,6 +24,36 @@ class ForwardingTest {
     }
 
     @Test
+    void connection_namingFieldsThatTheProxySets_losesOnlyThoseNames() {
+        try (ScriptedServer origin = ScriptedServer.listening();
+                RunningProxy proxy =
+                        RunningProxy.start(
+                                config(
+                                        origin,
+                                        "option forwardfor",
+                                        "http-send-name-header X-Server",
+                                        "http-request set-header X-Proto http",
+                                        "http-request replace-header X-User .* nobody"));
+                Wire client = proxy.connect("f")) {
+            client.send(
+                    "GET / HTTP/1.1\r\nConnection: X-FORWARDED-FOR, own, keep-alive, x-user\r\n"
+                            + "Connection: a\tX-Proto\r\nConnection: x-server\r\n"
+                            + "Own: 1\r\nX-User: root\r\n\r\n");
+
+            assertThat(origin.accept().readHead().lines())
+                    .containsExactly(
+                            "GET / HTTP/1.1",
+                            "connection: own",
+                            "own: 1",
+                            "x-user: nobody",
+                            "x-proto: http",
+                            "x-forwarded-for: 127.0.0.1",
+                            "x-server: s",
+                            "");
+        }
+    }
+
+    @Test
     void request_inTheDialectOfTheRfc_keepsItsCaseLosesHopFieldsAndNeedsAHost() {
         try (ScriptedServer origin = ScriptedServer.listening();
                 RunningProxy proxy =
