@@ -93,6 +93,7 @@ final class LiveNode implements ClusterNode {
     private final AtomicBoolean rejoining = new AtomicBoolean();
     private final StoreSupervisor store;
     private final SavedMembership savedMembership;
+    private final RetriedWrite<ClusterState> savedConfiguration;
     private final CountDownLatch left = new CountDownLatch(1);
 
     private long lastPollNs = System.nanoTime();
@@ -114,6 +115,8 @@ final class LiveNode implements ClusterNode {
         this.emitter = new ClusterEventEmitter(settings.eventSink());
         this.files = new NodeFiles(state);
         this.savedMembership = new SavedMembership(files, membership);
+        this.savedConfiguration =
+                new RetriedWrite<>("configuration", new SavedConfiguration(files.state())::save);
         this.controller =
                 new Controller(self, UUID.randomUUID().toString(), Map.of(), System.nanoTime());
         this.loop = createLoop();
@@ -452,6 +455,7 @@ final class LiveNode implements ClusterNode {
         boolean stopped = leaving && watchdog.handle().shutDown();
         store.close();
         savedMembership.close();
+        savedConfiguration.close();
         links.close(stopped);
         spool.close();
         agents.close();
@@ -474,8 +478,10 @@ final class LiveNode implements ClusterNode {
                 };
         if (now != null && isOfThisNode(now.membership())) {
             adopt(now);
-            if (input instanceof Input.Applied) {
-                new SavedConfiguration(files.state()).save(now);
+            // At a start, the snapshot can be older than the file.
+            if (input instanceof Input.Applied
+                    || new SavedConfiguration(files.state()).isOlderThan(now)) {
+                savedConfiguration.save(now);
             }
         }
         loop.submit(input);

@@ -13,8 +13,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A copy of the latest configuration in the state directory, for display only. A restarted node
@@ -22,8 +20,6 @@ import org.slf4j.LoggerFactory;
  * until then. Thread-safe.
  */
 public final class SavedConfiguration {
-    private static final Logger LOG = LoggerFactory.getLogger(SavedConfiguration.class);
-
     private final Path file;
 
     /** Creates an instance for a state directory. */
@@ -31,18 +27,19 @@ public final class SavedConfiguration {
         this.file = state.resolve("last-cib.xml");
     }
 
-    /** Saves the configuration of a state. Errors are logged. */
-    public void save(ClusterState state) {
+    /** Saves the configuration of a state. */
+    public void save(ClusterState state) throws IOException {
         String text = CibWriter.write(state.cib().withChildren(List.of(state.configuration())));
-        try {
-            AtomicFile.write(
-                    file,
-                    text.getBytes(StandardCharsets.UTF_8),
-                    AtomicFile.Mode.PRIVATE,
-                    AtomicFile.Option.NO_SYNC);
-        } catch (IOException failure) {
-            LOG.warn("cannot save {}: {}", file, failure.getMessage());
-        }
+        AtomicFile.write(
+                file,
+                text.getBytes(StandardCharsets.UTF_8),
+                AtomicFile.Mode.PRIVATE,
+                AtomicFile.Option.NO_SYNC);
+    }
+
+    /** Returns whether the file is missing, or has an earlier configuration than a state. */
+    boolean isOlderThan(ClusterState state) {
+        return read().map(saved -> epoch(saved) < epoch(state.cib())).orElse(true);
     }
 
     /**
