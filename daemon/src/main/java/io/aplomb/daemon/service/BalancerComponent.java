@@ -34,6 +34,9 @@ final class BalancerComponent implements Component {
     /** The last routes of the cluster; null until it has sent any. Guarded by the lock. */
     private @Nullable List<Route> routes;
 
+    /** The data plane of a removed file, which may still be finishing its requests. */
+    private @Nullable DataPlane draining;
+
     private record Running(List<Path> files, DataPlane plane, ControlSocket socket) {}
 
     /**
@@ -115,6 +118,18 @@ final class BalancerComponent implements Component {
         return running != null;
     }
 
+    /** A cache finishes its requests, because the balancer in front of it goes on serving. */
+    @Override
+    public void remove() throws IOException {
+        if (kind == DataPlane.Kind.VCL && isRunning()) {
+            DataPlane plane = release().orElseThrow();
+            draining = plane;
+            plane.drain();
+        } else if (draining == null) {
+            stop();
+        }
+    }
+
     @Override
     public void stop() throws IOException {
         Optional<DataPlane> plane = release();
@@ -134,7 +149,9 @@ final class BalancerComponent implements Component {
         Running before = running;
         running = null;
         if (before == null) {
-            return Optional.empty();
+            Optional<DataPlane> removed = Optional.ofNullable(draining);
+            draining = null;
+            return removed;
         }
         caches.get().detach(kind.name());
         before.socket().close();

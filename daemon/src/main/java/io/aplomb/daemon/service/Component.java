@@ -29,6 +29,11 @@ interface Component {
     /** Stops the component, including one that an earlier daemon has left. */
     void stop() throws IOException;
 
+    /** Ends the component because its file is missing. It may finish its work in the background. */
+    default void remove() throws IOException {
+        stop();
+    }
+
     /** Prepares for the exit of the daemon. What runs in another process keeps running. */
     default void detach() throws IOException {
         stop();

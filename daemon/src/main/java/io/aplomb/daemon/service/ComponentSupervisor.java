@@ -92,7 +92,7 @@ final class ComponentSupervisor {
             if (configured) {
                 return component.apply(file.toRealPath());
             }
-            component.stop();
+            component.remove();
             return new ActionOutcome(true, "");
         } catch (IOException failed) {
             return new ActionOutcome(false, ConsoleErrors.text(failed));

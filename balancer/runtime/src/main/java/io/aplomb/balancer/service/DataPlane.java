@@ -226,6 +226,11 @@ public final class DataPlane implements ManagedService {
         supervisor.stop();
     }
 
+    /** Stops listening, and lets the processes exit after their last responses. Does not wait. */
+    public void drain() {
+        supervisor.drain();
+    }
+
     /** Ends supervision and leaves the data plane serving. */
     public void detach() {
         supervisor.detach();

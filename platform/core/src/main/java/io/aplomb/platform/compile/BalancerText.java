@@ -183,19 +183,24 @@ record BalancerText(Platform platform) {
                 + (platform.entry().tls().isPresent() ? "https" : "http");
     }
 
-    /** Requests go through the VCL program and back, or directly while it is down. */
-    private String aroundVcl() {
+    /** Returns the section that leads a VCL program's requests to the applications. */
+    String origin() {
         List<String> origin = new ArrayList<>(List.of("bind 127.0.0.1:" + Entry.ORIGIN_PORT));
-        // The cache drops the fields that a client names in Connection.
+        // The program may have removed the field.
         origin.add(scheme());
         origin.addAll(routes());
+        return section("frontend origin", origin);
+    }
+
+    /** Requests go through the VCL program and back, or directly while it is down. */
+    private String aroundVcl() {
         return section(
                         "backend cache",
                         List.of(
                                 CHECKS,
                                 "server vcl 127.0.0.1:%d send-proxy-v2".formatted(Entry.VCL_PORT),
                                 "server direct 127.0.0.1:%d backup".formatted(Entry.ORIGIN_PORT)))
-                + section("frontend origin", origin);
+                + origin();
     }
 
     /**

@@ -194,6 +194,17 @@ public record Desired(
     }
 
     /**
+     * Returns a generated haproxy.cfg that also has the frontend to which a VCL program sends its
+     * requests. Any other text is returned unchanged.
+     */
+    public String withOrigin(String haproxy) {
+        String entry = "\nfrontend entry\n";
+        return platform.entry().haproxy().isPresent() || platform.entry().vcl().isPresent()
+                ? haproxy
+                : haproxy.replace(entry, new BalancerText(platform).origin() + entry);
+    }
+
+    /**
      * Returns the section of a machine's haproxy.cfg that keeps the access log, or an empty text.
      */
     public String accessRing(String machine) {

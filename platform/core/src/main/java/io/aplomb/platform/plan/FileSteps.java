@@ -109,7 +109,10 @@ final class FileSteps {
         configure(Desired.VCL, machines, each -> wanted(each, Desired.VCL), false);
     }
 
-    /** Removes the route to the database from the machines that no longer run an instance. */
+    /**
+     * Removes the route to the database from the machines that no longer run an instance, and the
+     * frontend of a removed VCL program.
+     */
     void formerRoutes() {
         retired = true;
         others();
@@ -120,7 +123,12 @@ final class FileSteps {
      * has written stays.
      */
     private String wanted(String machine, String file) {
-        String text = maintenance.appliedTo(desired.file(machine, file));
+        String text = desired.file(machine, file);
+        // A VCL program that is being removed still has requests to finish.
+        if (!retired && draft.observed.file(machine, Desired.VCL).contains(Desired.MARKER)) {
+            text = desired.withOrigin(text);
+        }
+        text = maintenance.appliedTo(text);
         String current = current(machine, file);
         String route = desired.databaseRoute();
         if (!retired && current.contains(route) && !text.contains(route)) {

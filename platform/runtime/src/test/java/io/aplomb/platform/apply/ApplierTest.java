@@ -105,6 +105,31 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
     }
 
     @Test
+    void removingVcl_keepsItsWayToTheApplications_untilItHasStopped() throws Exception {
+        Files.writeString(directory.resolve("own.vcl"), "vcl 4.1;");
+        apply(SMALL.replace("100}", "100, vcl: own.vcl}"));
+        Source source =
+                Source.read(
+                        Files.writeString(directory.resolve("platform.yaml"), SMALL).toString());
+        Desired desired = source.compile(source.contents().main());
+        List<Step.Configure> steps =
+                Plan.of(desired, new Observer(cluster).observe(desired), false).steps().stream()
+                        .filter(Step.Configure.class::isInstance)
+                        .map(Step.Configure.class::cast)
+                        .toList();
+
+        assertThat(steps)
+                .map(Step.Configure::file)
+                .containsExactly("haproxy.cfg", "default.vcl", "haproxy.cfg");
+        assertThat(steps.getFirst().text())
+                .contains("frontend origin")
+                .doesNotContain("backend cache");
+        assertThat(steps.getLast().text()).doesNotContain("frontend origin");
+        apply(SMALL);
+        assertConverged(SMALL);
+    }
+
+    @Test
     void emptyMachines_getThePlatform_andASecondRunChangesNothing() throws Exception {
         assertThat(apply(SMALL))
                 .containsExactly(
