@@ -299,7 +299,7 @@ final class ProblemCases {
 
     private void ports() {
         Configurations proxy = read(PROXY);
-        List<Listener> listeners = List.of(new Listener(null, 80, 7, "nginx"));
+        List<Listener> listeners = List.of(new Listener(null, 80, List.of(6, 7), "nginx"));
         add(
                 Problem.PORT_TAKEN,
                 NetworkChecks.ports(proxy.proxies(), listeners, List.of()),

@@ -6,10 +6,17 @@ import io.aplomb.doctor.facts.ClusterFile;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** Checks that a cluster is configured to survive a node failure. */
 public final class ClusterChecks {
     private static final int PAIR = 2;
+
+    /** The built-in agents that use a block device. */
+    private static final Set<String> DISK_AGENTS = Set.of("Filesystem", "Drbd");
+
+    /** The meta attribute of the instances of a platform's applications. */
+    private static final String PLATFORM_APPLICATION = "platform-application";
 
     private ClusterChecks() {}
 
@@ -25,7 +32,7 @@ public final class ClusterChecks {
         Element resources = cluster.base().childOrEmpty("configuration").childOrEmpty("resources");
         boolean enabled = report.settings().fencingEnabled();
         boolean device = hasDevice(resources);
-        if (enabled && !device && hasResource(resources)) {
+        if (enabled && !device && needsDevice(resources)) {
             found.add(
                     DetectedProblem.of(Problem.FENCING_WITHOUT_DEVICE, "cluster", cluster.name()));
         }
@@ -89,8 +96,20 @@ public final class ClusterChecks {
                 || parent.children().stream().anyMatch(ClusterChecks::hasDevice);
     }
 
-    private static boolean hasResource(Element parent) {
-        return (parent.is("primitive") && !"stonith".equals(parent.attribute("class")))
-                || parent.children().stream().anyMatch(ClusterChecks::hasResource);
+    /**
+     * Returns whether a resource may write to a shared disk, from which only a device can separate
+     * a hung node. Leases and epochs protect what a platform file builds.
+     */
+    private static boolean needsDevice(Element parent) {
+        if (!parent.is("primitive")) {
+            return parent.children().stream().anyMatch(ClusterChecks::needsDevice);
+        }
+        return switch (parent.attribute("class", "")) {
+            case "stonith" -> false;
+            case "aplomb" -> DISK_AGENTS.contains(parent.attribute("type", ""));
+            default ->
+                    parent.childOrEmpty("meta_attributes").children("nvpair").stream()
+                            .noneMatch(pair -> PLATFORM_APPLICATION.equals(pair.attribute("name")));
+        };
     }
 }

@@ -5,6 +5,7 @@ import io.aplomb.balancer.model.Bind;
 import io.aplomb.balancer.model.EndpointSpec;
 import io.aplomb.balancer.model.Proxy;
 import io.aplomb.balancer.model.ProxyConfig;
+import io.aplomb.balancer.model.RouteName;
 import io.aplomb.balancer.model.Server;
 import io.aplomb.base.Diagnostic;
 import io.aplomb.base.net.IpAddress;
@@ -93,7 +94,7 @@ public final class ConfigurationChecks {
                             "servers",
                             String.join(", ", unchecked.stream().map(Server::name).toList())));
         }
-        if (servers.size() == 1) {
+        if (servers.size() == 1 && !isRouted(servers.getFirst())) {
             found.add(
                     DetectedProblem.of(
                             Problem.ONE_SERVER,
@@ -105,7 +106,7 @@ public final class ConfigurationChecks {
                             servers.getFirst().name()));
         }
         servers.stream()
-                .filter(each -> each.tls() != null && !each.tls().verify())
+                .filter(each -> each.tls() != null && !each.tls().verify() && !isRouted(each))
                 .findFirst()
                 .ifPresent(
                         each ->
@@ -116,6 +117,15 @@ public final class ConfigurationChecks {
                                                 each.position(),
                                                 "backend",
                                                 proxy.name())));
+    }
+
+    /**
+     * Returns whether a server follows a cluster resource. The cluster then chooses the machine,
+     * and no certificate has the server's name.
+     */
+    private static boolean isRouted(Server server) {
+        return server.endpoint() instanceof EndpointSpec.Host(String name, int _)
+                && RouteName.of(name) != null;
     }
 
     /**

@@ -237,8 +237,11 @@ public final class NetworkChecks {
             for (Bind bind : own) {
                 if (bind.endpoint() instanceof EndpointSpec.Inet(var address, var port)) {
                     listeners.stream()
-                            .filter(each -> each.pid() > 0 && each.conflictsWith(address, port))
-                            .filter(each -> !serves(byPid.get(each.pid()), file))
+                            .filter(
+                                    each ->
+                                            !each.pids().isEmpty()
+                                                    && each.conflictsWith(address, port))
+                            .filter(each -> !isServed(each, byPid, file))
                             .findFirst()
                             .ifPresent(
                                     each ->
@@ -253,7 +256,8 @@ public final class NetworkChecks {
                                                             "%s (%d)"
                                                                     .formatted(
                                                                             each.program(),
-                                                                            each.pid()))));
+                                                                            each.pids()
+                                                                                    .getFirst()))));
                     earlier.stream()
                             .filter(each -> clash(each, address, port))
                             .findFirst()
@@ -275,6 +279,12 @@ public final class NetworkChecks {
         return found;
     }
 
+    /** A daemon or a master holds the sockets too, so one process that serves the file suffices. */
+    private static boolean isServed(
+            Listener listener, Map<Integer, ProcessInfo> byPid, ProxyFile file) {
+        return listener.pids().stream().anyMatch(pid -> serves(byPid.get(pid), file));
+    }
+
     private static boolean serves(@Nullable ProcessInfo program, ProxyFile file) {
         return program != null
                 && program.part() == Part.PROXY
@@ -283,7 +293,7 @@ public final class NetworkChecks {
 
     private static boolean clash(Bind bind, @Nullable IpAddress address, int port) {
         return bind.endpoint() instanceof EndpointSpec.Inet(var other, var otherPort)
-                && new Listener(other, otherPort, 0, "").conflictsWith(address, port);
+                && new Listener(other, otherPort, List.of(), "").conflictsWith(address, port);
     }
 
     /** Checks that the firewall admits the required traffic. */

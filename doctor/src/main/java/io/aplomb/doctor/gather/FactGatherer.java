@@ -5,6 +5,7 @@ import io.aplomb.balancer.model.Bind;
 import io.aplomb.balancer.model.EndpointSpec;
 import io.aplomb.balancer.model.Proxy;
 import io.aplomb.balancer.model.ProxyConfig;
+import io.aplomb.balancer.model.RouteName;
 import io.aplomb.balancer.tls.CertificateReview;
 import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.model.Element;
@@ -218,6 +219,7 @@ public final class FactGatherer {
                 .flatMap(backend -> backend.servers().stream())
                 .filter(server -> server.endpoint() instanceof EndpointSpec.Host)
                 .map(server -> ((EndpointSpec.Host) server.endpoint()).name())
+                .filter(name -> RouteName.of(name) == null)
                 .toList();
     }
 

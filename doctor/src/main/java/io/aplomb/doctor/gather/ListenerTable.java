@@ -41,16 +41,20 @@ final class ListenerTable {
                 // The kernel has no IPv6.
             }
         }
-        Map<String, Integer> owners = owners();
+        Map<String, List<Integer>> owners = owners();
         List<Listener> listeners = new ArrayList<>();
         for (Socket socket : sockets) {
-            int pid = owners.getOrDefault(socket.inode(), 0);
+            List<Integer> pids = owners.getOrDefault(socket.inode(), List.of());
             listeners.add(
                     new Listener(
                             socket.address(),
                             socket.port(),
-                            pid,
-                            ProcessTable.find(pid).map(RunningProcess::name).orElse("")));
+                            pids,
+                            pids.stream()
+                                    .findFirst()
+                                    .flatMap(ProcessTable::find)
+                                    .map(RunningProcess::name)
+                                    .orElse("")));
         }
         return listeners;
     }
@@ -87,14 +91,19 @@ final class ListenerTable {
     }
 
     /** Maps socket inodes to PIDs. Only root can see other users' processes. */
-    private static Map<String, Integer> owners() {
-        Map<String, Integer> owners = new HashMap<>();
+    private static Map<String, List<Integer>> owners() {
+        Map<String, List<Integer>> owners = new HashMap<>();
         try {
             for (int pid : ProcessTable.pids()) {
                 try (DirectoryStream<Path> descriptors =
                         Files.newDirectoryStream(PROC.resolve(pid + "/fd"))) {
                     for (Path descriptor : descriptors) {
-                        inode(descriptor).ifPresent(inode -> owners.putIfAbsent(inode, pid));
+                        inode(descriptor)
+                                .ifPresent(
+                                        inode ->
+                                                owners.computeIfAbsent(
+                                                                inode, _ -> new ArrayList<>())
+                                                        .add(pid));
                     }
                 } catch (IOException | DirectoryIteratorException inaccessible) {
                     // The process belongs to another user, or has exited.

@@ -11,6 +11,10 @@ import io.aplomb.base.Diagnostics;
 import io.aplomb.cluster.cib.CibReader;
 import io.aplomb.cluster.cib.CibWriter;
 import io.aplomb.cluster.model.Element;
+import io.aplomb.doctor.check.CheckRunner;
+import io.aplomb.doctor.facts.ClusterFile;
+import io.aplomb.doctor.facts.Configurations;
+import io.aplomb.doctor.facts.ProxyFile;
 import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
@@ -26,6 +30,7 @@ import io.aplomb.testkit.ProjectDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -33,9 +38,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -62,6 +69,35 @@ class ExamplesTest {
             })
     void example_compilesAsRecorded(String name) throws IOException {
         check(name.replace('/', '-'), Files.readString(EXAMPLES.resolve(name + ".yaml")));
+    }
+
+    /** A recovery site is left out, because it may have one instance, as the doctor then says. */
+    @ParameterizedTest
+    @MethodSource("platformFiles")
+    void example_givesTheDoctorNothingToReport(Path file) throws IOException {
+        Platform site = read(Files.readString(file)).main();
+        Desired desired = compile(site);
+        ClusterFile cluster =
+                new ClusterFile("cluster", site.nodes(), parseResources(desired), List.of());
+
+        for (String machine : site.nodes()) {
+            String text = desired.file(machine, Desired.HAPROXY);
+            List<ProxyFile> proxies = text.isEmpty() ? List.of() : List.of(parseBalancer(text));
+            Configurations all =
+                    new Configurations(proxies, List.of(), List.of(cluster), List.of(), List.of());
+            assertThat(CheckRunner.of(all, OffsetDateTime.parse("2027-01-01T00:00Z"), false))
+                    .as(machine)
+                    .isEmpty();
+        }
+    }
+
+    static List<Path> platformFiles() throws IOException {
+        try (Stream<Path> files = Files.walk(EXAMPLES, 2)) {
+            return Stream.concat(
+                            files.filter(file -> file.toString().endsWith(".yaml")).sorted(),
+                            Stream.of(EXAMPLES.resolveSibling("progres/platform.yaml")))
+                    .toList();
+        }
     }
 
     @Test
@@ -228,7 +264,7 @@ class ExamplesTest {
         assertThat(text.toString()).isEqualTo(Files.readString(recorded));
     }
 
-    private static void parseBalancer(String text) {
+    private static ProxyFile parseBalancer(String text) {
         FileResolver files =
                 new FileResolver() {
                     @Override
@@ -247,15 +283,13 @@ class ExamplesTest {
                         Map.of(),
                         files,
                         LoadOptions.forHost("lb"));
-        // With a VCL program, a backend leads to another frontend on purpose.
-        assertThat(result.diagnostics())
-                .map(Diagnostic::render)
-                .filteredOn(each -> !each.contains("advice: server 'direct' has the address"))
-                .isEmpty();
+        assertThat(result.diagnostics()).map(Diagnostic::render).isEmpty();
+        return new ProxyFile(
+                List.of("haproxy.cfg"), ProxyFile.Language.HAPROXY, result.config(), List.of());
     }
 
     /** The definitions must also come back unchanged, or every run of apply would replace them. */
-    private static void parseResources(Desired desired) {
+    private static Element parseResources(Desired desired) {
         String empty =
                 """
                 <cib validate-with="pacemaker-3.9"><configuration><crm_config/><nodes/>
@@ -278,5 +312,6 @@ class ExamplesTest {
                         each ->
                                 Definition.find(parsed.orElseThrow(), each.id())
                                         .equals(Optional.of(each)));
+        return cib;
     }
 }

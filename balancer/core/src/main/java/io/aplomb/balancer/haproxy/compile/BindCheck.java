@@ -2,6 +2,7 @@ package io.aplomb.balancer.haproxy.compile;
 
 import io.aplomb.balancer.model.EndpointSpec;
 import io.aplomb.base.config.ConfigToken;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +49,7 @@ final class BindCheck {
                             && port != 0;
             Taken own = inet ? taken.get(server.endpoint.text()) : null;
             ConfigToken at = server.addressAt;
-            if (own != null && at != null) {
+            if (own != null && at != null && !isChained(server, proxy, own.proxy())) {
                 findings.advice(
                         at,
                         "server '%s' has the address that '%s' listens on at %s"
@@ -60,6 +61,25 @@ final class BindCheck {
                                 + " another machine");
             }
         }
+    }
+
+    /**
+     * Returns whether a server is another frontend of this process on purpose: its address is a
+     * loopback address, and that frontend does not lead back to the server's backend.
+     */
+    private static boolean isChained(ServerDraft server, ProxyDraft backend, ProxyDraft listener) {
+        FrontendDraft frontend = listener.frontend;
+        List<ConfigToken> targets = new ArrayList<>(frontend.namedBackends);
+        boolean allNamed = targets.size() == frontend.useBackends.size();
+        if (frontend.defaultBackend != null) {
+            targets.add(frontend.defaultBackend);
+        }
+        return server.endpoint instanceof EndpointSpec.Inet(var address, int _)
+                && address != null
+                && address.isLoopback()
+                && listener != backend
+                && allNamed
+                && targets.stream().noneMatch(name -> name.text().equals(backend.section.name()));
     }
 
     private void listen(ProxyDraft proxy, BindDraft bind, EndpointSpec endpoint) {
