@@ -42,6 +42,7 @@ import java.net.SocketAddress;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -77,6 +78,9 @@ public final class ProxyEngine {
 
     /** Listeners opened by {@link #listenPermanently}. */
     private final List<Listener> permanentListeners = new ArrayList<>();
+
+    /** The names of the frontends that {@link #suspend} has paused. */
+    private final Set<String> suspended = new HashSet<>();
 
     private final ReloadHistory reloadMarks = new ReloadHistory();
 
@@ -164,13 +168,19 @@ public final class ProxyEngine {
      * @throws BindFailure for the first address that cannot be bound; nothing is left running
      */
     public static ProxyEngine start(Plan plan, EngineOptions options) throws BindFailure {
-        return start(plan, options, InheritedSockets.none());
+        return start(plan, options, InheritedSockets.none(), Set.of());
     }
 
-    /** Binds all addresses, reusing matching sockets of a previous process. */
-    static ProxyEngine start(Plan plan, EngineOptions options, InheritedSockets inherited)
+    /**
+     * Binds all addresses, reusing matching sockets of a previous process.
+     *
+     * @param suspended the names of the frontends that start {@linkplain #suspend suspended}
+     */
+    static ProxyEngine start(
+            Plan plan, EngineOptions options, InheritedSockets inherited, Set<String> suspended)
             throws BindFailure {
         ProxyEngine engine = new ProxyEngine(plan, options);
+        engine.suspended.addAll(suspended);
         try {
             engine.listeners.putAll(engine.bind(engine.current, inherited));
             engine.open = List.copyOf(engine.listeners.values());
@@ -183,7 +193,28 @@ public final class ProxyEngine {
 
     /** Starts accepting connections. */
     public synchronized void startAccepting() {
-        listeners.values().forEach(Listener::startAccepting);
+        startAccepting(listeners);
+    }
+
+    private void startAccepting(Map<ListenKey, Listener> opened) {
+        Set<ListenKey> paused = suspendedAddresses(current);
+        opened.forEach(
+                (key, listener) -> {
+                    listener.commit();
+                    if (!paused.contains(key)) {
+                        listener.startAccepting();
+                    }
+                });
+    }
+
+    private Set<ListenKey> suspendedAddresses(Generation generation) {
+        Set<ListenKey> keys = new HashSet<>();
+        for (FrontendRuntime frontend : generation.proxies().frontends()) {
+            if (suspended.contains(frontend.config().name())) {
+                frontend.part().binds().forEach(bind -> keys.add(ListenKey.of(bind)));
+            }
+        }
+        return keys;
     }
 
     /**
@@ -201,6 +232,7 @@ public final class ProxyEngine {
             listener.rollBack();
             throw Listeners.failure(service.bind(), refused);
         }
+        listener.commit();
         listener.startAccepting();
         permanentListeners.add(listener);
     }
@@ -303,12 +335,16 @@ public final class ProxyEngine {
         setVariables(next);
         long firstNew = process.requests().get();
         current = next;
+        Set<ListenKey> paused = suspendedAddresses(next);
         next.addresses()
                 .forEach(
                         (key, address) -> {
                             Listener kept = listeners.get(key);
                             if (kept != null) {
                                 kept.reassign(address.admission());
+                                if (!paused.contains(key)) {
+                                    kept.unpause();
+                                }
                             }
                         });
         old.admissions()
@@ -319,7 +355,7 @@ public final class ProxyEngine {
                                 previous.replacedBy(admission);
                             }
                         });
-        opened.values().forEach(Listener::startAccepting);
+        startAccepting(opened);
         listeners.putAll(opened);
         closeAllBut(next.addresses().keySet(), old);
         open = List.copyOf(listeners.values());
@@ -543,6 +579,15 @@ public final class ProxyEngine {
         ended.countDown();
     }
 
+    /**
+     * Runs an action that needs the event loops, unless they have stopped. Stopping waits for it.
+     */
+    synchronized void unlessStopped(Runnable action) {
+        if (ended.getCount() > 0) {
+            action.run();
+        }
+    }
+
     private void closeListeners() {
         open = List.of();
         listeners.values().forEach(Listener::close);
@@ -571,13 +616,23 @@ public final class ProxyEngine {
         listenersOf(frontend).forEach(Listener::pause);
     }
 
-    /** Ends a {@link #pause}. Returns false if one of the ports has been taken in the meantime. */
+    /** Like {@link #pause}, but a reload does not end it. */
+    public synchronized void suspend(FrontendRuntime frontend) {
+        suspended.add(frontend.config().name());
+        pause(frontend);
+    }
+
+    /**
+     * Ends a {@link #pause} or a {@link #suspend}. Returns false if one of the ports has been taken
+     * in the meantime.
+     */
     public synchronized boolean unpause(FrontendRuntime frontend) {
         boolean all = true;
         for (Listener listener : listenersOf(frontend)) {
             all &= listener.unpause();
         }
         if (all) {
+            suspended.remove(frontend.config().name());
             frontend.state(FrontendRuntime.State.OPEN);
         }
         return all;
@@ -695,13 +750,18 @@ public final class ProxyEngine {
     private Map<ListenKey, Listener> bind(Generation next, InheritedSockets inherited)
             throws BindFailure {
         Map<ListenKey, Listener> opened = new LinkedHashMap<>();
+        Set<ListenKey> paused = suspendedAddresses(next);
         boolean done = false;
         try {
             for (Map.Entry<ListenKey, Service> entry : next.addresses().entrySet()) {
                 if (!listeners.containsKey(entry.getKey())) {
                     Service address = entry.getValue();
                     Listener listener =
-                            loops.listeners().open(address.bind(), address.admission(), inherited);
+                            paused.contains(entry.getKey())
+                                    ? loops.listeners()
+                                            .openPaused(address.bind(), address.admission())
+                                    : loops.listeners()
+                                            .open(address.bind(), address.admission(), inherited);
                     opened.put(entry.getKey(), listener);
                 }
             }

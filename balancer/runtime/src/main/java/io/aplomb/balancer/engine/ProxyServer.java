@@ -62,15 +62,30 @@ public final class ProxyServer {
      * @param beforeServing runs when all files and addresses are open, and nothing has been read
      *     from the network
      * @param underDaemon whether a daemon coordinates the ACME orders
+     * @param suspended the names of the frontends that start {@linkplain ProxyEngine#suspend
+     *     suspended}
      */
     public record Startup(
             InheritedSockets sockets,
             RouteTable routes,
             LogFiles logFiles,
             Runnable beforeServing,
-            boolean underDaemon) {
+            boolean underDaemon,
+            Set<String> suspended) {
         public static Startup of(InheritedSockets sockets) {
-            return new Startup(sockets, RouteTable.EMPTY, new LogFiles(), () -> {}, false);
+            return new Startup(
+                    sockets, RouteTable.EMPTY, new LogFiles(), () -> {}, false, Set.of());
+        }
+
+        /** Returns a start after which a frontend's addresses are bound, but do not listen yet. */
+        public static Startup suspending(String frontend) {
+            return new Startup(
+                    InheritedSockets.none(),
+                    RouteTable.EMPTY,
+                    new LogFiles(),
+                    () -> {},
+                    false,
+                    Set.of(frontend));
         }
     }
 
@@ -122,7 +137,8 @@ public final class ProxyServer {
                     ProxyEngine.start(
                             new ProxyEngine.Plan(config, tls, services.listeners(config, tls)),
                             services.engineOptions(),
-                            startup.sockets());
+                            startup.sockets(),
+                            startup.suspended());
             names.applyTo(engine.proxies());
             saved.applyTo(engine.proxies(), services.nowMs());
             RoutedServers routed = new RoutedServers(startup.routes());
@@ -278,12 +294,19 @@ public final class ProxyServer {
         services.configureLogging(next);
     }
 
-    /** Moves the servers that follow cluster resources, and returns when new requests see that. */
+    /**
+     * Moves the servers that follow cluster resources, and returns when new requests see that. Has
+     * no effect once the server has stopped.
+     */
     public void routes(RouteTable table) {
         synchronized (routed) {
             routed.use(table);
-            routed.apply(engine, services);
+            applyRoutes();
         }
+    }
+
+    private void applyRoutes() {
+        engine.unlessStopped(() -> routed.apply(engine, services));
     }
 
     /**
@@ -362,7 +385,7 @@ public final class ProxyServer {
         synchronized (routed) {
             if (routed.isActive()) {
                 // For servers that were added at run time, and for expired hold times.
-                routed.apply(engine, services);
+                applyRoutes();
             }
         }
     }

@@ -40,6 +40,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -201,7 +202,12 @@ final class Worker {
                             ProgramVersion.number(),
                             events,
                             new ProxyServer.Startup(
-                                    bound, routes, logFiles, drop, request.master() == 0));
+                                    bound,
+                                    routes,
+                                    logFiles,
+                                    drop,
+                                    request.master() == 0,
+                                    Set.of()));
             if (request.master() != 0) {
                 MasterControl master =
                         new RemoteMaster(

@@ -50,6 +50,10 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
     private final Deque<Channel> waiting = new ArrayDeque<>();
     private boolean paused = true;
     private volatile boolean listening = true;
+
+    /** False until the first {@link #listen} of a socket that was only bound. */
+    private volatile boolean hasLoop = true;
+
     private final Deadline retry =
             new Deadline() {
                 @Override
@@ -71,6 +75,15 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
         this.defaultTargets = targets;
         channel.config().setRecvByteBufAllocator(accepts);
         channel.config().setAutoRead(false);
+    }
+
+    /** Creates the acceptor of a bound socket that refuses clients until {@link #listen}. */
+    static Acceptor ofBound(
+            Listener listener, ServerChannel channel, Loop homeLoop, List<Loop> targets) {
+        Acceptor acceptor = new Acceptor(listener, channel, homeLoop, targets);
+        acceptor.listening = false;
+        acceptor.hasLoop = false;
+        return acceptor;
     }
 
     ServerChannel channel() {
@@ -108,6 +121,16 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
             Descriptors.listen(Addresses.descriptorOf(channel), backlog);
             homeLoop.executor().register(channel).syncUninterruptibly();
             listening = true;
+            hasLoop = true;
+        }
+    }
+
+    /** Closes the socket. Must not be called on an event loop. */
+    void close() {
+        if (hasLoop) {
+            channel.close().syncUninterruptibly();
+        } else {
+            NativeSocket.closeUnregistered(channel);
         }
     }
 

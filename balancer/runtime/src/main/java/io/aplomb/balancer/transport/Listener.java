@@ -1,6 +1,5 @@
 package io.aplomb.balancer.transport;
 
-import io.netty.channel.Channel;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.unix.DomainSocketAddress;
 import io.netty.channel.unix.ServerDomainSocketChannel;
@@ -111,18 +110,21 @@ public final class Listener {
         close();
     }
 
-    /** Starts accepting connections. */
-    public void startAccepting() {
+    /** Makes {@link #publish} final. */
+    public void commit() {
         if (file != null) {
             file.commit();
         }
+    }
+
+    /** Starts accepting connections. */
+    public void startAccepting() {
         acceptors.forEach(Acceptor::unpause);
     }
 
-    /** Directs new connections to another admission, and ends any {@link #pause}. */
+    /** Directs new connections to another admission. */
     public void reassign(Admission newAdmission) {
         admission = newAdmission;
-        unpause();
     }
 
     /** Returns whether all sockets are open. Callable from any thread. */
@@ -185,9 +187,7 @@ public final class Listener {
 
     /** Stops listening. Accepted connections continue. Must not be called on an event loop. */
     public void close() {
-        for (Acceptor acceptor : acceptors) {
-            ((Channel) acceptor.channel()).close().syncUninterruptibly();
-        }
+        acceptors.forEach(Acceptor::close);
         if (file != null) {
             file.remove();
         }

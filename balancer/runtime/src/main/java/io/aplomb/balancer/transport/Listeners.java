@@ -2,6 +2,7 @@ package io.aplomb.balancer.transport;
 
 import io.aplomb.balancer.model.Bind;
 import io.aplomb.balancer.model.EndpointSpec;
+import io.aplomb.balancer.netty.NativeSocket;
 import io.aplomb.linux.AbstractSockets;
 import io.aplomb.linux.Descriptors;
 import io.aplomb.linux.SystemCallException;
@@ -11,6 +12,7 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.epoll.EpollServerDomainSocketChannel;
 import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.netty.channel.unix.UnixChannel;
 import io.netty.channel.unix.UnixChannelOption;
 import io.netty.util.concurrent.Future;
 import java.io.IOException;
@@ -48,8 +50,7 @@ public final class Listeners {
     public Listener open(Bind bind, Admission admission, InheritedSockets inherited)
             throws BindFailure {
         Listener listener = new Listener(admission, loops, backlog(bind));
-        // A kernel-assigned port would change after a pause.
-        if (BoundSockets.hasFixedPort(bind) && transport == Transport.EPOLL) {
+        if (releasesPort(bind)) {
             listener.ownPort();
         }
         try {
@@ -78,6 +79,53 @@ public final class Listeners {
             listener.close();
             throw failure(bind, failure);
         }
+    }
+
+    /**
+     * Opens a bind line in the state after {@link Listener#pause}. A TCP port that a pause would
+     * release is bound, and first listens at {@link Listener#unpause}.
+     *
+     * @throws BindFailure if the kernel refuses; nothing is left open
+     */
+    public Listener openPaused(Bind bind, Admission admission) throws BindFailure {
+        if (!releasesPort(bind)) {
+            return open(bind, admission, InheritedSockets.none());
+        }
+        Listener listener = new Listener(admission, loops, backlog(bind));
+        listener.ownPort();
+        try {
+            SocketAddress address = Addresses.socketAddress(bind.endpoint(), transport);
+            int sockets = shards(bind, loops.size());
+            for (Loop loop : loops.subList(0, sockets)) {
+                NativeSocket socket =
+                        NativeSocket.of((UnixChannel) newInet(bind, Addresses.isV6(address)));
+                try {
+                    socket.bind(address);
+                } catch (IOException refused) {
+                    socket.close();
+                    throw refused;
+                }
+                ServerChannel channel = new EpollServerSocketChannel(socket.descriptor());
+                Acceptor acceptor =
+                        Acceptor.ofBound(listener, channel, loop, targets(loop, sockets));
+                channel.pipeline().addLast(acceptor);
+                listener.add(acceptor);
+            }
+            return listener;
+        } catch (IOException failure) {
+            listener.close();
+            throw failure(bind, failure);
+        }
+    }
+
+    /** Returns whether a pause stops the listening. A port that the kernel chose would change. */
+    private boolean releasesPort(Bind bind) {
+        return BoundSockets.hasFixedPort(bind) && transport == Transport.EPOLL;
+    }
+
+    /** Returns the loops that share the connections of one of several sockets. */
+    private List<Loop> targets(Loop home, int sockets) {
+        return loops.stream().filter(each -> each.index() % sockets == home.index()).toList();
     }
 
     /** Converts a system error into a message for the operator. */
@@ -112,9 +160,7 @@ public final class Listeners {
         for (int i = 0; i < sockets; i++) {
             ServerChannel channel = newInet(bind, Addresses.isV6(address));
             Loop loop = loops.get(i);
-            List<Loop> targets =
-                    loops.stream().filter(each -> each.index() % sockets == loop.index()).toList();
-            Acceptor acceptor = start(listener, channel, loop, targets);
+            Acceptor acceptor = start(listener, channel, loop, targets(loop, sockets));
             bindTo(channel, address);
             listener.add(acceptor);
             if (address instanceof InetSocketAddress inet && inet.getPort() == 0) {

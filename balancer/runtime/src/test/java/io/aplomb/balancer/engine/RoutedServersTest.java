@@ -2,6 +2,7 @@ package io.aplomb.balancer.engine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.aplomb.api.route.Route;
 import io.aplomb.api.route.Route.Role;
@@ -105,6 +106,17 @@ class RoutedServersTest {
                     assertThat(old.readToEnd()).isEmpty();
                 }
             }
+        }
+    }
+
+    @Test
+    void routes_thatArriveAfterTheStop_areIgnored() throws Exception {
+        try (ServerUnderTest proxy =
+                ServerUnderTest.start(config("server db pg.promoted.aplomb:%d"))) {
+            route(proxy, Role.PROMOTED, FIRST);
+            proxy.server().stop();
+
+            assertThatNoException().isThrownBy(() -> route(proxy, Role.PROMOTED, SECOND));
         }
     }
 

@@ -74,8 +74,10 @@ final class CacheService {
             configuration = text();
             server =
                     ProxyServer.start(
-                            withPolicy(configuration), serverOptions, SystemClock.INSTANCE);
-            server.engine().pause(frontend());
+                            withPolicy(configuration),
+                            serverOptions,
+                            SystemClock.INSTANCE,
+                            ProxyServer.Startup.suspending(FRONTEND));
         } catch (ServerStartException e) {
             String reason = String.valueOf(e.getMessage());
             throw new CommandException(
@@ -160,7 +162,7 @@ final class CacheService {
         if (!programs.isServing()) {
             throw new CommandException(CommandException.CANNOT, "Child in state stopped");
         }
-        server.engine().pause(frontend());
+        server.engine().suspend(frontend());
         programs.serve(false);
         refresh();
         if (!store().isPersistent()) {

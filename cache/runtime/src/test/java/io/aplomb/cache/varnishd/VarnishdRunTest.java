@@ -13,17 +13,21 @@ import io.aplomb.host.process.ProcessSignals;
 import io.aplomb.host.time.SystemClock;
 import io.aplomb.testkit.DocumentedText;
 import io.aplomb.testkit.Polling;
+import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.ConnectException;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -301,5 +305,45 @@ class VarnishdRunTest {
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
         process.waitFor();
         return output;
+    }
+
+    @Test
+    void port_fromTheStart_listensOnceAndThenServes() throws Exception {
+        int port = Ports.free();
+        String program =
+                file("a.vcl", "vcl 4.1; backend a { .host = \"127.0.0.1:8080\"; .probe = {} }");
+        FutureTask<String> first = new FutureTask<>(() -> firstResponse(port));
+        Thread.ofPlatform().start(first);
+        try (RunningCache _ =
+                new RunningCache("-S", "none", "-a", "127.0.0.1:" + port, "-f", program)) {
+            assertThat(first.get(30, TimeUnit.SECONDS)).startsWith("HTTP/1.1 200");
+        }
+    }
+
+    /** Connects without a pause, to notice a port that listens only briefly. */
+    private static String firstResponse(int port) throws IOException {
+        long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+        while (System.nanoTime() - deadlineNs < 0) {
+            try (Socket socket = new Socket("127.0.0.1", port)) {
+                socket.getOutputStream().write("GET / HTTP/1.0\r\nHost: h\r\n\r\n".getBytes(UTF_8));
+                return new String(socket.getInputStream().readAllBytes(), UTF_8);
+            } catch (ConnectException _) {
+                // The port does not listen yet.
+            }
+        }
+        return "the port never listened";
+    }
+
+    @Test
+    void port_ofAStoppedCache_refusesClients() throws Exception {
+        String program = file("a.vcl", "vcl 4.1; backend a { .host = \"127.0.0.1:8080\"; }");
+        try (RunningCache cache = new RunningCache("-S", "none", "-f", program)) {
+            cache.command("stop");
+            assertThatThrownBy(() -> new Socket("127.0.0.1", cache.port).close())
+                    .isInstanceOf(ConnectException.class);
+
+            cache.command("start");
+            assertThat(cache.request("h", "GET /")).startsWith("200");
+        }
     }
 }
