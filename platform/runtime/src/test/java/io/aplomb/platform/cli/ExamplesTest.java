@@ -77,8 +77,10 @@ class ExamplesTest {
     void example_givesTheDoctorNothingToReport(Path file) throws IOException {
         Platform site = read(Files.readString(file)).main();
         Desired desired = compile(site);
+        List<String> voters =
+                Stream.concat(site.nodes().stream(), site.witness().stream()).toList();
         ClusterFile cluster =
-                new ClusterFile("cluster", site.nodes(), parseResources(desired), List.of());
+                new ClusterFile("cluster", voters, parseResources(desired), List.of());
 
         for (String machine : site.nodes()) {
             String text = desired.file(machine, Desired.HAPROXY);
@@ -293,7 +295,8 @@ class ExamplesTest {
         String empty =
                 """
                 <cib validate-with="pacemaker-3.9"><configuration><crm_config/><nodes/>
-                <resources><clone id="files-clone"><primitive id="files" class="aplomb" type="Volume"/></clone></resources>
+                <resources><clone id="files-clone"><primitive id="files" class="aplomb" type="Volume">
+                <operations><op id="files-monitor" name="monitor" interval="5s"/></operations></primitive></clone></resources>
                 <constraints/></configuration><status/></cib>
                 """;
         Diagnostics diagnostics = new Diagnostics();
