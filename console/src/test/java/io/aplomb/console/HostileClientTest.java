@@ -3,9 +3,12 @@ package io.aplomb.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.console.access.Role;
+import io.aplomb.testkit.HostileRequests;
 import io.aplomb.testkit.ScriptedClient;
 import io.aplomb.testkit.Wire;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -39,6 +42,33 @@ class HostileClientTest {
     private static String answer(String request) {
         try (Wire wire = ScriptedClient.connect(console.port())) {
             return wire.send(request).readMessage();
+        }
+    }
+
+    @Test
+    void oddRequests_getNoInternalError(@TempDir Path own) throws Exception {
+        try (RunningConsole target = RunningConsole.start(own)) {
+            List<String> paths = new ArrayList<>(List.of("/", "/metrics"));
+            for (String path :
+                    target.read("/openapi.json")
+                            .getAsJsonObject()
+                            .getAsJsonObject("paths")
+                            .keySet()) {
+                for (String name : List.of("a", "shop", "%00%ff", "-1", "9".repeat(30))) {
+                    paths.add(RunningConsole.API + path.replaceAll("\\{\\w+}", name));
+                }
+            }
+            HostileRequests requests =
+                    new HostileRequests(paths.toArray(String[]::new))
+                            .withMembers(
+                                    "token", "name", "role", "machine", "weight", "text", "seen",
+                                    "version", "alsoOn", "toNode");
+
+            assertThat(requests.internalErrors(target.port(), 300)).isEmpty();
+            requests.withFields(
+                    "Authorization: Bearer " + target.token(Role.ADMIN),
+                    "Content-Type: application/json");
+            assertThat(requests.internalErrors(target.port(), 2_000)).isEmpty();
         }
     }
 

@@ -70,10 +70,7 @@ public final class OriginCheck {
             return !site.get().equals("same-origin") && !site.get().equals("none");
         }
         return request.field("Origin")
-                .filter(
-                        origin ->
-                                !origin.substring(origin.indexOf("//") + 2)
-                                        .equalsIgnoreCase(authority))
+                .filter(origin -> !origin.replaceFirst("^[^/]*//", "").equalsIgnoreCase(authority))
                 .isPresent();
     }
 

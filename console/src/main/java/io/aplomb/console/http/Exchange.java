@@ -58,9 +58,10 @@ final class Exchange implements Request.Client {
         for (Header each : request.headers()) {
             fields.put(each.headerName().lowerCase(), each.allValues());
         }
+        String path = request.prologue().uriPath().rawPath();
         return new Request(
                 request.prologue().method().text(),
-                request.prologue().uriPath().rawPath(),
+                path.isEmpty() ? "/" : path, // RFC 9110 section 4.2.3
                 request.prologue().query().rawValue(),
                 fields,
                 connection.client(),

@@ -459,7 +459,7 @@ class NginxServicesTest {
                 }
                 """;
         try (ServerUnderTest _ = ServerUnderTest.ofNginx(config.formatted(port))) {
-            assertThat(statusLineOf("/" + "a".repeat(200))).startsWith("HTTP/1.1 500 ");
+            assertThat(statusLineOf("/" + "a".repeat(200))).startsWith("HTTP/1.1 400 ");
             assertThat(statusLineOf("/aa")).startsWith("HTTP/1.1 200 ");
         }
     }

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import java.io.IOException;
+import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -120,6 +122,9 @@ class PathMappingFuzzTest {
         Files.createSymbolicLink(directory.resolve("open/device"), Path.of("/dev/zero"));
         assertThat(new ProcessBuilder("mkfifo", directory + "/open/fifo").start().waitFor())
                 .isZero();
+        try (ServerSocketChannel socket = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+            socket.bind(UnixDomainSocketAddress.of(directory.resolve("open/socket")));
+        }
         server = ServerUnderTest.ofNginx(SITE.formatted(directory.resolve("socket"), directory));
     }
 
@@ -169,7 +174,7 @@ class PathMappingFuzzTest {
                         "/error?f=",
                         "/accel?f=")) {
             assertThat(check(start + "link/a.txt")).as(start).endsWith("public");
-            for (String name : List.of("../secret", "fifo", "device")) {
+            for (String name : List.of("../secret", "fifo", "device", "socket")) {
                 assertThat(check(start + name)).as(start + name).matches("(?s)HTTP/1.1 40[34].*");
             }
         }

@@ -12,6 +12,7 @@ import io.aplomb.balancer.transport.Transport;
 import io.aplomb.host.process.ProcessSignals;
 import io.aplomb.host.time.SystemClock;
 import io.aplomb.testkit.DocumentedText;
+import io.aplomb.testkit.HostileRequests;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.RequiredTool;
@@ -344,6 +345,37 @@ class VarnishdRunTest {
 
             cache.command("start");
             assertThat(cache.request("h", "GET /")).startsWith("200");
+        }
+    }
+
+    @Test
+    void oddRequests_getNoInternalError() throws Exception {
+        origin.reset(
+                List.of(
+                        "/a | 200 | Cache-Control: max-age=60 | ETag: \"a\" | Vary: Accept, Accept-Encoding"));
+        HostileRequests requests = new HostileRequests("/a", "/b?", "/");
+        String backend = "127.0.0.1:" + origin.ports[0];
+        try (RunningCache cache = new RunningCache("-S", "none", "-b", backend)) {
+            assertThat(requests.internalErrors(cache.port, 1_000)).isEmpty();
+        }
+        try (RunningBalancer balancer =
+                new RunningBalancer(
+                        """
+                        cache pages
+                            total-max-size 8
+                            process-vary on
+                        listen web
+                            bind 127.0.0.1:$PORT
+                            option forwardfor
+                            compression algo gzip
+                            http-request set-header X-Forwarded-Proto http
+                            http-request redirect scheme https code 308 if { path_beg /b }
+                            http-request cache-use pages
+                            http-response cache-store pages
+                            server one %s
+                        """
+                                .formatted(backend))) {
+            assertThat(requests.internalErrors(balancer.port, 1_000)).isEmpty();
         }
     }
 }

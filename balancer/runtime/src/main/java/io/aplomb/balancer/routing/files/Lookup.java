@@ -14,10 +14,15 @@ import org.jspecify.annotations.Nullable;
  * @param errno the reason why it could not be opened, or 0
  */
 public record Lookup(FileCalls.@Nullable Status status, @Nullable OpenFile file, int errno) {
+    private static final int ENXIO = 6;
     private static final int EACCES = 13;
     private static final int ENOTDIR = 20;
+    private static final int EINVAL = 22;
+    private static final int ENFILE = 23;
+    private static final int EMFILE = 24;
     private static final int ENAMETOOLONG = 36;
     private static final int ELOOP = 40;
+    private static final int EILSEQ = 84;
 
     /** A file that does not exist. */
     public static final Lookup MISSING = new Lookup(null, null, SystemCallException.ENOENT);
@@ -93,11 +98,15 @@ public record Lookup(FileCalls.@Nullable Status status, @Nullable OpenFile file,
         return status != null && status.isDirectory();
     }
 
-    /** Returns the status with which nginx answers if there is no {@link #file}. */
+    /**
+     * Returns the status of the response if there is no {@link #file}. Unlike in nginx, it is not
+     * 500 for a socket, for a name that the file system refuses, or under overload.
+     */
     public int errorStatus() {
         return switch (errno) {
-            case 0, SystemCallException.ENOENT, ENOTDIR, ENAMETOOLONG -> 404;
+            case 0, SystemCallException.ENOENT, ENOTDIR, ENAMETOOLONG, ENXIO, EINVAL, EILSEQ -> 404;
             case EACCES, ELOOP, SystemCallException.EPERM -> 403;
+            case SystemCallException.EAGAIN, ENFILE, EMFILE -> 503;
             default -> 500;
         };
     }

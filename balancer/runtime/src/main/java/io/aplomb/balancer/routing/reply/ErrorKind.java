@@ -73,7 +73,7 @@ public enum ErrorKind {
     /** {@code shutdown session}. */
     KILLED(-1, Cause.KILLED, Phase.NONE, Side.NONE),
     /** The path is not a valid script name for a FastCGI application. */
-    NO_SCRIPT(500, Cause.INTERNAL, Phase.HEADERS, Side.PROXY),
+    NO_SCRIPT(400, Cause.PROXY, Phase.REQUEST, Side.CLIENT),
     /** A bug or a limit of the proxy itself. */
     INTERNAL(500, Cause.INTERNAL, Phase.REQUEST, Side.PROXY);
 

@@ -117,7 +117,10 @@ public final class HttpRules {
         };
     }
 
-    /** In an nginx.conf, a regular expression that reaches its match limit fails the request. */
+    /**
+     * In an nginx.conf, a request is refused with 400 if a regular expression reaches its match
+     * limit, or if a field or target that is made from it is invalid or too long.
+     */
     private static Verdict run(
             List<Rule<HttpAction>> rules,
             Proxy proxy,
@@ -126,7 +129,12 @@ public final class HttpRules {
             Message message) {
         Regexes.takeRequestFailure();
         Verdict verdict = runEach(rules, proxy, stream, head, message);
-        return Regexes.takeRequestFailure() ? Verdict.Plain.FAILED : verdict;
+        boolean failed = Regexes.takeRequestFailure() || verdict.equals(Verdict.Plain.FAILED);
+        if (!failed) {
+            return verdict;
+        }
+        boolean byClient = message == Message.REQUEST && stream.nginx() != null;
+        return byClient ? Verdict.Plain.MALFORMED : Verdict.Plain.FAILED;
     }
 
     private static Verdict runEach(

@@ -128,7 +128,8 @@ public final class RequestPhases {
         boolean done = addUniqueId(request, stream) && AddressHeaders.add(request, stream);
         StickRules.onRequest(backend, stream);
 
-        return done ? Verdict.Plain.CONTINUE : recordVerdict(Verdict.Plain.FAILED, stream);
+        // The client has left no room for the fields.
+        return done ? Verdict.Plain.CONTINUE : recordVerdict(Verdict.Plain.MALFORMED, stream);
     }
 
     /** Applies the persistence rules to a TCP session that the content rules have accepted. */

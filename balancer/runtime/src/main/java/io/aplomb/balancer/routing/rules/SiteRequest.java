@@ -179,7 +179,7 @@ record SiteRequest(Stream stream, SiteState site) {
     Verdict redirect(String uri, String query) {
         Verdict verdict = restart(() -> setUri(uri));
         return verdict.equals(Verdict.Plain.PAUSE) && !setTarget(uri, query)
-                ? abandonRestart()
+                ? abandonRestart(query)
                 : verdict;
     }
 
@@ -190,10 +190,11 @@ record SiteRequest(Stream stream, SiteState site) {
                                 + (query.isEmpty() ? "" : "?" + query.replace(" ", "%20")));
     }
 
-    private Verdict abandonRestart() {
+    /** Refuses a request whose new target has a control character in its query, or is too long. */
+    private Verdict abandonRestart(String query) {
         site.takeRestart();
         stream.ruleState().doneWaiting();
-        return fail(500);
+        return fail(query.chars().anyMatch(c -> c < ' ' || c == 0x7f) ? 400 : 414);
     }
 
     /** Selects the location again, without running the server's directives. */

@@ -103,13 +103,13 @@ class FastCgiServerTest {
     }
 
     @Test
-    void path_thatCannotBeDecoded_isAnInternalError() {
+    void path_thatCannotBeDecoded_isABadRequest() {
         try (ScriptedServer listening = ScriptedServer.listening();
                 RunningProxy proxy = before(listening);
                 Wire client = proxy.connect("f")) {
             client.send("GET /%zz HTTP/1.1\r\nHost: h\r\n\r\n");
-            assertThat(client.readHead()).startsWith("HTTP/1.1 500 ");
-            assertThat(proxy.nextLog()).isEqualTo("500 IH-- 0 b/s");
+            assertThat(client.readHead()).startsWith("HTTP/1.1 400 ");
+            assertThat(proxy.nextLog()).isEqualTo("400 PR-- 0 b/s");
         }
     }
 
@@ -205,7 +205,7 @@ class FastCgiServerTest {
             assertThat(
                             client.send("GET /%2e%2e/tmp/upload.php HTTP/1.1\r\nHost: h\r\n\r\n")
                                     .readHead())
-                    .startsWith("HTTP/1.1 500 ");
+                    .startsWith("HTTP/1.1 400 ");
         }
     }
 }
