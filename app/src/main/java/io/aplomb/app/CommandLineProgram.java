@@ -38,6 +38,7 @@ import io.aplomb.monitoring.report.AvailabilityCommand;
 import io.aplomb.monitoring.timeline.ProbeCommand;
 import io.aplomb.monitoring.timeline.TimelineCommand;
 import io.aplomb.platform.cli.PlatformSpec;
+import io.aplomb.platform.cli.RotateCommand;
 import io.aplomb.vip.cli.VrrpUsage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -166,6 +167,9 @@ final class CommandLineProgram {
         }
         if (command.equals(ConfigurationCommand.NAME) && ConfigurationCommand.handles(arguments)) {
             return configuration(arguments);
+        }
+        if (command.equals("secret") && RotateCommand.handles(arguments)) {
+            return new RotateCommand(System.getenv(), out, err).run(arguments);
         }
         return Objects.requireNonNull(foreign.get(command)).applyAsInt(arguments);
     }

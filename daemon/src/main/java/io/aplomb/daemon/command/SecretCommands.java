@@ -11,6 +11,8 @@ import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.controller.SecretReferences;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.SecretStore;
+import io.aplomb.databases.model.Credential;
+import io.aplomb.databases.node.SetStore;
 import io.aplomb.host.rpc.Caller;
 import io.aplomb.storage.backup.Catalog;
 import io.aplomb.storage.backup.node.CatalogStore;
@@ -45,8 +47,11 @@ final class SecretCommands {
     }
 
     private int set(ToolCall call) throws CommandFailure, InterruptedException {
-        String name = name(call);
+        List<String> arguments = new ArrayList<>(call.arguments());
+        boolean force = arguments.remove("--force");
+        String name = name(arguments);
         ClusterNode node = call.cluster().node();
+        Optional<Credential> credential = credential(call, name).filter(_ -> !force);
         try {
             new CatalogStore(node).requireNoKey(name);
         } catch (IOException refused) {
@@ -56,11 +61,43 @@ final class SecretCommands {
         }
         try {
             String author = LiveCluster.author(call.caller().request(), Optional.of(node));
-            new SecretStore(node, state).set(name, value(call.caller(), name), author);
+            SecretStore secrets = new SecretStore(node, state);
+            String value = value(call.caller(), name);
+            if (credential.isPresent() && !hasValue(secrets, name, value)) {
+                throw refusal(credential.get());
+            }
+            secrets.set(name, value, author);
             return 0;
         } catch (IOException failed) {
             throw CommandFailure.because(String.valueOf(failed.getMessage()));
         }
+    }
+
+    private static Optional<Credential> credential(ToolCall call, String name)
+            throws CommandFailure, InterruptedException {
+        call.cluster().committedState();
+        return SetStore.credentials(call.cluster().node()).stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst();
+    }
+
+    private static boolean hasValue(SecretStore secrets, String name, String value) {
+        try {
+            return secrets.value(name).equals(value);
+        } catch (IOException unreadable) {
+            return false;
+        }
+    }
+
+    private static CommandFailure refusal(Credential credential) {
+        String name = credential.name();
+        List<String> lines = new ArrayList<>();
+        lines.add("secret '%s' is %s, which must change on the servers too".formatted(name, credential.description()));
+        lines.add("  to change it everywhere: " + credential.command());
+        if (credential.kind() == Credential.Kind.OWNER) {
+            lines.add("  if the user has this password already: aplomb secret set %s --force".formatted(name));
+        }
+        return CommandFailure.because(lines.toArray(String[]::new));
     }
 
     private static String value(Caller caller, String name) throws IOException, CommandFailure {
@@ -105,7 +142,15 @@ final class SecretCommands {
     }
 
     private static int remove(ToolCall call) throws CommandFailure, InterruptedException {
-        String name = name(call);
+        String name = name(call.arguments());
+        Optional<Credential> changing =
+                credential(call, name).filter(each -> each.kind() == Credential.Kind.PREVIOUS);
+        if (changing.isPresent()) {
+            throw CommandFailure.because(
+                    "secret '%s' is %s, and still works"
+                            .formatted(name, changing.get().description()),
+                    "  to finish the change: " + changing.get().command());
+        }
         List<String> destinations = catalog(call).usersOf(name);
         if (!destinations.isEmpty()) {
             throw CommandFailure.because(
@@ -125,8 +170,7 @@ final class SecretCommands {
     }
 
     /** The message does not repeat the arguments, because a user may have put the value there. */
-    private static String name(ToolCall call) throws CommandFailure {
-        List<String> arguments = call.arguments();
+    private static String name(List<String> arguments) throws CommandFailure {
         if (arguments.size() != 1 || !SecretReferences.isName(arguments.getFirst())) {
             throw CommandFailure.because(
                     "specify one name of up to 64 letters, digits, '_', '.' and '-', and no value");

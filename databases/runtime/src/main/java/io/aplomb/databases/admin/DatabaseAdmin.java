@@ -4,6 +4,7 @@ import io.aplomb.api.admin.Outcome;
 import io.aplomb.api.admin.ReplicaSetSpec;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.databases.failover.Change;
+import io.aplomb.databases.model.Credential;
 import io.aplomb.databases.model.OwnedDatabase;
 import java.io.IOException;
 import java.time.Duration;
@@ -66,6 +67,35 @@ public interface DatabaseAdmin {
     /** Creates a database and its owner, unless they exist. */
     void createDatabase(String set, OwnedDatabase database)
             throws CommandFailure, IOException, InterruptedException;
+
+    /** Returns the credentials of all sets. */
+    Credential[] credentials() throws CommandFailure, IOException, InterruptedException;
+
+    /**
+     * Begins a change of an owner's password. The {@linkplain OwnedDatabase#previousSecret previous
+     * secret} then has the present password, and PostgreSQL admits the temporary user with it.
+     */
+    void beginPasswordChange(String set, OwnedDatabase database)
+            throws CommandFailure, IOException, InterruptedException;
+
+    /** Returns the addresses of the clients that {@link #changePassword} would lock out. */
+    String[] findClients(String set, OwnedDatabase database)
+            throws CommandFailure, IOException, InterruptedException;
+
+    /** Gives the owner and its secret a random password, once in each change. */
+    void changePassword(String set, OwnedDatabase database)
+            throws CommandFailure, IOException, InterruptedException;
+
+    /** Returns whether a change is past {@link #changePassword}, and has not ended. */
+    boolean isPasswordChanged(String set, OwnedDatabase database)
+            throws CommandFailure, IOException, InterruptedException;
+
+    /** Disables the previous password, and removes its secret. */
+    void endPasswordChange(String set, OwnedDatabase database)
+            throws CommandFailure, IOException, InterruptedException;
+
+    /** Gives the owners in restored data the passwords that their secrets have now. */
+    void resetPasswords(String set) throws CommandFailure, IOException, InterruptedException;
 
     /** Sets changeable options, by label. */
     void configure(String set, Map<String, String> options)

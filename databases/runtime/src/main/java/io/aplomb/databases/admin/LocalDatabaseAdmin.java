@@ -5,12 +5,14 @@ import io.aplomb.api.admin.ReplicaSetSpec;
 import io.aplomb.base.RefusedException;
 import io.aplomb.base.Suggestions;
 import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.cli.LiveCluster;
 import io.aplomb.cluster.cli.Progress;
 import io.aplomb.cluster.cli.ResourceSetup;
 import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.SecretStore;
 import io.aplomb.databases.failover.Change;
+import io.aplomb.databases.model.Credential;
 import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Option;
@@ -147,12 +149,65 @@ public record LocalDatabaseAdmin(ResourceSetup resources, MemberClient peers, Pa
                     "--password-secret needs the name of an existing secret",
                     "  create one: aplomb secret set " + (secret.isEmpty() ? "NAME" : secret));
         }
+        peers.createDatabase(primary(set), name, database);
+    }
+
+    /** Returns the primary of a set, or fails if none serves. */
+    String primary(ReplicaSet set) throws CommandFailure {
         if (!(set.phase() instanceof Phase.Serving)) {
             throw CommandFailure.because(
-                    "the set '%s' has no primary at this site".formatted(name),
-                    "  see: aplomb db explain " + name);
+                    "the set '%s' has no primary at this site".formatted(set.name()),
+                    "  see: aplomb db explain " + set.name());
         }
-        peers.createDatabase(set.primary(), name, database);
+        return set.primary();
+    }
+
+    @Override
+    public Credential[] credentials() throws CommandFailure, InterruptedException {
+        tool().cluster().committedState();
+        return SetStore.credentials(node()).toArray(Credential[]::new);
+    }
+
+    @Override
+    public void beginPasswordChange(String set, OwnedDatabase database)
+            throws CommandFailure, IOException, InterruptedException {
+        new OwnerPasswords(this, store(set)).begin(database);
+    }
+
+    @Override
+    public String[] findClients(String set, OwnedDatabase database)
+            throws CommandFailure, IOException, InterruptedException {
+        return new OwnerPasswords(this, store(set)).clients(database).toArray(String[]::new);
+    }
+
+    @Override
+    public void changePassword(String set, OwnedDatabase database)
+            throws CommandFailure, IOException, InterruptedException {
+        new OwnerPasswords(this, store(set)).change(database);
+    }
+
+    @Override
+    public boolean isPasswordChanged(String set, OwnedDatabase database)
+            throws CommandFailure, IOException, InterruptedException {
+        return new OwnerPasswords(this, store(set)).isChanged(database);
+    }
+
+    @Override
+    public void endPasswordChange(String set, OwnedDatabase database)
+            throws CommandFailure, IOException, InterruptedException {
+        new OwnerPasswords(this, store(set)).end(database);
+    }
+
+    @Override
+    public void resetPasswords(String set)
+            throws CommandFailure, IOException, InterruptedException {
+        new OwnerPasswords(this, store(set)).reset(false);
+    }
+
+    /** Like {@link #resetPasswords}, but only for the secrets that resources refer to. */
+    public void resetUsedPasswords(String set)
+            throws CommandFailure, IOException, InterruptedException {
+        new OwnerPasswords(this, store(set)).reset(true);
     }
 
     @Override
@@ -216,6 +271,16 @@ public record LocalDatabaseAdmin(ResourceSetup resources, MemberClient peers, Pa
 
     SecretStore secrets() throws CommandFailure {
         return new SecretStore(node(), state);
+    }
+
+    /** Stores a secret in the name of the caller. */
+    void setSecret(String name, String value)
+            throws CommandFailure, IOException, InterruptedException {
+        secrets()
+                .set(
+                        name,
+                        value,
+                        LiveCluster.author(tool().caller().request(), Optional.of(node())));
     }
 
     /** Commits a change, and returns whether it has had an effect. */

@@ -4,7 +4,6 @@ import io.aplomb.api.admin.Outcome;
 import io.aplomb.api.admin.ReplicaSetSpec;
 import io.aplomb.base.Suggestions;
 import io.aplomb.cluster.cli.CommandFailure;
-import io.aplomb.cluster.cli.LiveCluster;
 import io.aplomb.cluster.cli.ResourceSetup;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.node.ResourceStates;
@@ -376,12 +375,7 @@ final class SetCreation {
                     settings.engine() == Engine.GALERA
                             ? GaleraSetup.newCredentials()
                             : newPassword();
-            admin.secrets()
-                    .set(
-                            name,
-                            value,
-                            LiveCluster.author(
-                                    admin.tool().caller().request(), Optional.of(admin.node())));
+            admin.setSecret(name, value);
         }
     }
 

@@ -138,6 +138,7 @@ public final class DatabaseTool implements Tool {
             throws CommandFailure, IOException, InterruptedException {
         DatabaseCall call = context(command.tool(), command.arguments());
         call.accept(call.admin().replace(spec, List.of()));
+        call.admin().resetUsedPasswords(spec.name());
         call.finish(call.store(spec.name()));
     }
 

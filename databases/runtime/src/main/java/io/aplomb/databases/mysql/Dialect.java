@@ -38,6 +38,12 @@ sealed interface Dialect permits MariadbDialect, MysqlDialect {
      */
     String identifiedBy(String password);
 
+    /** Returns the statements after which an account accepts two passwords, and no other. */
+    List<String> acceptBoth(String account, String previous, String next);
+
+    /** Returns the statement after which such an account accepts only the second one. */
+    String acceptOnly(String account, String next);
+
     /** Returns the privileges that a replica needs to inspect and clone a member. */
     String replicationPrivileges();
 

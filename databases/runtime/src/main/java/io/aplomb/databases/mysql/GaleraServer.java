@@ -14,6 +14,7 @@ import io.aplomb.databases.server.DiskSpace;
 import io.aplomb.databases.server.Environment;
 import io.aplomb.databases.server.Health;
 import io.aplomb.databases.server.Inspection;
+import io.aplomb.databases.server.PasswordChange;
 import io.aplomb.host.time.Poll;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -106,6 +107,11 @@ public final class GaleraServer implements DatabaseServer {
     @Override
     public void createDatabase(OwnedDatabase database) throws IOException {
         ordinary.createDatabase(database);
+    }
+
+    @Override
+    public boolean changePassword(PasswordChange change) throws IOException {
+        return ordinary.changePassword(change);
     }
 
     private Session awaitPrimaryComponent() throws IOException, InterruptedException {

@@ -94,8 +94,25 @@ record MariadbDialect(Installation installation, DataDirectory data) implements 
 
     @Override
     public String identifiedBy(String password) {
+        return "IDENTIFIED BY PASSWORD " + hash(password);
+    }
+
+    @Override
+    public List<String> acceptBoth(String account, String previous, String next) {
+        return List.of(
+                "ALTER USER %s IDENTIFIED VIA mysql_native_password USING %s OR mysql_native_password USING %s"
+                        .formatted(account, hash(next), hash(previous)));
+    }
+
+    @Override
+    public String acceptOnly(String account, String next) {
+        return "ALTER USER %s IDENTIFIED VIA mysql_native_password USING %s"
+                .formatted(account, hash(next));
+    }
+
+    private static String hash(String password) {
         byte[] hash = Digest.SHA_1.of(Digest.SHA_1.of(password.getBytes(StandardCharsets.UTF_8)));
-        return "IDENTIFIED BY PASSWORD '*" + HexFormat.of().withUpperCase().formatHex(hash) + "'";
+        return "'*" + HexFormat.of().withUpperCase().formatHex(hash) + "'";
     }
 
     @Override

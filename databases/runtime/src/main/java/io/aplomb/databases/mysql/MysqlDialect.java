@@ -100,6 +100,19 @@ record MysqlDialect(Installation installation, DataDirectory data) implements Di
         return "IDENTIFIED BY " + Session.literal(password);
     }
 
+    /** After an interruption, the primary password is one that no client has. */
+    @Override
+    public List<String> acceptBoth(String account, String previous, String next) {
+        return List.of(
+                "ALTER USER %s %s".formatted(account, identifiedBy(previous)),
+                "ALTER USER %s %s RETAIN CURRENT PASSWORD".formatted(account, identifiedBy(next)));
+    }
+
+    @Override
+    public String acceptOnly(String account, String next) {
+        return "ALTER USER %s DISCARD OLD PASSWORD".formatted(account);
+    }
+
     @Override
     public String replicationPrivileges() {
         return "REPLICATION SLAVE, REPLICATION CLIENT, BACKUP_ADMIN";

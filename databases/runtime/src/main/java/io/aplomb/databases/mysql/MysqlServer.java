@@ -14,9 +14,11 @@ import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.Environment;
 import io.aplomb.databases.server.Health;
 import io.aplomb.databases.server.Inspection;
+import io.aplomb.databases.server.PasswordChange;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -117,11 +119,41 @@ public final class MysqlServer implements DatabaseServer {
     @Override
     public void createDatabase(OwnedDatabase database) throws IOException {
         try (Session session = instance.connect(Session.TIMEOUT.multipliedBy(12))) {
-            // The daemon's account could write to a replica, which would then have diverged.
-            if (!Primary.isWritable(session)) {
-                throw new IOException("the server is read-only");
-            }
+            requireWritable(session);
             create(instance, session, database);
+        }
+    }
+
+    /** The daemon's account could write to a replica, which would then have diverged. */
+    private static void requireWritable(Session session) throws IOException {
+        if (!Primary.isWritable(session)) {
+            throw new IOException("the server is read-only");
+        }
+    }
+
+    /** Changes all of the user's accounts that have a password; adopted data may have several. */
+    @Override
+    public boolean changePassword(PasswordChange change) throws IOException {
+        try (Session session = instance.connect(Session.TIMEOUT.multipliedBy(12))) {
+            requireWritable(session);
+            String user = Session.literal(change.database().user());
+            List<String> hosts =
+                    session.column(
+                            "SELECT host FROM mysql.user WHERE user = %s AND host <> '' AND plugin NOT LIKE '%%socket'"
+                                    .formatted(user));
+            for (String host : hosts) {
+                String account = user + "@" + Session.literal(host);
+                Dialect dialect = instance.dialect();
+                List<String> statements =
+                        switch (change.stage()) {
+                            case BEGIN -> List.of();
+                            case CHANGE ->
+                                    dialect.acceptBoth(account, change.previous(), change.next());
+                            case END -> List.of(dialect.acceptOnly(account, change.next()));
+                        };
+                session.execute(statements.toArray(String[]::new));
+            }
+            return !hosts.isEmpty();
         }
     }
 

@@ -224,6 +224,15 @@ public final class Databases implements AutoCloseable {
                 .onVoid(
                         MemberClient.CREATE,
                         request -> member(request.set()).createDatabase(request.database()))
+                .on(
+                        MemberClient.PASSWORD,
+                        request -> member(request.set()).changePassword(request.change()))
+                .on(
+                        MemberClient.CLIENTS,
+                        request ->
+                                member(request.set())
+                                        .clients(request.database())
+                                        .toArray(String[]::new))
                 .onVoid(
                         MemberClient.CHECK_PARAMETERS,
                         request -> member(request.set()).checkParameters(request.values()))

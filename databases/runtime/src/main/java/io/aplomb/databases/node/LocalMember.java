@@ -18,6 +18,7 @@ import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.Settings;
 import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.Health;
+import io.aplomb.databases.server.PasswordChange;
 import io.aplomb.databases.server.Upgrader;
 import io.aplomb.host.time.Loop;
 import io.aplomb.host.time.Poll;
@@ -178,6 +179,14 @@ final class LocalMember {
 
     void createDatabase(OwnedDatabase database) throws IOException {
         server.createDatabase(database);
+    }
+
+    boolean changePassword(PasswordChange change) throws IOException {
+        return server.changePassword(change);
+    }
+
+    List<String> clients(OwnedDatabase database) throws IOException {
+        return server.clients(database);
     }
 
     void checkParameters(Map<String, String> values) throws IOException, InterruptedException {

@@ -7,6 +7,7 @@ import io.aplomb.databases.model.OwnedDatabase;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.ReplicaSetCodec;
 import io.aplomb.databases.server.Inspection;
+import io.aplomb.databases.server.PasswordChange;
 import io.aplomb.databases.server.Upgrader;
 import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.rpc.Operation.Empty;
@@ -26,6 +27,10 @@ public record MemberClient(Transport transport) {
             new Operation<>("databases.inspect", Bytes.class, Inspection.class);
     static final Operation<String, Empty> PREPARE = Operation.of("databases.prepare", String.class);
     static final Operation<Create, Empty> CREATE = Operation.of("databases.create", Create.class);
+    static final Operation<Password, Boolean> PASSWORD =
+            new Operation<>("databases.password", Password.class, Boolean.class);
+    static final Operation<Create, String[]> CLIENTS =
+            new Operation<>("databases.clients", Create.class, String[].class);
     static final Operation<Copy, String> COPY =
             new Operation<>("databases.copy", Copy.class, String.class);
     static final Operation<String, Empty> REMOVE_COPY =
@@ -58,6 +63,8 @@ public record MemberClient(Transport transport) {
     record Load(Optional<DatabaseLoad> load) {}
 
     record Create(String set, OwnedDatabase database) {}
+
+    record Password(String set, PasswordChange change) {}
 
     record Copy(String set, String id) {}
 
@@ -106,6 +113,18 @@ public record MemberClient(Transport transport) {
     /** Has the primary create a database and its owner, unless they exist. */
     public void createDatabase(String node, String set, OwnedDatabase database) throws IOException {
         transport.run(node, CREATE, new Create(set, database));
+    }
+
+    /** Has the primary perform a stage, and returns false if the user does not exist. */
+    public boolean changePassword(String node, String set, PasswordChange change)
+            throws IOException {
+        return transport.call(node, PASSWORD, new Password(set, change));
+    }
+
+    /** Returns the addresses of the clients that a new password of an owner would lock out. */
+    public List<String> clients(String node, String set, OwnedDatabase database)
+            throws IOException {
+        return List.of(transport.call(node, CLIENTS, new Create(set, database)));
     }
 
     /** Examines a node's server for an upgrade. */

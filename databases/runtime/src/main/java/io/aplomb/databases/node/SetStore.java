@@ -13,6 +13,7 @@ import io.aplomb.cluster.schedule.ManagedResources;
 import io.aplomb.databases.failover.Change;
 import io.aplomb.databases.failover.Facts;
 import io.aplomb.databases.failover.Transitions;
+import io.aplomb.databases.model.Credential;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.ReplicaSetCodec;
@@ -62,6 +63,15 @@ public final class SetStore {
     /** Returns the names of the sets that have a resource in the configuration. */
     public static List<String> names(ClusterState state) {
         return ResourceStates.names(state, DatabaseAgent.TYPE);
+    }
+
+    /** Returns the credentials of all sets, in the state that a node has applied. */
+    public static List<Credential> credentials(ClusterNode node) {
+        ClusterState state = node.state();
+        return names(state).stream()
+                .map(name -> new SetStore(node, name).set().settings())
+                .flatMap(each -> Credential.all(each, state.secrets().keySet()).stream())
+                .toList();
     }
 
     /** Returns whether the set has a state. */

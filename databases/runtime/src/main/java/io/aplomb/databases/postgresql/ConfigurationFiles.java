@@ -172,7 +172,11 @@ final class ConfigurationFiles {
      * @return whether the file has changed
      */
     private boolean admitOwners(Path file) throws IOException, InterruptedException {
-        List<String> owners = new ArrayList<>(List.of("sameuser +" + Session.OWNERS));
+        List<String> owners =
+                new ArrayList<>(
+                        List.of(
+                                "sameuser +" + Session.OWNERS,
+                                "samerole +" + Roles.TEMPORARY_USERS));
         OwnedDatabase.of(environment.settings())
                 .ifPresent(each -> owners.add("\"%s\" \"%s\"".formatted(each.name(), each.user())));
         String known = account.read(file);

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import org.postgresql.util.PasswordUtil;
 
 /** The inspection of a node, and the preparation of the first primary. Not thread-safe. */
 final class Initializer {
@@ -164,9 +163,11 @@ final class Initializer {
 
     private void createRoles(Session session) throws IOException {
         String password = environment.secret(environment.settings().replicationSecret());
-        createRole(session, Session.MONITOR, "SUPERUSER LOGIN PASSWORD NULL");
-        createRole(
-                session, Session.REPLICATION, "REPLICATION LOGIN PASSWORD " + verifier(password));
+        new Roles(session).define(Session.MONITOR, "SUPERUSER LOGIN PASSWORD NULL");
+        new Roles(session)
+                .define(
+                        Session.REPLICATION,
+                        "REPLICATION LOGIN PASSWORD " + Roles.verifier(password));
         session.execute(
                 """
                 CREATE SCHEMA IF NOT EXISTS aplomb;
@@ -195,31 +196,13 @@ final class Initializer {
                 "GRANT EXECUTE ON FUNCTION %s TO %s".formatted(functions, Session.REPLICATION));
     }
 
-    /**
-     * Returns a password's verifier as an SQL literal. The server may log a statement, so it gets
-     * only the SCRAM verifier of a password.
-     */
-    private static String verifier(String password) {
-        return Session.literal(PasswordUtil.encodeScramSha256(password.toCharArray()));
-    }
-
-    private static void createRole(Session session, String name, String options)
-            throws IOException {
-        String verb = hasRole(session, name) ? "ALTER" : "CREATE";
-        session.execute("%s ROLE \"%s\" %s".formatted(verb, name, options));
-    }
-
-    private static boolean hasRole(Session session, String name) throws IOException {
-        return session.holds("EXISTS (SELECT FROM pg_roles WHERE rolname = '%s')".formatted(name));
-    }
-
     /** Implements {@link PostgresqlServer#createDatabase}. It uses a connection of its own. */
     void createDatabase(OwnedDatabase database) throws IOException {
         try (Session session =
                 instance.connect(Session.MONITOR, Session.TIMEOUT.multipliedBy(12))) {
             session.execute("SET synchronous_commit = on");
             create(session, database);
-            createRole(session, Session.OWNERS, "NOLOGIN");
+            new Roles(session).define(Session.OWNERS, "NOLOGIN");
             session.execute("GRANT %s TO \"%s\"".formatted(Session.OWNERS, database.user()));
         }
         for (String extension : database.extensions()) {
@@ -241,9 +224,10 @@ final class Initializer {
      * to its copies or prevent them.
      */
     private void create(Session session, OwnedDatabase database) throws IOException {
-        if (!hasRole(session, database.user())) {
+        if (!new Roles(session).exists(database.user())) {
             String password = environment.secret(database.secret());
-            createRole(session, database.user(), "LOGIN PASSWORD " + verifier(password));
+            new Roles(session)
+                    .define(database.user(), "LOGIN PASSWORD " + Roles.verifier(password));
         }
         String rows = "EXISTS (SELECT FROM pg_database WHERE datname = '%s'%s)";
         if (!session.holds(rows.formatted(database.name(), ""))) {

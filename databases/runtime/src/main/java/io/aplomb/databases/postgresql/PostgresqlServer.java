@@ -15,6 +15,7 @@ import io.aplomb.databases.server.DiskSpace;
 import io.aplomb.databases.server.Environment;
 import io.aplomb.databases.server.Health;
 import io.aplomb.databases.server.Inspection;
+import io.aplomb.databases.server.PasswordChange;
 import io.aplomb.databases.server.Upgrader;
 import io.aplomb.databases.session.SessionSql;
 import io.aplomb.databases.session.StoredCode;
@@ -130,6 +131,48 @@ public final class PostgresqlServer implements DatabaseServer {
     @Override
     public void createDatabase(OwnedDatabase database) throws IOException {
         new Initializer(environment, instance).createDatabase(database);
+    }
+
+    @Override
+    public boolean changePassword(PasswordChange change) throws IOException {
+        try (Session session =
+                instance.connect(Session.MONITOR, Session.TIMEOUT.multipliedBy(12))) {
+            session.execute("SET synchronous_commit = on");
+            if (!new Roles(session).change(change)) {
+                return false;
+            }
+        }
+        if (change.stage() == PasswordChange.Stage.BEGIN) {
+            checkTemporaryUser(change.database(), change.previous());
+        }
+        return true;
+    }
+
+    /** The administrator's rules in pg_hba.conf come first, and may admit only the owner. */
+    private void checkTemporaryUser(OwnedDatabase database, String password) throws IOException {
+        try {
+            Session.checkLogin(
+                    environment.address(environment.node()),
+                    environment.settings().port(),
+                    database.name(),
+                    database.temporaryUser(),
+                    password);
+        } catch (IOException refused) {
+            throw new IOException(
+                    "the user %s, which acts for %s during the change, cannot log in: %s"
+                            .formatted(
+                                    database.temporaryUser(),
+                                    database.user(),
+                                    refused.getMessage()),
+                    refused);
+        }
+    }
+
+    @Override
+    public List<String> clients(OwnedDatabase database) throws IOException {
+        try (Session session = instance.connect(Session.MONITOR, Session.TIMEOUT)) {
+            return new Roles(session).clients(database.user());
+        }
     }
 
     @Override

@@ -111,6 +111,15 @@ final class Session implements AutoCloseable {
         }
     }
 
+    /** Fails unless an application could log in over the network. */
+    static void checkLogin(String address, int port, String database, String user, String password)
+            throws IOException {
+        Properties properties = properties(user, TIMEOUT);
+        properties.setProperty("password", password);
+        String host = address.contains(":") ? '[' + address + ']' : address;
+        open(host + ':' + port, database, properties).close();
+    }
+
     private static Properties properties(String user, Duration timeout) {
         Properties properties = new Properties();
         properties.setProperty("user", user);

@@ -45,6 +45,21 @@ public interface DatabaseServer extends AutoCloseable {
     void createDatabase(OwnedDatabase database) throws IOException;
 
     /**
+     * Performs a stage of a change of password on the primary. Any thread may call it.
+     *
+     * @return false if the user does not exist
+     */
+    boolean changePassword(PasswordChange change) throws IOException;
+
+    /**
+     * Returns the addresses of the clients that would be refused as soon as the owner has a new
+     * password. An engine that accepts two passwords has none. Any thread may call it.
+     */
+    default List<String> clients(OwnedDatabase database) throws IOException {
+        return List.of();
+    }
+
+    /**
      * Returns the state of the server within a few seconds. It is called several times a second.
      */
     Observation observe();

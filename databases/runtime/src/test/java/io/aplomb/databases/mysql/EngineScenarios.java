@@ -9,6 +9,7 @@ import io.aplomb.databases.failover.Quorum;
 import io.aplomb.databases.failover.Step;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Option;
+import io.aplomb.databases.model.OwnedDatabase;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
 import io.aplomb.databases.model.ReplicaSet;
@@ -18,6 +19,7 @@ import io.aplomb.databases.mysql.DataDirectory.Marker;
 import io.aplomb.databases.server.Account;
 import io.aplomb.databases.server.Activity;
 import io.aplomb.databases.server.Health;
+import io.aplomb.databases.server.PasswordChange;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import java.io.IOException;
@@ -158,6 +160,39 @@ abstract class EngineScenarios {
             each.kill();
             each.server().close();
         }
+    }
+
+    @Test
+    void anOwnerHasTwoPasswordsDuringAChange() throws Exception {
+        changePassword(PasswordChange.Stage.CHANGE, TestNode.PASSWORD, "abandoned");
+        changePassword(PasswordChange.Stage.CHANGE, TestNode.PASSWORD, "next");
+        assertThat(acceptedPasswords()).containsExactly(TestNode.PASSWORD, "next");
+
+        changePassword(PasswordChange.Stage.END, TestNode.PASSWORD, "next");
+        changePassword(PasswordChange.Stage.END, TestNode.PASSWORD, "next");
+        assertThat(acceptedPasswords()).containsExactly("next");
+
+        // This is how restored data gets the present password.
+        changePassword(PasswordChange.Stage.CHANGE, TestNode.PASSWORD, TestNode.PASSWORD);
+        changePassword(PasswordChange.Stage.END, TestNode.PASSWORD, TestNode.PASSWORD);
+        assertThat(acceptedPasswords()).containsExactly(TestNode.PASSWORD);
+    }
+
+    private void changePassword(PasswordChange.Stage stage, String previous, String next)
+            throws IOException {
+        OwnedDatabase database = OwnedDatabase.of(primary().settings()).orElseThrow();
+        assertThat(
+                        primary()
+                                .server()
+                                .changePassword(
+                                        new PasswordChange(database, stage, previous, next)))
+                .isTrue();
+    }
+
+    private List<String> acceptedPasswords() {
+        return Stream.of(TestNode.PASSWORD, "abandoned", "next")
+                .filter(each -> primary().admits("app", each))
+                .toList();
     }
 
     @Test

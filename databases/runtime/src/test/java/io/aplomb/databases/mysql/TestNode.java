@@ -75,6 +75,15 @@ final class TestNode implements Environment {
         return Session.remote(address(name), settings().port(), "app", PASSWORD);
     }
 
+    /** Returns whether a user can log in over the network. */
+    boolean admits(String user, String password) {
+        try (Session _ = Session.remote(address(name), settings().port(), user, password)) {
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
     Session administrator() throws IOException {
         return Session.local(installation.socket(), installation.administrator(), Polling.LIMIT);
     }

@@ -1,6 +1,7 @@
 package io.aplomb.platform.model;
 
 import io.aplomb.databases.model.Engine;
+import io.aplomb.databases.model.OwnedDatabase;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +49,7 @@ public record Database(
 
     /** Returns the name of the secret with the password of any database's owner. */
     public String secret(String database) {
-        return database.equals(name) ? secret() : "database-password-" + database;
+        return database.equals(name) ? secret() : OwnedDatabase.defaultSecret(SET, database);
     }
 
     /** Returns the scheme of the engine's URLs, which is also its JDBC subprotocol. */

@@ -46,12 +46,14 @@ record Instances(Cluster cluster, Consumer<String> progress) {
                 new Definitions(cluster)
                         .find(instance.id())
                         .equals(Optional.of(instance.definition()));
-        if (installed && !pending) {
-            return;
+        if (!installed) {
+            List<String> balancers = balancers(instance);
+            drain(instance);
+            resume(instance, balancers);
+        } else if (pending) {
+            // Installing the same definition would leave a process that has outdated secrets.
+            restart(instance);
         }
-        List<String> balancers = balancers(instance);
-        drain(instance);
-        resume(instance, balancers);
     }
 
     void restart(Instance instance) throws IOException, InterruptedException {

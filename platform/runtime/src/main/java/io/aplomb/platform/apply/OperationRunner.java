@@ -117,10 +117,17 @@ record OperationRunner(Cluster cluster, List<String> overwrite, Consumer<String>
     private Outcome restore(RestoreSpec spec)
             throws CommandFailure, IOException, InterruptedException {
         cluster.backups().restore(spec);
-        return spec.definition().isEmpty()
-                ? Outcome.of(true)
-                : cluster.databases()
+        if (spec.definition().isEmpty()) {
+            return Outcome.of(true);
+        }
+        Outcome outcome =
+                cluster.databases()
                         .ensure(ReplicaSetSpec.of(Database.SET, spec.definition()), overwrite);
+        if (!outcome.isConflict()) {
+            // A password may have changed between the backups of the secrets and of the data.
+            cluster.databases().resetPasswords(Database.SET);
+        }
+        return outcome;
     }
 
     private void schedule(Operation.ScheduleJob schedule)

@@ -107,7 +107,7 @@ public record Rollout(Cluster cluster, String application, Consumer<String> out)
                 && define.previous().equals(Optional.of(define.definition()));
     }
 
-    private void replace(Step.Replace step) throws IOException, InterruptedException {
+    void replace(Step.Replace step) throws IOException, InterruptedException {
         try {
             instances().replace(step.instance());
         } catch (IOException failed) {
@@ -134,7 +134,8 @@ public record Rollout(Cluster cluster, String application, Consumer<String> out)
         }
     }
 
-    private Element begin() throws IOException {
+    /** Returns the configuration, or fails if the instances cannot be restarted now. */
+    Element begin() throws IOException {
         PlatformSnapshot snapshot = cluster.snapshot();
         if (!Health.isActive(snapshot)) {
             throw new IOException("this is the standby site; run the command at the active one");

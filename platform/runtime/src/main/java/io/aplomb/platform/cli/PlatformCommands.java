@@ -149,7 +149,7 @@ public record PlatformCommands(
         return code;
     }
 
-    private void requireDaemon() throws IOException {
+    static void requireDaemon(Map<String, String> environment) throws IOException {
         Path socket = StateDirectory.of(environment).socket();
         if (!Files.exists(socket)) {
             throw new IOException(
@@ -218,7 +218,7 @@ public record PlatformCommands(
     private int apply(ParseResult command, Source source, Set<String> replaced)
             throws IOException, InterruptedException {
         Platform site = requireOwnSite(source);
-        requireDaemon();
+        requireDaemon(environment);
         DaemonCluster cluster = cluster();
         Desired desired = compile(source, site);
         try (ApplyLock _ = lock(environment)) {
@@ -229,7 +229,7 @@ public record PlatformCommands(
 
     private int rebuild(ParseResult command) throws IOException, InterruptedException {
         try {
-            requireDaemon();
+            requireDaemon(environment);
         } catch (IOException absent) {
             throw new IOException(
                     absent.getMessage()
@@ -317,7 +317,7 @@ public record PlatformCommands(
         }
         DaemonCluster cluster = new DaemonCluster(environment, _ -> {});
         Platform site = ownSite(source.contents()).orElseThrow();
-        requireDaemon();
+        requireDaemon(environment);
         if (!isConfirmed(
                 command,
                 site.name(),

@@ -15,7 +15,10 @@ import io.aplomb.api.platform.VolumeStatus.VolumeState;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.databases.admin.DatabaseAdmin;
 import io.aplomb.databases.failover.Change;
+import io.aplomb.databases.model.Credential;
+import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.OwnedDatabase;
+import io.aplomb.databases.model.Settings;
 import io.aplomb.sites.model.Item;
 import io.aplomb.sites.model.ItemSpec;
 import io.aplomb.sites.model.Takeover;
@@ -43,6 +46,14 @@ import java.util.stream.Stream;
  * ones, they create an object in several changes, between which a run can die.
  */
 final class FakeData {
+    /** The number of the owner's password, and that of the previous one or 0. */
+    int password = 1;
+
+    int previousPassword;
+
+    /** The addresses of the clients that are logged in as the owner. */
+    final List<String> ownerClients = new ArrayList<>();
+
     final Map<String, ReplicaSetSpec> sets = new HashMap<>();
     final Map<String, VolumeSpec> volumes = new HashMap<>();
 
@@ -212,6 +223,61 @@ final class FakeData {
             set(name);
             require(cluster.secrets.contains(database.secret()), "there is no secret");
             cluster.change("db create " + database.name(), () -> {});
+        }
+
+        @Override
+        public Credential[] credentials() {
+            return sets.values().stream()
+                    .map(
+                            each ->
+                                    new Settings(
+                                            each.name(),
+                                            Engine.of(each.engine()).orElseThrow(),
+                                            each.options()))
+                    .flatMap(each -> Credential.all(each, cluster.secrets).stream())
+                    .toArray(Credential[]::new);
+        }
+
+        @Override
+        public void beginPasswordChange(String name, OwnedDatabase database) throws IOException {
+            cluster.change(
+                    "db begin password",
+                    () -> {
+                        if (cluster.secrets.add(database.previousSecret())) {
+                            previousPassword = password;
+                        }
+                    });
+        }
+
+        @Override
+        public String[] findClients(String name, OwnedDatabase database) {
+            return ownerClients.toArray(String[]::new);
+        }
+
+        @Override
+        public void changePassword(String name, OwnedDatabase database) throws IOException {
+            cluster.change("db change password", () -> password = previousPassword + 1);
+        }
+
+        @Override
+        public boolean isPasswordChanged(String name, OwnedDatabase database) {
+            return previousPassword != 0 && previousPassword != password;
+        }
+
+        @Override
+        public void endPasswordChange(String name, OwnedDatabase database) throws IOException {
+            cluster.change(
+                    "db end password",
+                    () -> {
+                        cluster.secrets.remove(database.previousSecret());
+                        previousPassword = 0;
+                    });
+        }
+
+        @Override
+        public void resetPasswords(String name) throws CommandFailure, IOException {
+            set(name);
+            cluster.change("db reset passwords", () -> {});
         }
 
         @Override

@@ -30,9 +30,13 @@ final class FakePlatform {
 
     /** Builds the platform of {@link #FILE}. */
     FakePlatform(Path directory) throws Exception {
+        this(directory, FILE);
+    }
+
+    FakePlatform(Path directory, String yaml) throws Exception {
         this.directory = directory;
         Files.writeString(Files.createDirectories(directory.resolve("web")).resolve("server"), "");
-        apply(FILE);
+        apply(yaml);
     }
 
     /** Applies a file, replaces some machines, and returns the descriptions of the steps. */

@@ -48,7 +48,19 @@ class InstancesTest {
         assertThat(cluster.serversInMaintenance()).hasSize(1);
 
         cluster.silent.clear();
+        cluster.afterChange = _ -> {};
         platform.apply(FakePlatform.FILE);
+        platform.assertConverged(FakePlatform.FILE);
+    }
+
+    @Test
+    void interruptedRestart_isFinishedByARestart() throws Exception {
+        cluster.afterChange = _ -> {};
+        instances.drain(first);
+
+        platform.apply(FakePlatform.FILE);
+
+        assertThat(cluster.log).containsOnlyOnce("resource restart " + first.id());
         platform.assertConverged(FakePlatform.FILE);
     }
 }

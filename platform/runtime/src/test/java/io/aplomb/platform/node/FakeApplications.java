@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.platform.compile.Task;
+import io.aplomb.platform.job.JobState;
 import io.aplomb.platform.plan.History;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ public final class FakeApplications {
     public final List<String> ended = new ArrayList<>();
 
     public History history = History.EMPTY;
+    public final List<JobState> jobs = new ArrayList<>();
 
     private final Map<String, Run> running = new HashMap<>();
     private final List<LogLine> output = new ArrayList<>();
@@ -46,6 +48,7 @@ public final class FakeApplications {
                         ApplicationClient.BALANCER_FILES,
                         _ -> new ApplicationClient.Texts(machine.balancerFiles()))
                 .on(ApplicationClient.HISTORY, _ -> history)
+                .on(ApplicationClient.JOBS, _ -> jobs.toArray(JobState[]::new))
                 .onVoid(
                         ApplicationClient.RECORD,
                         next -> {

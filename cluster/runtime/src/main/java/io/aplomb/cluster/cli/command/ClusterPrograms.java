@@ -32,10 +32,13 @@ public final class ClusterPrograms {
     private static final String SECRET_USAGE =
             """
             Usage: aplomb secret set NAME      store a value, from a prompt or standard input
+                   aplomb secret rotate NAME   give a generated secret a new value, wherever it is used
                    aplomb secret list          list the names, and what refers to them
                    aplomb secret remove NAME   remove a secret that nothing refers to
 
             Write {secret:NAME} in a parameter of a resource, a fence device or an alert.
+            With --force, set stores a database password that the account has already, and
+            rotate changes one although other clients than the applications use it.
             """;
 
     private final Map<String, Tool> tools;

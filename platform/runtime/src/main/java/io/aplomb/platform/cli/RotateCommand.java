@@ -1,0 +1,94 @@
+package io.aplomb.platform.cli;
+
+import io.aplomb.cluster.cli.Arguments;
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.controller.SecretReferences;
+import io.aplomb.databases.model.Credential;
+import io.aplomb.platform.apply.Applier;
+import io.aplomb.platform.apply.Cluster;
+import io.aplomb.platform.apply.DaemonCluster;
+import io.aplomb.platform.apply.PasswordRotation;
+import io.aplomb.platform.node.ApplyLock;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The command {@code aplomb secret rotate}. Unlike the other subcommands of {@code secret}, it runs
+ * outside the daemon, because it may restart applications as {@code apply} does.
+ */
+public record RotateCommand(Map<String, String> environment, PrintStream out, PrintStream err) {
+    private static final String FORCE = "--force";
+
+    /** Returns whether the arguments after {@code secret} name this command. */
+    public static boolean handles(List<String> arguments) {
+        return !arguments.isEmpty()
+                && arguments.getFirst().equals("rotate")
+                && !arguments.contains("--help");
+    }
+
+    /** Runs the command with the arguments after {@code secret}, and returns its exit code. */
+    public int run(List<String> line) {
+        try {
+            Arguments arguments =
+                    Arguments.of(line.subList(1, line.size()), Set.of(FORCE), Set.of());
+            List<String> names = arguments.operands();
+            if (names.size() != 1 || !SecretReferences.isName(names.getFirst())) {
+                throw CommandFailure.because("specify one name; see: aplomb secret list");
+            }
+            PlatformCommands.requireDaemon(environment);
+            try (ApplyLock _ = PlatformCommands.lock(environment)) {
+                rotate(names.getFirst(), arguments.has(FORCE));
+            }
+            out.println("The secret %s has been changed.".formatted(names.getFirst()));
+            return 0;
+        } catch (CommandFailure failed) {
+            failed.lines().forEach(err::println);
+        } catch (IOException failed) {
+            err.println("Error: " + failed.getMessage());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        return 1;
+    }
+
+    private void rotate(String name, boolean force)
+            throws CommandFailure, IOException, InterruptedException {
+        Cluster cluster =
+                new DaemonCluster(environment, line -> out.println(Applier.INDENT + line));
+        Credential credential =
+                Stream.of(cluster.databases().credentials())
+                        .filter(each -> each.name().equals(name))
+                        .findFirst()
+                        .orElse(null);
+        if (credential == null) {
+            throw unknown(cluster, name);
+        }
+        try {
+            switch (credential.kind()) {
+                case OWNER, PREVIOUS ->
+                        new PasswordRotation(cluster, credential, out::println).run(force);
+                case REPLICATION, GROUP_KEY ->
+                        throw CommandFailure.because(
+                                credential.description() + " cannot be changed");
+            }
+        } catch (IOException failed) {
+            throw new IOException(
+                    failed.getMessage() + "\nTo continue, repeat: " + credential.command(), failed);
+        }
+    }
+
+    private static CommandFailure unknown(Cluster cluster, String name) throws IOException {
+        Set<String> names = cluster.local().state().secrets();
+        return names.contains(name)
+                ? CommandFailure.because(
+                        "Aplomb does not know who else needs the secret '%s'".formatted(name),
+                        "  give it a new value: aplomb secret set " + name,
+                        "  then restart what uses it: aplomb app restart APPLICATION")
+                : CommandFailure.noSuch(
+                        "secret", name, names.stream().sorted().toList(), "the cluster has none");
+    }
+}
