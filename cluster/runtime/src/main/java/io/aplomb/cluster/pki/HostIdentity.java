@@ -36,15 +36,28 @@ public record HostIdentity(PrivateKey key, X509Certificate certificate) {
                 return new HostIdentity(
                         Pem.privateKey(text, Keys.ALGORITHM), Pem.certificate(text));
             }
+            return store(file);
+        } catch (GeneralSecurityException damaged) {
+            throw new IOException(file + ": " + damaged.getMessage(), damaged);
+        }
+    }
+
+    /** Replaces the identity in a directory by a new one. */
+    public static void renew(Path state) throws IOException {
+        try {
+            HostIdentity _ = store(state.resolve(FILE));
+        } catch (GeneralSecurityException failed) {
+            throw new IOException(failed.getMessage(), failed);
+        }
+    }
+
+    private static HostIdentity store(Path file) throws IOException, GeneralSecurityException {
             HostIdentity created = create("Aplomb host");
             AtomicFile.writeSecret(
                     file,
                     (Pem.of(created.key) + Pem.of(created.certificate))
                             .getBytes(StandardCharsets.US_ASCII));
             return created;
-        } catch (GeneralSecurityException damaged) {
-            throw new IOException(file + ": " + damaged.getMessage(), damaged);
-        }
     }
 
     /** Creates a new identity with a common name, without storing it. */

@@ -22,7 +22,9 @@ public record Credential(
         /** The password with which replicas log in. */
         REPLICATION,
         /** The key and the certificate with which Galera's members recognize each other. */
-        GROUP_KEY
+        GROUP_KEY,
+        /** The servers' keys for TLS. Each is a file on its node, so no secret has this name. */
+        SERVER_KEYS
     }
 
     /** Returns the credentials of a set among the names of a cluster's secrets. */
@@ -36,7 +38,12 @@ public record Credential(
         if (settings.engine() == Engine.GALERA) {
             all.add(of(settings.replicationSecret(), Kind.GROUP_KEY, settings, Optional.empty()));
         }
-        return all.stream().filter(each -> secrets.contains(each.name)).toList();
+        all.removeIf(each -> !secrets.contains(each.name));
+        String keys = "db-" + settings.name() + "-tls";
+        if (!secrets.contains(keys)) {
+            all.add(of(keys, Kind.SERVER_KEYS, settings, Optional.empty()));
+        }
+        return all;
     }
 
     private static Credential of(
@@ -51,6 +58,7 @@ public record Credential(
             case OWNER -> "the password of the database user " + user;
             case PREVIOUS -> "the previous password of the database user " + user;
             case REPLICATION -> "the replication password of the set " + set;
+            case SERVER_KEYS -> "the name of the TLS keys of the set " + set;
             case GROUP_KEY -> "the key of the Galera cluster " + set;
         };
     }

@@ -97,6 +97,12 @@ public interface DatabaseAdmin {
     /** Gives the owners in restored data the passwords that their secrets have now. */
     void resetPasswords(String set) throws CommandFailure, IOException, InterruptedException;
 
+    /** Gives a set a new replication password. A repetition changes it again. */
+    void changeReplicationPassword(String set) throws CommandFailure, IOException, InterruptedException;
+
+    /** Gives each server a new key for TLS, without a restart. A repetition changes them again. */
+    void renewCertificates(String set) throws CommandFailure, IOException, InterruptedException;
+
     /** Sets changeable options, by label. */
     void configure(String set, Map<String, String> options)
             throws CommandFailure, IOException, InterruptedException;

@@ -204,6 +204,16 @@ public record LocalDatabaseAdmin(ResourceSetup resources, MemberClient peers, Pa
         new OwnerPasswords(this, store(set)).reset(false);
     }
 
+    @Override
+    public void changeReplicationPassword(String set) throws CommandFailure, IOException, InterruptedException {
+        new ServerCredentials(this, store(set)).changePassword();
+    }
+
+    @Override
+    public void renewCertificates(String set) throws CommandFailure, IOException, InterruptedException {
+        new ServerCredentials(this, store(set)).renewCertificates();
+    }
+
     /** Like {@link #resetPasswords}, but only for the secrets that resources refer to. */
     public void resetUsedPasswords(String set)
             throws CommandFailure, IOException, InterruptedException {

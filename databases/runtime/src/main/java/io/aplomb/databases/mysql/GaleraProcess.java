@@ -87,6 +87,11 @@ final class GaleraProcess {
         return environment.processes().isRunning() || instance.find().isPresent();
     }
 
+    /** Returns the directory of Aplomb's files. */
+    Path directory() {
+        return files;
+    }
+
     /** Returns whether the running server belongs to the set's current generation. */
     boolean isCurrent() {
         return hasArgument((GROUP_OPTION + group.name())::equals);

@@ -114,6 +114,16 @@ public final class GaleraServer implements DatabaseServer {
         return ordinary.changePassword(change);
     }
 
+    @Override
+    public void publishReplicationPassword() throws IOException {
+        ordinary.publishReplicationPassword();
+    }
+
+    @Override
+    public void reloadCertificate() throws IOException, InterruptedException {
+        ordinary.reloadCertificate(process.isInGroup() ? process.directory() : instance.data().path());
+    }
+
     private Session awaitPrimaryComponent() throws IOException, InterruptedException {
         Session session = instance.await(instance::session);
         Poll poll = new Poll(Session.TIMEOUT);

@@ -110,6 +110,11 @@ record MariadbDialect(Installation installation, DataDirectory data) implements 
                 .formatted(account, hash(next));
     }
 
+    @Override
+    public String reloadTls() {
+        return "FLUSH LOCAL SSL";
+    }
+
     private static String hash(String password) {
         byte[] hash = Digest.SHA_1.of(Digest.SHA_1.of(password.getBytes(StandardCharsets.UTF_8)));
         return "'*" + HexFormat.of().withUpperCase().formatHex(hash) + "'";

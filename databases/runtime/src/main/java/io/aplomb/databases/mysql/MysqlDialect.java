@@ -114,6 +114,11 @@ record MysqlDialect(Installation installation, DataDirectory data) implements Di
     }
 
     @Override
+    public String reloadTls() {
+        return "ALTER INSTANCE RELOAD TLS";
+    }
+
+    @Override
     public String replicationPrivileges() {
         return "REPLICATION SLAVE, REPLICATION CLIENT, BACKUP_ADMIN";
     }

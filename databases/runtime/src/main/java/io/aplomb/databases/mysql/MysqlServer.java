@@ -173,6 +173,42 @@ public final class MysqlServer implements DatabaseServer {
     }
 
     @Override
+    public void acceptReplicas() throws IOException {
+        Session session = instance.session();
+        session.executeUnlogged(replicationPassword(Accounts.REPLICATION));
+        for (String voter : SemiSync.accounts(session)) {
+            session.executeUnlogged(replicationPassword(voter));
+        }
+    }
+
+    @Override
+    public void publishReplicationPassword() throws IOException {
+        try (Session session = instance.connect(Session.TIMEOUT.multipliedBy(12))) {
+            requireWritable(session);
+            session.execute(replicationPassword(Accounts.REPLICATION));
+        }
+    }
+
+    private String replicationPassword(String account) throws IOException {
+        return "ALTER USER %s %s"
+                .formatted(Session.literal(account), instance.dialect().identifiedBy(Accounts.password(environment)));
+    }
+
+    @Override
+    public void reloadCertificate() throws IOException, InterruptedException {
+        reloadCertificate(instance.data().path());
+    }
+
+    /** Rewrites the certificate in a directory, and has the server read it. */
+    void reloadCertificate(Path directory) throws IOException, InterruptedException {
+        if (!instance.tlsOptions(directory).isEmpty()) {
+            try (Session session = instance.connect(Session.TIMEOUT)) {
+                session.execute(instance.dialect().reloadTls());
+            }
+        }
+    }
+
+    @Override
     public Observation observe() {
         try {
             if (!instance.isRunning()) {

@@ -1,5 +1,7 @@
 package io.aplomb.databases.mysql;
 
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import io.aplomb.databases.failover.Quorum;
 import io.aplomb.databases.server.Environment;
 import io.aplomb.host.time.Poll;
@@ -19,6 +21,8 @@ import java.util.stream.Collectors;
  * is in the quorum. Not thread-safe.
  */
 final class SemiSync {
+    private static final Logger LOG = LoggerFactory.getLogger(SemiSync.class);
+
     /** The longest timeout, 49 days. After it, the server would stop waiting. */
     private static final long TIMEOUT_MS = 0xFFFF_FFFFL;
 
@@ -113,10 +117,25 @@ final class SemiSync {
         String identified = dialect.identifiedBy(Accounts.password(environment));
         for (String account : wanted) {
             String name = Session.literal(account);
+            if (existing.contains(account)) {
+                renew(session, "ALTER USER %s %s".formatted(name, identified));
+            }
             session.executeUnlogged(
                     "CREATE USER IF NOT EXISTS %s %s REQUIRE SSL".formatted(name, identified),
                     "GRANT REPLICATION SLAVE, %s ON *.* TO %s"
                             .formatted(dialect.connectionPrivilege(), name));
+        }
+    }
+
+    /**
+     * Sets the password of an account that may be left from an earlier time as the primary. MySQL's
+     * password history may refuse an unchanged password, which must not prevent a promotion.
+     */
+    private static void renew(Session session, String statement) {
+        try {
+            session.executeUnlogged(statement);
+        } catch (IOException refused) {
+            LOG.debug("cannot set the password of a voter: {}", refused.getMessage());
         }
     }
 
@@ -160,7 +179,8 @@ final class SemiSync {
         return session.status(dialect.spell("Rpl_semi_sync_source_status")).equals("ON");
     }
 
-    private static List<String> accounts(Session session) throws IOException {
+    /** Returns the accounts with which nodes acknowledge. */
+    static List<String> accounts(Session session) throws IOException {
         return session.column(
                 "SELECT user FROM mysql.user WHERE LOCATE('%s', user) = 1"
                         .formatted(Accounts.VOTER_PREFIX));

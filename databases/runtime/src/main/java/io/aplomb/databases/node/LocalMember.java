@@ -189,6 +189,19 @@ final class LocalMember {
         return server.clients(database);
     }
 
+    boolean hasLogin(long version) {
+        return worker.hasLogin(version);
+    }
+
+    void publishReplicationPassword() throws IOException {
+        server.publishReplicationPassword();
+    }
+
+    void renewCertificate() throws IOException, InterruptedException {
+        environment.renewCertificate();
+        server.reloadCertificate();
+    }
+
     void checkParameters(Map<String, String> values) throws IOException, InterruptedException {
         server.checkParameters(values);
     }

@@ -31,6 +31,9 @@ public record MemberClient(Transport transport) {
             new Operation<>("databases.password", Password.class, Boolean.class);
     static final Operation<Create, String[]> CLIENTS =
             new Operation<>("databases.clients", Create.class, String[].class);
+    static final Operation<Login, Boolean> HAS_LOGIN = new Operation<>("databases.has-login", Login.class, Boolean.class);
+    static final Operation<String, Empty> PUBLISH_LOGIN = Operation.of("databases.publish-login", String.class);
+    static final Operation<String, Empty> RENEW_CERTIFICATE = Operation.of("databases.renew-certificate", String.class);
     static final Operation<Copy, String> COPY =
             new Operation<>("databases.copy", Copy.class, String.class);
     static final Operation<String, Empty> REMOVE_COPY =
@@ -65,6 +68,8 @@ public record MemberClient(Transport transport) {
     record Create(String set, OwnedDatabase database) {}
 
     record Password(String set, PasswordChange change) {}
+
+    record Login(String set, long version) {}
 
     record Copy(String set, String id) {}
 
@@ -125,6 +130,21 @@ public record MemberClient(Transport transport) {
     public List<String> clients(String node, String set, OwnedDatabase database)
             throws IOException {
         return List.of(transport.call(node, CLIENTS, new Create(set, database)));
+    }
+
+    /** Returns whether a node's server has a {@link SetStore#loginVersion}. */
+    public boolean hasLogin(String node, String set, long version) throws IOException {
+        return transport.call(node, HAS_LOGIN, new Login(set, version));
+    }
+
+    /** Has the primary change the replication account in the replicas' data too. */
+    public void publishReplicationPassword(String node, String set) throws IOException {
+        transport.run(node, PUBLISH_LOGIN, set);
+    }
+
+    /** Gives a node's running server a new key and certificate for TLS. */
+    public void renewCertificate(String node, String set) throws IOException {
+        transport.run(node, RENEW_CERTIFICATE, set);
     }
 
     /** Examines a node's server for an upgrade. */

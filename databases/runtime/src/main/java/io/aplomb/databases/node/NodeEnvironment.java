@@ -1,5 +1,6 @@
 package io.aplomb.databases.node;
 
+import java.nio.file.Path;
 import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.cluster.model.SafetySettings;
 import io.aplomb.cluster.node.ClusterNode;
@@ -86,7 +87,16 @@ final class NodeEnvironment implements Environment {
      */
     @Override
     public HostIdentity certificate() throws IOException {
-        return HostIdentity.of(Files.createDirectories(paths.state().resolve("databases")));
+        return HostIdentity.of(keyDirectory());
+    }
+
+    /** Replaces the key and the certificate of the database servers. */
+    void renewCertificate() throws IOException {
+        HostIdentity.renew(keyDirectory());
+    }
+
+    private Path keyDirectory() throws IOException {
+        return Files.createDirectories(paths.state().resolve("databases"));
     }
 
     @Override

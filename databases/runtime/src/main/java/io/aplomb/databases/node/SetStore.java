@@ -1,5 +1,6 @@
 package io.aplomb.databases.node;
 
+import io.aplomb.cluster.controller.StoredSecret;
 import io.aplomb.api.platform.WritePermission;
 import io.aplomb.api.route.Route;
 import io.aplomb.base.RefusedException;
@@ -174,5 +175,14 @@ public final class SetStore {
                 serves ? set.primary() : set.isPassive() ? "" : retained,
                 serves,
                 roles.keySet().stream().filter(each -> !each.equals(set.primary())).toList());
+    }
+
+    /**
+     * Returns the time at which the replication password was set, in milliseconds since 1970, or 0
+     * if there is none.
+     */
+    public long loginVersion() {
+        StoredSecret secret = node.state().secrets().get(set().settings().loginSecret());
+        return secret == null ? 0 : secret.atMs();
     }
 }

@@ -58,6 +58,7 @@ final class Worker {
     private final DatabaseServer server;
     private final long session;
     private final Planner planner;
+    private final ReplicationLogin login;
     private final Loop loop;
 
     /** Counts the steps on the server, each of which makes an earlier probe's result outdated. */
@@ -103,6 +104,7 @@ final class Worker {
         this.environment = environment;
         this.server = server;
         this.session = session;
+        this.login = new ReplicationLogin(server);
         this.planner = Planner.of(store.set().settings().engine(), node.self());
         this.loop =
                 new Loop("db-" + store.set().name(), this::round, this::pauseMs)
@@ -179,6 +181,7 @@ final class Worker {
             }
             admitServers(set, observed);
             restoreAccess(set, observed);
+            updateLogin(set, observed);
             boolean stalled = stalledAtStep == steps.get();
             return perform(planner.next(set, observed, stalled, SystemClock.nowMs()), set);
         } catch (IOException | RefusedException failed) {
@@ -259,6 +262,19 @@ final class Worker {
                         "{}: cannot admit the other servers: {}", set.name(), failed.getMessage());
             }
         }
+    }
+
+    private void updateLogin(ReplicaSet set, Observation observed) throws InterruptedException {
+        try {
+            login.update(set, node.self(), observed, store.loginVersion(), SystemClock.nowMs());
+        } catch (IOException failed) {
+            LOG.debug("{}: cannot set the replication password: {}", set.name(), failed.getMessage());
+        }
+    }
+
+    /** Returns whether the server has a {@link SetStore#loginVersion}. */
+    boolean hasLogin(long version) {
+        return login.has(version);
     }
 
     /**

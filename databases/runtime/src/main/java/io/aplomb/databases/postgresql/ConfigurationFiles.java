@@ -131,6 +131,13 @@ final class ConfigurationFiles {
         return parameters;
     }
 
+    /** Writes the certificate again, unless the server has the administrator's. */
+    void renewCertificate() throws IOException, InterruptedException {
+        if (account.read(automatic).contains(CERTIFICATE_FILE)) {
+            writeCertificate();
+        }
+    }
+
     private void writeCertificate() throws IOException, InterruptedException {
         HostIdentity identity = environment.certificate();
         try {

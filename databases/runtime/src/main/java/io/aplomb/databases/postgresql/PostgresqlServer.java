@@ -176,6 +176,20 @@ public final class PostgresqlServer implements DatabaseServer {
     }
 
     @Override
+    public void acceptReplicas() throws IOException {
+        String password = environment.secret(environment.settings().replicationSecret());
+        new Roles(instance.session()).setPassword(Session.REPLICATION, password);
+    }
+
+    @Override
+    public void reloadCertificate() throws IOException, InterruptedException {
+        new ConfigurationFiles(environment, instance.installation()).renewCertificate();
+        try (Session session = instance.connect(Session.MONITOR, Session.TIMEOUT)) {
+            session.execute("SELECT pg_reload_conf()");
+        }
+    }
+
+    @Override
     public Observation observe() {
         if (!instance.isRunning()) {
             instance.close();

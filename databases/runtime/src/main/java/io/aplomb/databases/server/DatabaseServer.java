@@ -60,6 +60,24 @@ public interface DatabaseServer extends AutoCloseable {
     }
 
     /**
+     * Makes the primary accept the replication password that the secret has now. It waits for no
+     * replica, because none may be able to log in.
+     */
+    default void acceptReplicas() throws IOException {}
+
+    /**
+     * Like {@link #acceptReplicas}, but the change reaches the replicas' copies of the account. Any
+     * thread may call it.
+     */
+    default void publishReplicationPassword() throws IOException {}
+
+    /**
+     * Has the running server present the node's {@linkplain Environment#certificate certificate}
+     * to new connections, unless it has the administrator's. Any thread may call it.
+     */
+    void reloadCertificate() throws IOException, InterruptedException;
+
+    /**
      * Returns the state of the server within a few seconds. It is called several times a second.
      */
     Observation observe();

@@ -178,6 +178,35 @@ abstract class EngineScenarios {
         assertThat(acceptedPasswords()).containsExactly(TestNode.PASSWORD);
     }
 
+    @Test
+    void aNewReplicationPasswordReachesEveryServer() throws Exception {
+        String former = Accounts.password(primary());
+        nodes.forEach(each -> each.replicationSecret = "another");
+
+        primary().server().acceptReplicas();
+        write();
+        for (TestNode each : replicas()) {
+            follow(each, true);
+        }
+        primary().server().publishReplicationPassword();
+
+        assertThat(primary().admits(Accounts.voter(replicas().getFirst().node()), former)).isFalse();
+        for (TestNode each : nodes) {
+            Polling.await("the refusal on " + each.node(), () -> !each.admits(Accounts.REPLICATION, former), () -> "");
+        }
+    }
+
+    @Test
+    void aNewCertificateIsPresentedWithoutARestart() throws Exception {
+        for (TestNode each : List.of(primary(), replicas().getFirst())) {
+            each.renewCertificate();
+
+            assertThat(each.presents(each.certificate())).isFalse();
+            each.server().reloadCertificate();
+            assertThat(each.presents(each.certificate())).isTrue();
+        }
+    }
+
     private void changePassword(PasswordChange.Stage stage, String previous, String next)
             throws IOException {
         OwnedDatabase database = OwnedDatabase.of(primary().settings()).orElseThrow();

@@ -1,5 +1,11 @@
 package io.aplomb.databases.mysql;
 
+import io.aplomb.host.security.Pem;
+import org.mariadb.jdbc.Configuration;
+import org.mariadb.jdbc.Driver;
+import java.sql.SQLException;
+import java.sql.Connection;
+import java.util.Properties;
 import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.cluster.pki.HostIdentity;
 import io.aplomb.databases.model.ReplicaSet;
@@ -24,7 +30,7 @@ final class TestNode implements Environment {
 
     private final String name;
     private final AtomicReference<ReplicaSet> set;
-    private final String replicationSecret;
+    volatile String replicationSecret;
     private final Path state;
     private final ServerProcesses processes;
     private final List<String> diverged = new CopyOnWriteArrayList<>();
@@ -80,6 +86,24 @@ final class TestNode implements Environment {
         try (Session _ = Session.remote(address(name), settings().port(), user, password)) {
             return true;
         } catch (IOException _) {
+            return false;
+        }
+    }
+
+    void renewCertificate() throws IOException {
+        HostIdentity.renew(state);
+    }
+
+    /** Returns whether the server presents a certificate to a new connection. */
+    boolean presents(HostIdentity identity) throws Exception {
+        String url = "jdbc:mariadb://%s:%d/?sslMode=verify-ca".formatted(address(name), settings().port());
+        Properties properties = new Properties();
+        properties.setProperty("user", "app");
+        properties.setProperty("password", PASSWORD);
+        properties.setProperty("serverSslCert", Pem.of(identity.certificate()));
+        try (Connection _ = Driver.connect(Configuration.parse(url, properties))) {
+            return true;
+        } catch (SQLException _) {
             return false;
         }
     }

@@ -71,9 +71,9 @@ public record RotateCommand(Map<String, String> environment, PrintStream out, Pr
             switch (credential.kind()) {
                 case OWNER, PREVIOUS ->
                         new PasswordRotation(cluster, credential, out::println).run(force);
-                case REPLICATION, GROUP_KEY ->
-                        throw CommandFailure.because(
-                                credential.description() + " cannot be changed");
+                case REPLICATION -> cluster.databases().changeReplicationPassword(credential.set());
+case SERVER_KEYS -> cluster.databases().renewCertificates(credential.set());
+case GROUP_KEY -> throw CommandFailure.because(credential.description() + " cannot be changed");
             }
         } catch (IOException failed) {
             throw new IOException(

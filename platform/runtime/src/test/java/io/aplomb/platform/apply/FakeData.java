@@ -275,6 +275,16 @@ final class FakeData {
         }
 
         @Override
+        public void changeReplicationPassword(String name) throws IOException {
+            cluster.change("db change replication password", () -> {});
+        }
+
+        @Override
+        public void renewCertificates(String name) throws IOException {
+            cluster.change("db renew certificates", () -> {});
+        }
+
+        @Override
         public void resetPasswords(String name) throws CommandFailure, IOException {
             set(name);
             cluster.change("db reset passwords", () -> {});

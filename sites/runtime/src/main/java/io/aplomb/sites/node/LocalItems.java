@@ -1,5 +1,6 @@
 package io.aplomb.sites.node;
 
+import java.util.stream.Stream;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.node.ClusterNode;
@@ -67,6 +68,16 @@ public record LocalItems(ClusterNode node, Services services, Configuration conf
                 .toList();
     }
 
+    /** Returns what a standby site copies: the {@link #texts}, and the replication passwords. */
+    List<Item> copiedTexts() {
+        return Stream.concat(texts().stream(), replicationSecrets()).distinct().toList();
+    }
+
+    private Stream<Item> replicationSecrets() {
+        return databases().values().stream()
+                .map(each -> new Item(Item.Kind.SECRET, each.store().set().settings().loginSecret()));
+    }
+
     /**
      * Returns the content of a file or of a secret.
      *
@@ -110,16 +121,7 @@ public record LocalItems(ClusterNode node, Services services, Configuration conf
 
     /** Returns whether the other site may read a file or a secret. */
     boolean isShared(Item item) {
-        return texts().contains(item)
-                || (item.kind() == Item.Kind.SECRET
-                        && databases().values().stream()
-                                .anyMatch(
-                                        each ->
-                                                each.store()
-                                                        .set()
-                                                        .settings()
-                                                        .loginSecret()
-                                                        .equals(item.name())));
+        return copiedTexts().contains(item);
     }
 
     /** Returns where the items have first saved data since a time, by item and node. */

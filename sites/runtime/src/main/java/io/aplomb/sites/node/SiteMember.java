@@ -229,7 +229,7 @@ public final class SiteMember {
                 site.configuration().items(),
                 items.databaseSummaries(),
                 items.directorySummaries(),
-                items.texts().stream().collect(Collectors.toMap(Item::label, items::stamp)),
+                items.copiedTexts().stream().collect(Collectors.toMap(Item::label, items::stamp)),
                 texts.copiedStamps(),
                 ownCopies(),
                 new SiteReport.Readiness(

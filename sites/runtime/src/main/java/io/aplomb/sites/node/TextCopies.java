@@ -41,7 +41,7 @@ final class TextCopies {
     /** Copies the texts that have changed at either site. */
     void update(LocalItems items, SiteReport report, Source source) throws InterruptedException {
         long nowMs = SystemClock.nowMs();
-        for (Item item : items.texts()) {
+        for (Item item : items.copiedTexts()) {
             String theirs = report.stamps().get(item.label());
             State known = states.getOrDefault(item, new State("", 0, OptionalLong.empty(), ""));
             boolean same = known.stamp().equals(theirs + " " + items.stamp(item));

@@ -1,0 +1,61 @@
+package io.aplomb.databases.admin;
+
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.databases.model.Engine;
+import io.aplomb.databases.model.Member;
+import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.node.SetStore;
+import io.aplomb.host.time.Poll;
+import java.io.IOException;
+import java.time.Duration;
+
+/** The changes of the password and the keys that a set's servers use among themselves. */
+record ServerCredentials(LocalDatabaseAdmin admin, SetStore store) {
+    private static final Duration RELOAD_LIMIT = Duration.ofMinutes(1);
+
+    /**
+     * Stores a new replication password, which each member takes by itself. The replicas'
+     * connections stay open.
+     */
+    void changePassword() throws CommandFailure, IOException, InterruptedException {
+        ReplicaSet set = requireAllMembers();
+        admin.primary(set);
+        admin.setSecret(set.settings().loginSecret(), SetCreation.newPassword());
+        long version = store.loginVersion();
+        for (Member each : set.members()) {
+            Poll poll = new Poll(RELOAD_LIMIT);
+            while (!admin.peers().hasLogin(each.node(), set.name(), version)) {
+                poll.pauseOrFail(each.node() + " has not taken the new password");
+            }
+        }
+        admin.peers().publishReplicationPassword(admin.primary(store.set()), set.name());
+        Engine engine = set.settings().engine();
+        if (engine == Engine.MARIADB || engine == Engine.MYSQL) {
+            // A replica keeps its own copy, with which its next reconnection would fail at first.
+            for (Member each : store.set().replicas()) {
+                admin.progress("restarting the replica on " + each.node());
+                admin.request(store, each.node(), Member.Request.RESTART);
+            }
+        }
+    }
+
+    void renewCertificates() throws CommandFailure, IOException {
+        ReplicaSet set = requireAllMembers();
+        for (Member each : set.members()) {
+            admin.progress("replacing the key on " + each.node());
+            admin.peers().renewCertificate(each.node(), set.name());
+        }
+    }
+
+    private ReplicaSet requireAllMembers() throws CommandFailure {
+        ReplicaSet set = store.set();
+        for (Member each : set.members()) {
+            if (each.state() == Member.State.OFFLINE || each.state() == Member.State.STOPPED) {
+                throw CommandFailure.because(
+                        "nothing was changed, because the server on %s is not running".formatted(each.node()),
+                        "  see: aplomb db explain " + set.name());
+            }
+        }
+        return set;
+    }
+}
