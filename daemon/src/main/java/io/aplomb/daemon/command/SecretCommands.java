@@ -57,7 +57,7 @@ final class SecretCommands {
         } catch (IOException refused) {
             throw CommandFailure.because(
                     String.valueOf(refused.getMessage()),
-                    "  for a new key, create another destination: aplomb backup destination NAME LOCATION");
+                    "  to change it in the repository too: aplomb secret rotate " + name);
         }
         try {
             String author = LiveCluster.author(call.caller().request(), Optional.of(node));

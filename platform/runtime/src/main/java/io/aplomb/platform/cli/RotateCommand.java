@@ -1,5 +1,6 @@
 package io.aplomb.platform.cli;
 
+import io.aplomb.storage.backup.Destination;
 import io.aplomb.cluster.cli.Arguments;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.controller.SecretReferences;
@@ -43,7 +44,6 @@ public record RotateCommand(Map<String, String> environment, PrintStream out, Pr
             try (ApplyLock _ = PlatformCommands.lock(environment)) {
                 rotate(names.getFirst(), arguments.has(FORCE));
             }
-            out.println("The secret %s has been changed.".formatted(names.getFirst()));
             return 0;
         } catch (CommandFailure failed) {
             failed.lines().forEach(err::println);
@@ -59,6 +59,12 @@ public record RotateCommand(Map<String, String> environment, PrintStream out, Pr
             throws CommandFailure, IOException, InterruptedException {
         Cluster cluster =
                 new DaemonCluster(environment, line -> out.println(Applier.INDENT + line));
+        for (String destination : cluster.backups().destinations()) {
+            if (Destination.keySecret(destination).equals(name)) {
+                changeKey(cluster, destination);
+                return;
+            }
+        }
         Credential credential =
                 Stream.of(cluster.databases().credentials())
                         .filter(each -> each.name().equals(name))
@@ -79,6 +85,18 @@ case GROUP_KEY -> throw CommandFailure.because(credential.description() + " cann
             throw new IOException(
                     failed.getMessage() + "\nTo continue, repeat: " + credential.command(), failed);
         }
+        out.println(name + " has been changed.");
+    }
+
+    private void changeKey(Cluster cluster, String destination)
+            throws CommandFailure, IOException, InterruptedException {
+        out.println(
+                cluster.backups().changeKey(destination)
+                        ? "The previous key of %s has been removed.".formatted(destination)
+                        : """
+                        %1$s has a new key. Store it outside the cluster: aplomb backup export-key %1$s
+                        The previous key works until then, and is removed afterwards."""
+                                .formatted(destination));
     }
 
     private static CommandFailure unknown(Cluster cluster, String name) throws IOException {

@@ -417,6 +417,17 @@ final class FakeData {
 
     private final class Backups implements BackupAdmin {
         @Override
+        public String[] destinations() {
+            return destinations.keySet().toArray(String[]::new);
+        }
+
+        @Override
+        public boolean changeKey(String destination) throws IOException {
+            cluster.change("backup change key", () -> {});
+            return false;
+        }
+
+        @Override
         public Outcome ensureDestination(DestinationSpec spec) throws CommandFailure, IOException {
             Destination.Access known = destinations.get(spec.name());
             if (known != null) {

@@ -32,6 +32,11 @@ public record Destination(
         return "backup-" + destination + "-key";
     }
 
+    /** Returns the name of the secret that identifies the previous key, until that is removed. */
+    public static String previousKeySecret(String destination) {
+        return keySecret(destination) + ".old";
+    }
+
     /** Returns the name of the secret that gets the credentials of an imported destination. */
     public static String credentialsSecret(String destination) {
         return "backup-" + destination + "-credentials";
@@ -46,6 +51,16 @@ public record Destination(
     public Destination withKeyExported() {
         return new Destination(
                 name, access, owner, attachedAtMs, true, needsCleaning, cleaning, damaged);
+    }
+
+    /** Returns a copy whose key has not been exported. */
+    public Destination withNewKey() {
+        return new Destination(name, access, owner, attachedAtMs, false, needsCleaning, cleaning, damaged);
+    }
+
+    /** Returns a copy that is cleaned soon. */
+    public Destination withCleaningDue() {
+        return withCleaning(true, cleaning);
     }
 
     /** Returns a copy whose repair has begun or ended. */

@@ -58,9 +58,13 @@ class ResticTest {
     }
 
     private Restic open() throws Exception {
+        return open("key");
+    }
+
+    private Restic open(String password) throws Exception {
         return Restic.open(
                 RequiredTool.path("restic").toString(),
-                new Repository("vault", directory + "/vault", "key", "", ""),
+                new Repository("vault", directory + "/vault", password, "", ""),
                 directory.resolve("run"),
                 directory.resolve("cache"));
     }
@@ -68,6 +72,21 @@ class ResticTest {
     @AfterEach
     void close() {
         restic.close();
+    }
+
+    @Test
+    void changeOfPassword_admitsBothUntilThePreviousKeyIsRemoved() throws Exception {
+        String previous = new RepositoryKeys(restic).current();
+        new RepositoryKeys(restic).add("next");
+
+        try (Restic next = open("next")) {
+            restic.probe();
+            RepositoryKeys keys = new RepositoryKeys(next);
+            assertThat(keys.current()).isNotEqualTo(previous);
+            keys.remove(previous);
+            keys.remove(previous);
+        }
+        assertThatThrownBy(restic::probe).hasMessageContaining("wrong password");
     }
 
     private String sh(String script, String... arguments) throws Exception {

@@ -124,11 +124,27 @@ record LocalBackupAdmin(BackupCall call) implements BackupAdmin {
     private String password(String name) throws IOException, InterruptedException {
         String secret = Destination.keySecret(name);
         if (!call.local().node().state().secrets().containsKey(secret)) {
-            byte[] bytes = new byte[PASSWORD_BYTES];
-            new SecureRandom().nextBytes(bytes);
-            call.local().storeSecret(secret, HexFormat.of().formatHex(bytes));
+            call.local().storeSecret(secret, newPassword());
         }
         return call.local().secrets().value(secret);
+    }
+
+    static String newPassword() {
+        byte[] bytes = new byte[PASSWORD_BYTES];
+        new SecureRandom().nextBytes(bytes);
+        return HexFormat.of().formatHex(bytes);
+    }
+
+    @Override
+    public String[] destinations() throws CommandFailure, InterruptedException {
+        call.tool().cluster().committedState();
+        return call.catalog().destinations().stream().map(Destination::name).toArray(String[]::new);
+    }
+
+    @Override
+    public boolean changeKey(String destination) throws CommandFailure, IOException, InterruptedException {
+        call.tool().cluster().committedState();
+        return new KeyChange(call, call.destination(destination)).run();
     }
 
     /**

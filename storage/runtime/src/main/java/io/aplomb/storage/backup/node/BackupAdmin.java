@@ -31,6 +31,16 @@ public interface BackupAdmin {
      */
     Outcome ensureJob(JobSpec spec) throws CommandFailure, IOException, InterruptedException;
 
+    /** Returns the names of the destinations. */
+    String[] destinations() throws CommandFailure, IOException, InterruptedException;
+
+    /**
+     * Gives a destination a new password, or finishes such a change.
+     *
+     * @return false while the previous password works, which it does until the key is exported
+     */
+    boolean changeKey(String destination) throws CommandFailure, IOException, InterruptedException;
+
     /** Sets options of a job, by label. */
     void configure(String job, Map<String, String> options)
             throws CommandFailure, IOException, InterruptedException;

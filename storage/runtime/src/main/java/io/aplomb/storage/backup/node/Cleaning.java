@@ -1,5 +1,8 @@
 package io.aplomb.storage.backup.node;
 
+import io.aplomb.cluster.controller.Command;
+import io.aplomb.storage.restic.RepositoryKeys;
+import io.aplomb.storage.backup.Destination;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Member;
 import io.aplomb.linux.ProcessTable;
@@ -31,6 +34,7 @@ record Cleaning(RunContext context) {
         if (context.destination().isAppendOnly()) {
             return "no snapshot is removed from an append-only repository";
         }
+        removePreviousKey();
         List<Snapshot> all = context.restic().snapshots();
         List<Snapshot> unneeded = new ArrayList<>();
         for (Job job : context.local().store().catalog().jobsOf(context.destination().name())) {
@@ -44,6 +48,23 @@ record Cleaning(RunContext context) {
         context.task().step("removing %d snapshot(s)".formatted(unneeded.size()));
         context.restic().remove(unneeded);
         return "%d snapshot(s) removed".formatted(unneeded.size());
+    }
+
+    /** Ends a change of the password, once the new key has been exported. */
+    private void removePreviousKey() throws IOException, InterruptedException {
+        NodeContext local = context.local();
+        String name = context.destination().name();
+        String secret = Destination.previousKeySecret(name);
+        if (local.node().state().secrets().containsKey(secret)) {
+            RepositoryKeys keys = new RepositoryKeys(context.restic());
+            String previous = local.secrets().value(secret);
+            if (!previous.equals(keys.current())
+                    && local.store().catalog().destination(name).filter(Destination::keyExported).isPresent()) {
+                context.task().step("removing the previous key");
+                keys.remove(previous);
+                local.store().submit(new Command.RemoveSecret(secret));
+            }
+        }
     }
 
     void removeAbandonedLocks() throws IOException, InterruptedException {
