@@ -92,10 +92,14 @@ final class SecretCommands {
     private static CommandFailure refusal(Credential credential) {
         String name = credential.name();
         List<String> lines = new ArrayList<>();
-        lines.add("secret '%s' is %s, which must change on the servers too".formatted(name, credential.description()));
-        lines.add("  to change it everywhere: " + credential.command());
+        lines.add(
+                "secret '%s' is %s, which must change on the servers too"
+                        .formatted(name, credential.description()));
+        lines.add("  " + credential.advice());
         if (credential.kind() == Credential.Kind.OWNER) {
-            lines.add("  if the user has this password already: aplomb secret set %s --force".formatted(name));
+            lines.add(
+                    "  if the user has this password already: aplomb secret set %s --force"
+                            .formatted(name));
         }
         return CommandFailure.because(lines.toArray(String[]::new));
     }

@@ -5,6 +5,7 @@ import static io.aplomb.system.ApplicationStory.APPLY;
 import static io.aplomb.system.ApplicationStory.SITE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.Polling;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -58,6 +59,32 @@ class SecretRotationSoak {
         assertThat(onNode(script.formatted(text)).exitCode()).isZero();
     }
 
+    /** Changes what the servers use among themselves, and requires that replication goes on. */
+    private String rotateServerCredentials() throws Exception {
+        String key =
+                "cat labs/trial/node1/root/var/lib/aplomb/cluster/databases/pki/host.pem | cksum";
+        String before = lab.must(key);
+        lab.must(ROTATE + "db-database-replication");
+        lab.must(ROTATE + "db-database-tls");
+        assertThat(lab.must(key)).isNotEqualTo(before);
+        return before;
+    }
+
+    private void rotateBackupKey() throws Exception {
+        String export = NODE + "aplomb backup export-key vault >";
+        String open =
+                "RESTIC_PASSWORD=$(python3 -c 'import json; print(json.load(open(\"%s\"))[\"password\"])') restic -r vault --no-cache --no-lock cat config";
+        lab.must(export + "former.key");
+        lab.must(ROTATE + "backup-vault-key");
+        lab.must(open.formatted("former.key"));
+        lab.must(export + "next.key");
+        Polling.await(
+                "the removal of the former key",
+                () -> lab.run(open.formatted("former.key")).output().contains("wrong password"),
+                () -> "");
+        lab.must(open.formatted("next.key"));
+    }
+
     private void requireRefusalOfSet() throws Exception {
         PlatformLab.Outcome refused = onNode("echo other | aplomb secret set database-password");
         assertThat(refused.exitCode()).isOne();
@@ -82,7 +109,8 @@ class SecretRotationSoak {
                 () -> {
                     killRotationAt("node2-8080, as the user aplomb_as_portal");
                     killRotationAt("as the user portal");
-                    return lab.must(ROTATE + "database-password");
+                    lab.must(ROTATE + "database-password");
+                    return rotateServerCredentials();
                 });
 
         for (String user : new String[] {"portal", "aplomb_as_portal"}) {
@@ -90,6 +118,8 @@ class SecretRotationSoak {
                     .contains("password authentication failed");
         }
         assertThat(lab.must(APPLY)).contains("No changes");
+        lab.switchOver("node2");
+        rotateBackupKey();
         lab.must(backup + "restore data 1 --overwrite db:database");
         assertThat(story.curl("--retry 5", "/visits")).contains("Visits: 2");
     }
@@ -104,11 +134,13 @@ class SecretRotationSoak {
                 SITE + WordPressSite.PAGE,
                 () -> {
                     killRotationAt("check blog-node2");
-                    return lab.must(ROTATE + "database-password");
+                    lab.must(ROTATE + "database-password");
+                    return rotateServerCredentials();
                 });
 
         assertThat(onNode(MARIADB.formatted(before, "wordpress", "SELECT 1")).output())
                 .contains("Access denied");
+        lab.switchOver("node2");
         lab.must(APP + "run blog -- php public/wp-cron.php");
         assertThat(lab.must(APPLY)).contains("No changes");
     }

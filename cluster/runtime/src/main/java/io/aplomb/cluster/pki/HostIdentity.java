@@ -52,12 +52,12 @@ public record HostIdentity(PrivateKey key, X509Certificate certificate) {
     }
 
     private static HostIdentity store(Path file) throws IOException, GeneralSecurityException {
-            HostIdentity created = create("Aplomb host");
-            AtomicFile.writeSecret(
-                    file,
-                    (Pem.of(created.key) + Pem.of(created.certificate))
-                            .getBytes(StandardCharsets.US_ASCII));
-            return created;
+        HostIdentity created = create("Aplomb host");
+        AtomicFile.writeSecret(
+                file,
+                (Pem.of(created.key) + Pem.of(created.certificate))
+                        .getBytes(StandardCharsets.US_ASCII));
+        return created;
     }
 
     /** Creates a new identity with a common name, without storing it. */

@@ -133,6 +133,11 @@ final class NodePlanner implements Planner {
         }
     }
 
+    @Override
+    public void attachAgain() {
+        following = null;
+    }
+
     private void begin(ReplicaSet set, long nowMs) {
         begunAtMs = nowMs;
         epoch = set.epoch();

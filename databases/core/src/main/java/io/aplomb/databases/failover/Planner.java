@@ -26,4 +26,9 @@ public sealed interface Planner permits NodePlanner, GaleraPlanner {
 
     /** Records that a step on the server has failed. */
     void failed(Step step, String reason, long nowMs);
+
+    /**
+     * Has a replica attached again, as after a start of the daemon, because its login has changed.
+     */
+    default void attachAgain() {}
 }

@@ -98,7 +98,8 @@ public interface DatabaseAdmin {
     void resetPasswords(String set) throws CommandFailure, IOException, InterruptedException;
 
     /** Gives a set a new replication password. A repetition changes it again. */
-    void changeReplicationPassword(String set) throws CommandFailure, IOException, InterruptedException;
+    void changeReplicationPassword(String set)
+            throws CommandFailure, IOException, InterruptedException;
 
     /** Gives each server a new key for TLS, without a restart. A repetition changes them again. */
     void renewCertificates(String set) throws CommandFailure, IOException, InterruptedException;

@@ -205,12 +205,14 @@ public record LocalDatabaseAdmin(ResourceSetup resources, MemberClient peers, Pa
     }
 
     @Override
-    public void changeReplicationPassword(String set) throws CommandFailure, IOException, InterruptedException {
+    public void changeReplicationPassword(String set)
+            throws CommandFailure, IOException, InterruptedException {
         new ServerCredentials(this, store(set)).changePassword();
     }
 
     @Override
-    public void renewCertificates(String set) throws CommandFailure, IOException, InterruptedException {
+    public void renewCertificates(String set)
+            throws CommandFailure, IOException, InterruptedException {
         new ServerCredentials(this, store(set)).renewCertificates();
     }
 

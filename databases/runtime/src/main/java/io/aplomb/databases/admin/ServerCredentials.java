@@ -1,7 +1,6 @@
 package io.aplomb.databases.admin;
 
 import io.aplomb.cluster.cli.CommandFailure;
-import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.node.SetStore;
@@ -13,10 +12,7 @@ import java.time.Duration;
 record ServerCredentials(LocalDatabaseAdmin admin, SetStore store) {
     private static final Duration RELOAD_LIMIT = Duration.ofMinutes(1);
 
-    /**
-     * Stores a new replication password, which each member takes by itself. The replicas'
-     * connections stay open.
-     */
+    /** Stores a new replication password, which each member takes by itself. */
     void changePassword() throws CommandFailure, IOException, InterruptedException {
         ReplicaSet set = requireAllMembers();
         admin.primary(set);
@@ -29,14 +25,6 @@ record ServerCredentials(LocalDatabaseAdmin admin, SetStore store) {
             }
         }
         admin.peers().publishReplicationPassword(admin.primary(store.set()), set.name());
-        Engine engine = set.settings().engine();
-        if (engine == Engine.MARIADB || engine == Engine.MYSQL) {
-            // A replica keeps its own copy, with which its next reconnection would fail at first.
-            for (Member each : store.set().replicas()) {
-                admin.progress("restarting the replica on " + each.node());
-                admin.request(store, each.node(), Member.Request.RESTART);
-            }
-        }
     }
 
     void renewCertificates() throws CommandFailure, IOException {
@@ -52,7 +40,8 @@ record ServerCredentials(LocalDatabaseAdmin admin, SetStore store) {
         for (Member each : set.members()) {
             if (each.state() == Member.State.OFFLINE || each.state() == Member.State.STOPPED) {
                 throw CommandFailure.because(
-                        "nothing was changed, because the server on %s is not running".formatted(each.node()),
+                        "nothing was changed, because the server on %s is not running"
+                                .formatted(each.node()),
                         "  see: aplomb db explain " + set.name());
             }
         }

@@ -44,7 +44,9 @@ sealed interface Dialect permits MariadbDialect, MysqlDialect {
     /** Returns the statement after which such an account accepts only the second one. */
     String acceptOnly(String account, String next);
 
-    /** Returns the statement with which the server reads its certificate again. It is not logged. */
+    /**
+     * Returns the statement with which the server reads its certificate again. It is not logged.
+     */
     String reloadTls();
 
     /** Returns the privileges that a replica needs to inspect and clone a member. */

@@ -121,7 +121,8 @@ public final class GaleraServer implements DatabaseServer {
 
     @Override
     public void reloadCertificate() throws IOException, InterruptedException {
-        ordinary.reloadCertificate(process.isInGroup() ? process.directory() : instance.data().path());
+        ordinary.reloadCertificate(
+                process.isInGroup() ? process.directory() : instance.data().path());
     }
 
     private Session awaitPrimaryComponent() throws IOException, InterruptedException {

@@ -191,7 +191,9 @@ public final class MysqlServer implements DatabaseServer {
 
     private String replicationPassword(String account) throws IOException {
         return "ALTER USER %s %s"
-                .formatted(Session.literal(account), instance.dialect().identifiedBy(Accounts.password(environment)));
+                .formatted(
+                        Session.literal(account),
+                        instance.dialect().identifiedBy(Accounts.password(environment)));
     }
 
     @Override

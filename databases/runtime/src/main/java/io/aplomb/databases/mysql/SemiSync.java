@@ -1,7 +1,5 @@
 package io.aplomb.databases.mysql;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import io.aplomb.databases.failover.Quorum;
 import io.aplomb.databases.server.Environment;
 import io.aplomb.host.time.Poll;
@@ -14,6 +12,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The primary's {@link Quorum}. The server counts the acknowledgement of any replica, so a replica

@@ -224,9 +224,13 @@ public final class Databases implements AutoCloseable {
                 .onVoid(
                         MemberClient.CREATE,
                         request -> member(request.set()).createDatabase(request.database()))
-.on(MemberClient.HAS_LOGIN, request -> member(request.set()).hasLogin(request.version()))
-.onVoid(MemberClient.PUBLISH_LOGIN, name -> member(name).publishReplicationPassword())
-.onVoid(MemberClient.RENEW_CERTIFICATE, name -> member(name).renewCertificate())
+                .on(
+                        MemberClient.HAS_LOGIN,
+                        request -> member(request.set()).hasLogin(request.version()))
+                .onVoid(
+                        MemberClient.PUBLISH_LOGIN,
+                        name -> member(name).publishReplicationPassword())
+                .onVoid(MemberClient.RENEW_CERTIFICATE, name -> member(name).renewCertificate())
                 .on(
                         MemberClient.PASSWORD,
                         request -> member(request.set()).changePassword(request.change()))

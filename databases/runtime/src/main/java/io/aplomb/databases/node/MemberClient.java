@@ -31,9 +31,12 @@ public record MemberClient(Transport transport) {
             new Operation<>("databases.password", Password.class, Boolean.class);
     static final Operation<Create, String[]> CLIENTS =
             new Operation<>("databases.clients", Create.class, String[].class);
-    static final Operation<Login, Boolean> HAS_LOGIN = new Operation<>("databases.has-login", Login.class, Boolean.class);
-    static final Operation<String, Empty> PUBLISH_LOGIN = Operation.of("databases.publish-login", String.class);
-    static final Operation<String, Empty> RENEW_CERTIFICATE = Operation.of("databases.renew-certificate", String.class);
+    static final Operation<Login, Boolean> HAS_LOGIN =
+            new Operation<>("databases.has-login", Login.class, Boolean.class);
+    static final Operation<String, Empty> PUBLISH_LOGIN =
+            Operation.of("databases.publish-login", String.class);
+    static final Operation<String, Empty> RENEW_CERTIFICATE =
+            Operation.of("databases.renew-certificate", String.class);
     static final Operation<Copy, String> COPY =
             new Operation<>("databases.copy", Copy.class, String.class);
     static final Operation<String, Empty> REMOVE_COPY =

@@ -1,6 +1,5 @@
 package io.aplomb.databases.node;
 
-import java.nio.file.Path;
 import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.cluster.model.SafetySettings;
 import io.aplomb.cluster.node.ClusterNode;
@@ -13,6 +12,7 @@ import io.aplomb.databases.server.Environment;
 import io.aplomb.databases.server.ServerProcesses;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Supplier;
 

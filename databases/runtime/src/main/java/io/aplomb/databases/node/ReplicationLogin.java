@@ -1,6 +1,7 @@
 package io.aplomb.databases.node;
 
 import io.aplomb.databases.failover.Observation;
+import io.aplomb.databases.failover.Planner;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.ReplicaSet;
@@ -17,6 +18,7 @@ final class ReplicationLogin {
     private static final long PROMOTION_MS = 2_000;
 
     private final DatabaseServer server;
+    private final Planner planner;
 
     // The versions of the secret that the server's files and its account are known to have, or 0.
     private long installed;
@@ -26,7 +28,8 @@ final class ReplicationLogin {
     private long epoch = -1;
     private long primarySinceMs;
 
-    ReplicationLogin(DatabaseServer server) {
+    ReplicationLogin(DatabaseServer server, Planner planner) {
+        this.planner = planner;
         this.server = server;
     }
 
@@ -49,10 +52,15 @@ final class ReplicationLogin {
                 || !(primary || observed instanceof Observation.Replica)) {
             return;
         }
-        // After a start of the daemon, the files are most likely current, and an election is urgent.
+        // After a start of the daemon, the files are most likely current, and an election is
+        // urgent.
         boolean calm = set.phase() instanceof Phase.Serving || set.phase() instanceof Phase.Standby;
         if (installed != version && (installed != 0 || calm)) {
             server.admitServers();
+            if (installed != 0) {
+                // MariaDB and MySQL keep the password with which a replica was attached.
+                planner.attachAgain();
+            }
             installed = version;
         }
         if (primary

@@ -1,10 +1,10 @@
 package io.aplomb.databases.node;
 
-import io.aplomb.cluster.controller.StoredSecret;
 import io.aplomb.api.platform.WritePermission;
 import io.aplomb.api.route.Route;
 import io.aplomb.base.RefusedException;
 import io.aplomb.cluster.controller.ClusterState;
+import io.aplomb.cluster.controller.StoredSecret;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.ReplicatedValue;

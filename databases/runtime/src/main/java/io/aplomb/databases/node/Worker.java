@@ -104,8 +104,8 @@ final class Worker {
         this.environment = environment;
         this.server = server;
         this.session = session;
-        this.login = new ReplicationLogin(server);
         this.planner = Planner.of(store.set().settings().engine(), node.self());
+        this.login = new ReplicationLogin(server, planner);
         this.loop =
                 new Loop("db-" + store.set().name(), this::round, this::pauseMs)
                         .onPlatformThread()
@@ -268,7 +268,8 @@ final class Worker {
         try {
             login.update(set, node.self(), observed, store.loginVersion(), SystemClock.nowMs());
         } catch (IOException failed) {
-            LOG.debug("{}: cannot set the replication password: {}", set.name(), failed.getMessage());
+            LOG.debug(
+                    "{}: cannot set the replication password: {}", set.name(), failed.getMessage());
         }
     }
 

@@ -72,8 +72,8 @@ public interface DatabaseServer extends AutoCloseable {
     default void publishReplicationPassword() throws IOException {}
 
     /**
-     * Has the running server present the node's {@linkplain Environment#certificate certificate}
-     * to new connections, unless it has the administrator's. Any thread may call it.
+     * Has the running server present the node's {@linkplain Environment#certificate certificate} to
+     * new connections, unless it has the administrator's. Any thread may call it.
      */
     void reloadCertificate() throws IOException, InterruptedException;
 

@@ -190,9 +190,13 @@ abstract class EngineScenarios {
         }
         primary().server().publishReplicationPassword();
 
-        assertThat(primary().admits(Accounts.voter(replicas().getFirst().node()), former)).isFalse();
+        assertThat(primary().admits(Accounts.voter(replicas().getFirst().node()), former))
+                .isFalse();
         for (TestNode each : nodes) {
-            Polling.await("the refusal on " + each.node(), () -> !each.admits(Accounts.REPLICATION, former), () -> "");
+            Polling.await(
+                    "the refusal on " + each.node(),
+                    () -> !each.admits(Accounts.REPLICATION, former),
+                    () -> "");
         }
     }
 

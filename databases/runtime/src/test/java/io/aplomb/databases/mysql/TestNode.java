@@ -1,26 +1,26 @@
 package io.aplomb.databases.mysql;
 
-import io.aplomb.host.security.Pem;
-import org.mariadb.jdbc.Configuration;
-import org.mariadb.jdbc.Driver;
-import java.sql.SQLException;
-import java.sql.Connection;
-import java.util.Properties;
 import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.cluster.pki.HostIdentity;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.Environment;
 import io.aplomb.databases.server.ServerProcesses;
+import io.aplomb.host.security.Pem;
 import io.aplomb.testkit.Polling;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Properties;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import org.mariadb.jdbc.Configuration;
+import org.mariadb.jdbc.Driver;
 
 /**
  * A real server on a loopback address, with the {@link Environment} that a cluster would give it.
@@ -96,7 +96,9 @@ final class TestNode implements Environment {
 
     /** Returns whether the server presents a certificate to a new connection. */
     boolean presents(HostIdentity identity) throws Exception {
-        String url = "jdbc:mariadb://%s:%d/?sslMode=verify-ca".formatted(address(name), settings().port());
+        String url =
+                "jdbc:mariadb://%s:%d/?sslMode=verify-ca"
+                        .formatted(address(name), settings().port());
         Properties properties = new Properties();
         properties.setProperty("user", "app");
         properties.setProperty("password", PASSWORD);

@@ -1,6 +1,5 @@
 package io.aplomb.platform.cli;
 
-import io.aplomb.storage.backup.Destination;
 import io.aplomb.cluster.cli.Arguments;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.controller.SecretReferences;
@@ -10,6 +9,7 @@ import io.aplomb.platform.apply.Cluster;
 import io.aplomb.platform.apply.DaemonCluster;
 import io.aplomb.platform.apply.PasswordRotation;
 import io.aplomb.platform.node.ApplyLock;
+import io.aplomb.storage.backup.Destination;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
@@ -78,8 +78,11 @@ public record RotateCommand(Map<String, String> environment, PrintStream out, Pr
                 case OWNER, PREVIOUS ->
                         new PasswordRotation(cluster, credential, out::println).run(force);
                 case REPLICATION -> cluster.databases().changeReplicationPassword(credential.set());
-case SERVER_KEYS -> cluster.databases().renewCertificates(credential.set());
-case GROUP_KEY -> throw CommandFailure.because(credential.description() + " cannot be changed");
+                case SERVER_KEYS -> cluster.databases().renewCertificates(credential.set());
+                case GROUP_KEY ->
+                        throw CommandFailure.because(
+                                credential.description() + " cannot be changed while that serves",
+                                "  " + credential.advice());
             }
         } catch (IOException failed) {
             throw new IOException(

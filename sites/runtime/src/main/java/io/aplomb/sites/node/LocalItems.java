@@ -1,6 +1,5 @@
 package io.aplomb.sites.node;
 
-import java.util.stream.Stream;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.node.ClusterNode;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The items of this site, as far as they exist in its cluster. Thread-safe. */
 public record LocalItems(ClusterNode node, Services services, Configuration configuration) {
@@ -75,7 +75,11 @@ public record LocalItems(ClusterNode node, Services services, Configuration conf
 
     private Stream<Item> replicationSecrets() {
         return databases().values().stream()
-                .map(each -> new Item(Item.Kind.SECRET, each.store().set().settings().loginSecret()));
+                .map(
+                        each ->
+                                new Item(
+                                        Item.Kind.SECRET,
+                                        each.store().set().settings().loginSecret()));
     }
 
     /**

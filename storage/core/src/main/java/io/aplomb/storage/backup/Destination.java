@@ -55,7 +55,8 @@ public record Destination(
 
     /** Returns a copy whose key has not been exported. */
     public Destination withNewKey() {
-        return new Destination(name, access, owner, attachedAtMs, false, needsCleaning, cleaning, damaged);
+        return new Destination(
+                name, access, owner, attachedAtMs, false, needsCleaning, cleaning, damaged);
     }
 
     /** Returns a copy that is cleaned soon. */

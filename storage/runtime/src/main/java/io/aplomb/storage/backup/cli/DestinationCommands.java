@@ -80,8 +80,15 @@ final class DestinationCommands {
         call.commit(
                 catalog ->
                         catalog.withDestination(destination.name(), Destination::withKeyExported));
-        if (call.local().node().state().secrets().containsKey(Destination.previousKeySecret(destination.name()))) {
-            call.commit(catalog -> catalog.withDestination(destination.name(), Destination::withCleaningDue));
+        if (call.local()
+                .node()
+                .state()
+                .secrets()
+                .containsKey(Destination.previousKeySecret(destination.name()))) {
+            call.commit(
+                    catalog ->
+                            catalog.withDestination(
+                                    destination.name(), Destination::withCleaningDue));
         }
         return 0;
     }

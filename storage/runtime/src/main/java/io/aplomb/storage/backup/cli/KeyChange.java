@@ -20,7 +20,8 @@ record KeyChange(BackupCall call, Destination destination) {
     boolean run() throws CommandFailure, IOException, InterruptedException {
         check();
         String name = destination.name();
-        try (Restic restic = call.local().open(Repository.of(destination, call.local().secrets()))) {
+        try (Restic restic =
+                call.local().open(Repository.of(destination, call.local().secrets()))) {
             RepositoryKeys keys = new RepositoryKeys(restic);
             String current = keys.current();
             if (!isChanging() || call.local().secrets().value(previous()).equals(current)) {
@@ -47,7 +48,8 @@ record KeyChange(BackupCall call, Destination destination) {
         List<Job> jobs = call.catalog().jobsOf(destination.name());
         if (jobs.stream().anyMatch(each -> each.settings().imported())) {
             throw CommandFailure.because(
-                    "%s has the backups of another cluster, which needs its key".formatted(destination.name()),
+                    "%s has the backups of another cluster, which needs its key"
+                            .formatted(destination.name()),
                     advice);
         }
     }

@@ -142,7 +142,8 @@ record LocalBackupAdmin(BackupCall call) implements BackupAdmin {
     }
 
     @Override
-    public boolean changeKey(String destination) throws CommandFailure, IOException, InterruptedException {
+    public boolean changeKey(String destination)
+            throws CommandFailure, IOException, InterruptedException {
         call.tool().cluster().committedState();
         return new KeyChange(call, call.destination(destination)).run();
     }

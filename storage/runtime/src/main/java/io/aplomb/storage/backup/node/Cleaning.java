@@ -1,15 +1,15 @@
 package io.aplomb.storage.backup.node;
 
-import io.aplomb.cluster.controller.Command;
-import io.aplomb.storage.restic.RepositoryKeys;
-import io.aplomb.storage.backup.Destination;
 import io.aplomb.cluster.controller.ClusterState;
+import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.controller.Member;
 import io.aplomb.linux.ProcessTable;
+import io.aplomb.storage.backup.Destination;
 import io.aplomb.storage.backup.Job;
 import io.aplomb.storage.backup.RepositoryLock;
 import io.aplomb.storage.backup.Retention;
 import io.aplomb.storage.backup.Snapshot;
+import io.aplomb.storage.restic.RepositoryKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,7 +59,11 @@ record Cleaning(RunContext context) {
             RepositoryKeys keys = new RepositoryKeys(context.restic());
             String previous = local.secrets().value(secret);
             if (!previous.equals(keys.current())
-                    && local.store().catalog().destination(name).filter(Destination::keyExported).isPresent()) {
+                    && local.store()
+                            .catalog()
+                            .destination(name)
+                            .filter(Destination::keyExported)
+                            .isPresent()) {
                 context.task().step("removing the previous key");
                 keys.remove(previous);
                 local.store().submit(new Command.RemoveSecret(secret));
