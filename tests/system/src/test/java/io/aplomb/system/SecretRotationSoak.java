@@ -61,8 +61,7 @@ class SecretRotationSoak {
 
     /** Changes what the servers use among themselves, and requires that replication goes on. */
     private String rotateServerCredentials() throws Exception {
-        String key =
-                "cat labs/trial/node1/root/var/lib/aplomb/cluster/databases/pki/host.pem | cksum";
+        String key = "cat labs/trial/node1/*/var/lib/aplomb/cluster/databases/pki/host.pem | cksum";
         String before = lab.must(key);
         lab.must(ROTATE + "db-database-replication");
         lab.must(ROTATE + "db-database-tls");
