@@ -10,6 +10,7 @@ import io.aplomb.api.admin.ReplicaSetSpec;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.databases.admin.DatabaseAdmin;
 import io.aplomb.databases.failover.Change;
+import io.aplomb.databases.model.Credential;
 import io.aplomb.databases.model.OwnedDatabase;
 import io.aplomb.sites.model.Item;
 import io.aplomb.sites.model.ItemSpec;
@@ -22,6 +23,7 @@ import io.aplomb.storage.volume.node.VolumeAdmin;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What {@code apply} relies on in the administrative interfaces. It holds for the {@link
@@ -62,6 +64,13 @@ final class AdminContract {
             admin.switchOver(
                     "contract", new Change.Switchover("n2", DatabaseAdmin.DRAIN.toMillis(), false));
         }
+        Credential owner =
+                Stream.of(admin.credentials())
+                        .filter(each -> each.set().equals("contract"))
+                        .findFirst()
+                        .orElseThrow();
+        assertThat(owner.name()).isEqualTo("database-password");
+        assertThat(admin.isPasswordChanged("contract", owner.database().orElseThrow())).isFalse();
         admin.remove("contract");
         admin.remove("contract");
         assertThatThrownBy(() -> admin.addReplica("contract", "n2", List.of()))
