@@ -29,7 +29,8 @@ final class BalancerAttribute implements AutoCloseable {
     private final Supplier<Optional<ClusterNode>> nodes;
     private final BooleanSupplier serves;
     private final Loop loop =
-            new Loop("balancer-attribute", this::publish, () -> INTERVAL_MS).expectingOutages();
+            new Loop("balancer-attribute", () -> publish(SystemClock.nowMs()), () -> INTERVAL_MS)
+                    .expectingOutages();
 
     /** Belongs to the loop. */
     private long keptUntilMs = SystemClock.nowMs() + RESTART_MS;
@@ -43,7 +44,8 @@ final class BalancerAttribute implements AutoCloseable {
         loop.start();
     }
 
-    private void publish() throws IOException, InterruptedException {
+    /** Performs one round of the loop. */
+    void publish(long nowMs) throws IOException, InterruptedException {
         ClusterNode node = nodes.get().orElse(null);
         if (node == null || !node.state().isUp(node.self())) {
             return;
@@ -52,9 +54,9 @@ final class BalancerAttribute implements AutoCloseable {
                 node.state().transientAttribute(node.self(), ProxyStatus.NODE_ATTRIBUTE) != null;
         boolean serving = serves.getAsBoolean();
         if (serving) {
-            keptUntilMs = SystemClock.nowMs() + RESTART_MS;
+            keptUntilMs = nowMs + RESTART_MS;
         }
-        if (serving == published || (published && SystemClock.nowMs() < keptUntilMs)) {
+        if (serving == published || (published && nowMs < keptUntilMs)) {
             return;
         }
         try {
