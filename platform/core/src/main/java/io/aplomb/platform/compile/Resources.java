@@ -73,14 +73,13 @@ record Resources(Platform platform, LocalFiles files) {
     }
 
     /**
-     * Returns the constraint that keeps the address off a machine whose balancer does not serve,
-     * while that of another does. Its score outweighs the stickiness. It is finite, because the
-     * address must precede a balancer that orders a certificate, and because a daemon of version
-     * 1.0.0-rc1 does not set the attribute.
+     * Returns the constraint that prefers the machines whose balancer serves. Its score outweighs
+     * the stickiness. It does not ban the others, because the address must precede a balancer that
+     * orders a certificate, and because a daemon of version 1.0.0-rc1 does not set the attribute.
      */
     private static List<String> withBalancer() {
         return Script.split(
-                "constraint location %s rule constraint-id=%s score=-1000 not_defined %s"
+                "constraint location %s rule constraint-id=%s score=1000 defined %s"
                         .formatted(
                                 ADDRESS,
                                 Definition.constraint(ADDRESS, "with-balancer"),
