@@ -28,7 +28,7 @@ record PhpText(Platform platform, Application application, Program.Php php) {
             f=$(realpath -m "${PHP_FILES:-/}"); unset PHP_FILES; \
             put() { printenv $1 | sed "s,@PRIVATE@,$d,g; s,@FILES@,$f,g; s/[;{}] /&\\\\n/g" >$d/$2; unset $1; }; \
             put PHP_POOL php-fpm.conf; put PHP_GUARD guard.php; put PHP_SITE nginx.conf; \
-            { $(ls -v /usr/sbin/php-fpm* | tail -n 1) -F -O -R -y $d/php-fpm.conf; kill $$; } & \
+            { $(ls -v /usr/sbin/php-fpm* | tail -n 1) -F -O -R -y $d/php-fpm.conf; kill $$ 2>/dev/null; } & \
             PATH=$PATH:/usr/local/bin:/usr/bin; exec aplomb proxy -f $d/nginx.conf\
             """;
 
