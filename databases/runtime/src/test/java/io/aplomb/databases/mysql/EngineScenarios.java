@@ -519,7 +519,7 @@ abstract class EngineScenarios {
         node.server().follow(new Step.Follow(primary().node(), epoch, voter, Member.Request.NONE));
     }
 
-    void promote(TestNode winner, Position floor, List<TestNode> voters) throws Exception {
+    private void promote(TestNode winner, Position floor, List<TestNode> voters) throws Exception {
         Collections.swap(nodes, 0, nodes.indexOf(winner));
         winner.server().promote(++epoch, quorum(voters), floor);
         for (TestNode each : voters) {

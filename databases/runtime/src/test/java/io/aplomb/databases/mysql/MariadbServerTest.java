@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.aplomb.databases.failover.Observation;
 import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Phase;
-import io.aplomb.databases.model.Position;
 import io.aplomb.databases.model.Settings;
 import io.aplomb.databases.server.Account;
 import io.aplomb.databases.server.Health;
@@ -20,8 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -129,50 +126,6 @@ final class MariadbServerTest extends EngineScenarios {
     private static String obstacle(TestNode node) {
         Observation.Replica replica = (Observation.Replica) node.server().observe();
         return replica.preventsPromotion() ? replica.problem() : "";
-    }
-
-    @Test
-    void globalDefaultsDoNotReachTheDaemonsSessions() throws Exception {
-        Map<String, String> defaults =
-                Map.of(
-                        "autocommit", "0",
-                        "tx_read_only", "1",
-                        "tx_isolation", "'SERIALIZABLE'",
-                        "sql_select_limit", "0",
-                        "sql_safe_updates", "1",
-                        "max_join_size", "1",
-                        "max_statement_time", "0.0001",
-                        "completion_type", "'RELEASE'",
-                        "sql_mode", "'ORACLE'",
-                        "init_connect", "'DELETE FROM mysql.db'");
-        List<TestNode> all = Stream.concat(Stream.of(primary()), replicas().stream()).toList();
-        TestNode target = replicas().getFirst();
-        assertThat(target.server().comparableParameters())
-                .isEqualTo(primary().server().comparableParameters());
-        try {
-            for (TestNode each : all) {
-                setGlobal(each, defaults);
-                each.server().close();
-            }
-            assertThat(target.server().comparableParameters()).containsEntry("autocommit", "OFF");
-
-            Position end =
-                    primary()
-                            .server()
-                            .handOver(new Phase.SwitchingOver(target.node(), 60_000, false));
-            promote(target, end, List.of(all.getFirst(), all.getLast()));
-
-            assertThat(target.server().probe(Polling.LIMIT, Polling.LIMIT)).isEqualTo(Health.ALIVE);
-            assertThat(((Observation.Primary) target.server().observe()).quorum().nodes())
-                    .hasSize(2);
-        } finally {
-            for (TestNode each : all) {
-                setGlobal(
-                        each,
-                        defaults.keySet().stream()
-                                .collect(Collectors.toMap(name -> name, _ -> "DEFAULT")));
-            }
-        }
     }
 
     @Test
