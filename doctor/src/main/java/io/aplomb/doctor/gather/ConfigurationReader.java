@@ -142,7 +142,10 @@ public final class ConfigurationReader {
             List<ProcessInfo> programs, Part part, Path defaultPath) {
         Set<List<String>> named = new LinkedHashSet<>();
         for (ProcessInfo program : programs) {
-            if (program.part() == part && !program.files().isEmpty()) {
+            // The standard input of another process cannot be read.
+            if (program.part() == part
+                    && !program.files().isEmpty()
+                    && !program.files().contains("/dev/stdin")) {
                 named.add(program.files());
             }
         }

@@ -171,7 +171,7 @@ record AgentCall(
                         expanded(
                                 Map.of(
                                         FileServerText.VARIABLE,
-                                        FileServerText.of(served, endpoint)),
+                                        FileServerText.of(served, endpoint, application.account())),
                                 variables(command().files()))));
         return parameters;
     }

@@ -1,5 +1,6 @@
 package io.aplomb.platform.compile;
 
+import io.aplomb.platform.model.Account;
 import io.aplomb.platform.model.Deployment;
 
 /**
@@ -36,7 +37,7 @@ final class FileServerText {
     private FileServerText() {}
 
     /** Returns the text on one line, with references to the platform's variables. */
-    static String of(Deployment.StaticFiles files, String endpoint) {
+    static String of(Deployment.StaticFiles files, String endpoint, Account account) {
         StringBuilder locations = new StringBuilder();
         files.directories()
                 .forEach(
@@ -44,10 +45,16 @@ final class FileServerText {
                                 locations.append(
                                         " location %s/ { alias %s/; }"
                                                 .formatted(path, absolute(directory))));
-        return ("error_log stderr; events { } http { access_log off; absolute_redirect off;"
-                        + " default_type application/octet-stream; types { %s } server { listen %s; add_header X-Content-Type-Options nosniff;"
-                        + " location / { return 404; } location = %s { return 204; } %s%s } }")
-                .formatted(TYPES, endpoint, HEALTH, DOT_FILES, locations);
+        return user(account)
+                + ("error_log stderr; events { } http { access_log off; absolute_redirect off;"
+                                + " default_type application/octet-stream; types { %s } server { listen %s; add_header X-Content-Type-Options nosniff;"
+                                + " location / { return 404; } location = %s { return 204; } %s%s } }")
+                        .formatted(TYPES, endpoint, HEALTH, DOT_FILES, locations);
+    }
+
+    /** Returns the directive without which a web server that root starts would change to nobody. */
+    static String user(Account account) {
+        return account.equals(Account.ROOT) ? "user root; " : "";
     }
 
     /** Returns the path on the machines of a directory that may be relative to the release. */

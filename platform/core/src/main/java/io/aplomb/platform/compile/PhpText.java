@@ -1,6 +1,5 @@
 package io.aplomb.platform.compile;
 
-import io.aplomb.platform.model.Account;
 import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.Program;
@@ -103,10 +102,8 @@ record PhpText(Platform platform, Application application, Program.Php php) {
     }
 
     private String site() {
-        // Started by root, the web server would change to nobody, and lose the socket.
-        String user = application.account().equals(Account.ROOT) ? "user root; " : "";
         String root = FileServerText.absolute(php.root());
-        return user
+        return FileServerText.user(application.account())
                 + """
             error_log stderr; events { } http { access_log off; absolute_redirect off; server_tokens off; \
             default_type application/octet-stream; types { %s } client_max_body_size 256m; \
