@@ -52,6 +52,10 @@ final class LocalApplication {
         this.desired = source.compile(source.contents().main());
     }
 
+    int port() {
+        return port;
+    }
+
     Desired desired() {
         return desired;
     }

@@ -3,6 +3,7 @@ package io.aplomb.cache.varnishd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aplomb.testkit.HostileRequests;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.SiteClient;
 import io.aplomb.testkit.SystemTest;
@@ -106,7 +107,25 @@ class NginxSitesTest {
                 all.assertThat(actual.get(i)).isEqualTo(expected.get(i));
             }
             all.assertAll();
+            // The other sites have redirection cycles on purpose.
+            if (file.toString().contains("/nginx-applications/") && site.contains("@HTTP@")) {
+                assertThat(hostileRequests(site).internalErrors(client.port(), 100)).isEmpty();
+                fixture.takeReceived();
+            }
         }
+    }
+
+    /** Returns requests that begin like those of the site's own examples. */
+    private static HostileRequests hostileRequests(String site) {
+        return new HostileRequests(
+                site.lines()
+                        .filter(line -> line.startsWith("#> "))
+                        .flatMap(
+                                line ->
+                                        Stream.of(line.split(" "))
+                                                .filter(word -> word.startsWith("/"))
+                                                .limit(1))
+                        .toArray(String[]::new));
     }
 
     private static SiteClient newClient() throws Exception {
@@ -117,7 +136,8 @@ class NginxSitesTest {
     }
 
     private static RunningBalancer balancer(SiteClient client, String site) throws Exception {
-        return new RunningBalancer("events {}\nhttp {\n" + client.withAddresses(site) + "\n}\n");
+        return new RunningBalancer(
+                "error_log /dev/null;\nevents {}\nhttp {\n" + client.withAddresses(site) + "\n}\n");
     }
 
     private static List<String> servedByNginx(String site) throws Exception {
