@@ -98,7 +98,7 @@ class SecretRotationSoak {
         story.get("/visits");
         String backup = NODE + "aplomb backup ";
         lab.must(backup + "destination vault " + directory.resolve("vault"));
-        lab.must(backup + "schedule data db:database");
+        lab.must(backup + "schedule data db:database --to vault");
         lab.must(backup + "create data");
         String before = password("web");
         requireRefusalOfSet();
