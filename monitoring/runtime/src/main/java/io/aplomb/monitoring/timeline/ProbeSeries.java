@@ -74,6 +74,16 @@ public final class ProbeSeries {
         attempt.endedNs = nowNs;
         attempt.ended = true;
         attempt.failure = failure;
+        return evaluateEnded();
+    }
+
+    /** Forgets an attempt that has shown nothing, and returns the resulting changes in order. */
+    public synchronized List<Transition> discard(Attempt attempt) {
+        open.remove(attempt);
+        return evaluateEnded();
+    }
+
+    private List<Transition> evaluateEnded() {
         List<Transition> changes = new ArrayList<>();
         for (Attempt first = open.peekFirst();
                 first != null && first.ended;

@@ -14,9 +14,11 @@ import java.net.NetworkInterface;
 import java.net.Socket;
 import java.nio.channels.DatagramChannel;
 import java.security.GeneralSecurityException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -26,8 +28,11 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 
 /**
- * The HTTP clients of one trial. They send requests at a fixed rate, whatever becomes of earlier
- * ones, each on a new connection, and never retry. Thread-safe.
+ * The HTTP clients of one trial. They send up to 20 requests a second within a {@link
+ * RequestLimit}, each on a new connection, and never retry. Thread-safe.
+ *
+ * <p>A connection that is not yet established is no load for the site, so the limit does not count
+ * it. The clients therefore notice at once when an address answers again.
  */
 public final class RequestLoad implements AutoCloseable {
     /** As in {@code aplomb probe}: a request that has lost a packet takes longer than this. */
@@ -35,7 +40,7 @@ public final class RequestLoad implements AutoCloseable {
 
     private static final long INTERVAL_MS = 50;
 
-    /** Longer than the balancers hold a request. It also bounds the requests in progress. */
+    /** Longer than the balancers hold a request. It also bounds the attempts to connect. */
     private static final int TIMEOUT_MS = 15_000;
 
     private static final int SERVER_ERROR = 500;
@@ -48,7 +53,11 @@ public final class RequestLoad implements AutoCloseable {
     private final ProbeSeries series = new ProbeSeries();
 
     // The following fields are guarded by this.
+    private final RequestLimit limit = new RequestLimit();
+    private final Set<Request> inProgress = new HashSet<>();
     private List<Page> pages;
+    private long begun;
+    private long dueNs = System.nanoTime();
     private long sent;
     private long failed;
     private long slow;
@@ -56,6 +65,8 @@ public final class RequestLoad implements AutoCloseable {
     private long outageNs;
     private OptionalLong outageSinceNs = OptionalLong.empty();
     private String firstFailure = "";
+
+    private record Request(Page page, ProbeSeries.Attempt attempt, long startNs) {}
 
     /** Starts the clients, which request the pages in turn. */
     public RequestLoad(List<Page> pages) {
@@ -68,25 +79,73 @@ public final class RequestLoad implements AutoCloseable {
         pages = List.copyOf(others);
     }
 
+    /**
+     * Begins a request if the limit allows it. An outage counts from the time at which the request
+     * was due, so that the limit cannot shorten it.
+     */
     private synchronized void send() {
-        Page page = pages.get((int) (sent++ % pages.size()));
-        long startNs = System.nanoTime();
-        ProbeSeries.Attempt attempt = series.begin(startNs);
-        clients.execute(() -> ended(attempt, startNs, fetch(page)));
+        long nowNs = System.nanoTime();
+        if (limit.admits(nowNs)) {
+            Page page = pages.get((int) (begun++ % pages.size()));
+            Request request = new Request(page, series.begin(dueNs), nowNs);
+            dueNs = nowNs + TimeUnit.MILLISECONDS.toNanos(INTERVAL_MS);
+            inProgress.add(request);
+            clients.execute(() -> perform(request));
+        }
     }
 
-    /** Requests a page, and returns the failure. The cookie makes the request bypass a cache. */
+    private void perform(Request request) {
+        Socket socket;
+        try {
+            socket = connect(request.page());
+        } catch (IOException failure) {
+            ended(request, Optional.of(String.valueOf(failure.getMessage())));
+            return;
+        }
+        OptionalLong admittedNs = admit();
+        if (admittedNs.isPresent()) {
+            Optional<String> failure = exchange(socket, request.page());
+            release(admittedNs.getAsLong());
+            ended(request, failure);
+            return;
+        }
+        try (socket) {
+            withheld(request);
+        } catch (IOException _) {
+            // Nothing was sent on the connection.
+        }
+    }
+
+    /** Returns the time from which the limit counts a request, or empty if it has no room. */
+    private synchronized OptionalLong admit() {
+        long nowNs = System.nanoTime();
+        if (!limit.admits(nowNs)) {
+            return OptionalLong.empty();
+        }
+        limit.begin(nowNs);
+        return OptionalLong.of(nowNs);
+    }
+
+    private synchronized void release(long admittedNs) {
+        limit.end(admittedNs, System.nanoTime());
+    }
+
+    /** Requests a page, and returns the failure. */
     static Optional<String> fetch(Page page) {
-        boolean tls = page.url().getScheme().equals("https");
-        int port =
-                page.url().getPort() > 0
-                        ? page.url().getPort()
-                        : tls ? Entry.HTTPS_PORT : Entry.HTTP_PORT;
+        try {
+            return exchange(connect(page), page);
+        } catch (IOException failure) {
+            return Optional.of(String.valueOf(failure.getMessage()));
+        }
+    }
+
+    /** Sends the request, and closes the socket. The cookie makes the request bypass a cache. */
+    private static Optional<String> exchange(Socket plain, Page page) {
         String request =
                 "GET %s HTTP/1.1\r\nHost: %s\r\nCookie: aplomb-drill=1\r\nUser-Agent: aplomb-drill\r\nConnection: close\r\n\r\n"
                         .formatted(page.url().getRawPath(), page.host());
-        try (Socket plain = connect(page, port);
-                Socket socket = tls ? encrypted(plain, page.host()) : plain) {
+        try (plain;
+                Socket socket = isEncrypted(page) ? encrypted(plain, page.host()) : plain) {
             int status = HttpProbe.fetchBody(socket, request).status();
             return status < SERVER_ERROR ? Optional.empty() : Optional.of("status " + status);
         } catch (IOException | GeneralSecurityException failure) {
@@ -94,7 +153,13 @@ public final class RequestLoad implements AutoCloseable {
         }
     }
 
-    private static Socket connect(Page page, int port) throws IOException {
+    private static boolean isEncrypted(Page page) {
+        return page.url().getScheme().equals("https");
+    }
+
+    private static Socket connect(Page page) throws IOException {
+        int usualPort = isEncrypted(page) ? Entry.HTTPS_PORT : Entry.HTTP_PORT;
+        int port = page.url().getPort() > 0 ? page.url().getPort() : usualPort;
         String address = page.url().getHost();
         for (String next : page.others()) {
             try {
@@ -148,18 +213,35 @@ public final class RequestLoad implements AutoCloseable {
                 context.getSocketFactory().createSocket(plain, host, plain.getPort(), true);
     }
 
-    private synchronized void ended(
-            ProbeSeries.Attempt attempt, long startNs, Optional<String> failure) {
+    /** Ends a request that has connected while another had its turn. It may have been slow. */
+    private synchronized void withheld(Request request) {
+        if (isSlow(request, System.nanoTime())) {
+            ended(request, Optional.empty());
+        } else {
+            inProgress.remove(request);
+            count(series.discard(request.attempt()));
+        }
+    }
+
+    private static boolean isSlow(Request request, long nowNs) {
+        return TimeUnit.NANOSECONDS.toMillis(nowNs - request.startNs()) > SLOW_MS;
+    }
+
+    private synchronized void ended(Request request, Optional<String> failure) {
         long nowNs = System.nanoTime();
-        boolean isSlow =
-                failure.isEmpty() && TimeUnit.NANOSECONDS.toMillis(nowNs - startNs) > SLOW_MS;
-        longestNs = Math.max(longestNs, nowNs - startNs);
+        boolean isSlow = failure.isEmpty() && isSlow(request, nowNs);
+        inProgress.remove(request);
+        sent++;
+        longestNs = Math.max(longestNs, nowNs - request.startNs());
         slow += isSlow ? 1 : 0;
         if (failure.isPresent() && failed++ == 0) {
             firstFailure = failure.get();
         }
-        for (ProbeSeries.Transition each :
-                series.end(attempt, nowNs, isSlow ? Optional.of("slow") : failure)) {
+        count(series.end(request.attempt(), nowNs, isSlow ? Optional.of("slow") : failure));
+    }
+
+    private void count(List<ProbeSeries.Transition> transitions) {
+        for (ProbeSeries.Transition each : transitions) {
             switch (each) {
                 case ProbeSeries.Transition.Stopped it ->
                         outageSinceNs = OptionalLong.of(it.atNs());
@@ -173,7 +255,9 @@ public final class RequestLoad implements AutoCloseable {
 
     /** Returns whether there is no outage, and no request is waiting for long. */
     synchronized boolean isServed() {
-        return outageSinceNs.isEmpty() && series.waiting() * INTERVAL_MS < SLOW_MS;
+        long nowNs = System.nanoTime();
+        return outageSinceNs.isEmpty()
+                && inProgress.stream().noneMatch(each -> isSlow(each, nowNs));
     }
 
     /** Ends the clients, and returns their measurements. */
