@@ -71,18 +71,23 @@ final class ClusterActions {
         if (action.verb() != ResourceVerb.SWITCHOVER) {
             return execute(arguments(action), author);
         }
+        List<String> lines = new ArrayList<>();
         DatabaseAdmin databases =
                 AdminCalls.client(
                         DatabaseAdmin.class,
                         DatabaseAdmin.PROGRAM,
-                        call -> daemon.pcs(call, author).output());
+                        call -> {
+                            BufferingCaller.CommandResult result = daemon.pcs(call, author);
+                            result.errors().lines().forEach(lines::add);
+                            return result.output();
+                        });
         String target = action.toNode().orElse("");
         try {
             databases.switchOver(
                     action.resource(),
                     new Change.Switchover(target, DatabaseAdmin.DRAIN.toMillis(), false));
-            return new ActionOutcome(
-                    true, "%s is the primary of %s".formatted(target, action.resource()));
+            lines.add("%s is the primary of %s".formatted(target, action.resource()));
+            return new ActionOutcome(true, String.join("\n", lines));
         } catch (CommandFailure refused) {
             return new ActionOutcome(false, refused.reason());
         } catch (InterruptedException interrupted) {

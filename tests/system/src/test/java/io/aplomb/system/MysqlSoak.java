@@ -393,7 +393,7 @@ class MysqlSoak {
             open.setAutoCommit(false);
             insert.setInt(1, 30);
             insert.execute();
-            assertThat(lab.tryDb(lab.switchover() + " --drain 1").errors()).contains("still open");
+            assertThat(lab.tryDb(lab.switchover() + " --drain 1").errors()).contains("did not end");
             assertThat(open.isValid(5)).isTrue();
         }
         try (Connection open = lab.connect(old);

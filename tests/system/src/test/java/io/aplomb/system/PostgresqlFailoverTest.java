@@ -3,12 +3,15 @@ package io.aplomb.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.databases.model.Engine;
+import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.system.cluster.AdminSocket;
 import io.aplomb.system.database.CommonScenarios;
 import io.aplomb.system.database.DatabaseLab;
 import io.aplomb.testkit.RequiredTool;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -41,7 +44,53 @@ class PostgresqlFailoverTest {
             lab.cluster().awaitStatus(lab.primary(), "Promoted: [ db2 ]");
 
             restoreToATime(lab);
+            switchOverWithObstacles(lab);
         }
+    }
+
+    private static void switchOverWithObstacles(DatabaseLab lab) throws Exception {
+        lab.awaitHealthy();
+        LabMachine old = lab.primary();
+        try (Connection idle = lab.connect(old);
+                Connection busy = lab.connect(old);
+                Statement statement = busy.createStatement()) {
+            statement.execute("BEGIN; SELECT 'a password'");
+
+            assertThat(lab.tryDb(lab.switchover() + " --drain 1").errors())
+                    .contains("no client was disturbed", " of app in app, open for ", "SELECT ...")
+                    .doesNotContain("a password", "Warning");
+            assertThat(idle.isValid(0)).isTrue();
+        }
+        lab.execute(
+                old, "CREATE UNLOGGED TABLE filled AS SELECT 1; CREATE UNLOGGED TABLE unused ()");
+        psql(old, "SELECT pg_create_physical_replication_slot('archiver', true)");
+        // A suspended reader confirms nothing, and the shutdown would wait for it.
+        String script =
+                "exec setpriv --reuid postgres pg_receivewal -S archiver -D $(runuser -u postgres -- mktemp -d)";
+        old.start("sh", "-c", script);
+        String reader =
+                "FROM pg_stat_replication WHERE usename = 'postgres' AND state = 'streaming'";
+        lab.cluster().await("the reader", () -> !psql(old, "SELECT pid " + reader).isEmpty());
+        old.runChecked(
+                "sh",
+                "-c",
+                "kill -STOP $(grep -lsx pg_receivewal /proc/[0-9]*/comm | cut -d/ -f3)");
+        long startNs = System.nanoTime();
+
+        AdminSocket.Result result = lab.tryDb(lab.switchover());
+
+        assertThat(result.succeeded()).as(result::text).isTrue();
+        assertThat(Duration.ofNanos(System.nanoTime() - startNs))
+                .isLessThan(Duration.ofSeconds(25));
+        assertThat(result.errors())
+                .contains("postgres at localhost", "slots archiver;", "empty: app.public.filled")
+                .doesNotContain("unused", "failover");
+        assertThat(lab.awaitHealthy().primary()).isNotEqualTo(old.name());
+    }
+
+    private static String psql(LabMachine server, String sql) throws IOException {
+        return server.runChecked("psql", "-XAt", "-U", "aplomb_monitor", "-d", "app", "-c", sql)
+                .strip();
     }
 
     private void restoreToATime(DatabaseLab lab) throws Exception {

@@ -67,12 +67,13 @@ final class NodePlanner implements Planner {
         Change change = pending;
         if (change != null) {
             pending = null;
-            // A server that has been stopped for an upgrade must not get its route back.
-            return change instanceof Change.SwitchoverCancelled it
-                            && set.isUpgrading()
-                            && server instanceof Observation.Stopped
-                    ? fail("its upgrade has failed: " + it.reason())
-                    : new Step.Commit(change);
+            // A server that has been stopped meanwhile must not get its route back.
+            if (change instanceof Change.SwitchoverCancelled it
+                    && server instanceof Observation.Stopped) {
+                String work = set.isUpgrading() ? "upgrade" : "switchover";
+                return fail("its %s has failed: %s".formatted(work, it.reason()));
+            }
+            return new Step.Commit(change);
         }
         if (request != set.member(self).request()
                 || !parameters.equals(set.settings().parameters())) {

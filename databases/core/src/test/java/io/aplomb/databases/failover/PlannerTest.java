@@ -138,6 +138,24 @@ class PlannerTest {
         assertThat(steps("b", STOPPED)).containsOnly(WAIT);
     }
 
+    @Test
+    void switchover_thatFails_isCancelledOnlyIfTheServerStillRuns() {
+        use(Engine.POSTGRESQL, new Phase.SwitchingOver("b", 0, false));
+
+        assertThat(afterFailedHandOver(WRITABLE))
+                .isEqualTo(new Step.Commit(new Change.SwitchoverCancelled(1, "late")));
+        assertThat(afterFailedHandOver(STOPPED))
+                .isEqualTo(
+                        new Step.Commit(
+                                new Change.PrimaryFailed(1, "its switchover has failed: late")));
+    }
+
+    private Step afterFailedHandOver(Observation server) {
+        Planner planner = Planner.of(Engine.POSTGRESQL, "a");
+        planner.failed(planner.next(set, WRITABLE, false, 0), "late", 0);
+        return planner.next(set, server, false, 0);
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"POSTGRESQL", "GALERA"})
     void switchover_ofAPrimaryThatDoesNotAnswer_isCancelled(Engine engine) {

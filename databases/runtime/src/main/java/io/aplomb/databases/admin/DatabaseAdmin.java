@@ -109,7 +109,16 @@ public interface DatabaseAdmin {
             throws CommandFailure, IOException, InterruptedException;
 
     /**
+     * Returns what would now block a switchover with the default drain time, or be lost in it. It
+     * changes nothing.
+     */
+    List<String> switchoverWarnings(String set)
+            throws CommandFailure, IOException, InterruptedException;
+
+    /**
      * Moves the primary to a node, or joins the move that is under way, and waits until it serves.
+     * It first reports what will be lost. It fails without disturbing any client if a transaction
+     * that is already open outlasts the drain time, unless the request allows it to be cut.
      */
     void switchOver(String set, Change.Switchover request)
             throws CommandFailure, IOException, InterruptedException;

@@ -246,6 +246,11 @@ public record LocalDatabaseAdmin(ResourceSetup resources, MemberClient peers, Pa
     }
 
     @Override
+    public List<String> switchoverWarnings(String set) throws CommandFailure, InterruptedException {
+        return new SwitchoverCheck(peers, store(set).set()).warnings(DRAIN.toMillis(), false);
+    }
+
+    @Override
     public void switchOver(String set, Change.Switchover request)
             throws CommandFailure, IOException, InterruptedException {
         SetStore store = store(set);

@@ -1,5 +1,6 @@
 package io.aplomb.databases.admin;
 
+import io.aplomb.base.RefusedException;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.databases.failover.Change;
 import io.aplomb.databases.model.HistoryEntry;
@@ -7,9 +8,11 @@ import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.node.SetStore;
+import io.aplomb.databases.server.HandOverCheck;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** The planned move of a primary. */
@@ -44,7 +47,7 @@ final class Switchovers {
         ReplicaSet before = store.set();
         boolean arrived = before.primary().equals(request.target());
         if (before.phase() instanceof Phase.Serving && !store.isPaused() && !arrived) {
-            admin.peers().prepareHandOver(before.primary(), before.name());
+            prepare(admin, store, request);
         }
         LocalDatabaseAdmin.commit(store, request);
         if (!request.target().isEmpty()) {
@@ -56,23 +59,91 @@ final class Switchovers {
         Duration limit = LocalDatabaseAdmin.PROMOTION_LIMIT.plusMillis(request.drainMs());
         admin.await(store, limit, Switchovers::completesCommits);
         ReplicaSet after = store.set();
-        if (!arrived && after.primary().equals(before.primary())) {
-            String reason =
-                    after.history().reversed().stream()
-                            .filter(each -> each.number() > before.history().getLast().number())
-                            .filter(each -> each.kind() == HistoryEntry.Kind.SWITCHOVER_CANCELLED)
-                            .map(HistoryEntry::text)
-                            .findFirst()
-                            .orElse("no replica had the whole log");
-            throw CommandFailure.because(
-                    "%s is still the primary: %s".formatted(after.primary(), reason),
-                    "  --drain SECONDS waits longer for transactions, and --cut rolls them back");
+        if (!arrived) {
+            report(admin, request, before, after);
+        } else if (!after.primary().equals(request.target())) {
+            throw otherPrimary(after, request);
         }
-        if (!request.target().isEmpty() && !after.primary().equals(request.target())) {
-            throw CommandFailure.because(
-                    "%s is the primary now, because %s could not take over"
-                            .formatted(after.primary(), request.target()));
+    }
+
+    /** Does all that can precede the withdrawal of the route, and fails if it is pointless. */
+    private static void prepare(LocalDatabaseAdmin admin, SetStore store, Change.Switchover request)
+            throws CommandFailure, IOException, InterruptedException {
+        try {
+            store.preview(request);
+        } catch (RefusedException refused) {
+            throw CommandFailure.because(String.valueOf(refused.getMessage()));
         }
+        ReplicaSet set = store.set();
+        SwitchoverCheck check = new SwitchoverCheck(admin.peers(), set);
+        List<String> warnings =
+                request.cut() ? check.warnings(request.drainMs(), true) : check.losses();
+        warnings.forEach(each -> admin.progress("Warning: " + each));
+        admin.peers().prepareHandOver(set.primary(), set.name());
+        if (!request.cut()) {
+            // This comes last, because a checkpoint can take minutes.
+            check.awaitTransactions(request.drainMs(), advice(set, request));
+        }
+    }
+
+    private static String advice(ReplicaSet set, Change.Switchover request) {
+        return "  repeat the command when they have ended; or wait longer with --drain SECONDS, or roll them back with --cut, in: aplomb db switchover %s %s"
+                .formatted(set.name(), request.target().isEmpty() ? "NODE" : request.target());
+    }
+
+    /** Reports how a switchover has ended, and fails unless the primary has moved as requested. */
+    private static void report(
+            LocalDatabaseAdmin admin,
+            Change.Switchover request,
+            ReplicaSet before,
+            ReplicaSet after)
+            throws CommandFailure {
+        Optional<String> lost = latest(HistoryEntry.Kind.PRIMARY_LOST, before, after);
+        Optional<String> cancelled = latest(HistoryEntry.Kind.SWITCHOVER_CANCELLED, before, after);
+        if (!after.primary().equals(before.primary())) {
+            if (lost.isPresent()) {
+                admin.progress(
+                        "Warning: there was a failover, because a primary was lost: " + lost.get());
+            }
+            if (!request.target().isEmpty() && !after.primary().equals(request.target())) {
+                throw otherPrimary(after, request);
+            }
+            return;
+        }
+        if (after.epoch() != before.epoch()) {
+            throw CommandFailure.because(
+                    "%s is the primary again, after an interruption: %s"
+                            .formatted(
+                                    after.primary(),
+                                    lost.or(() -> cancelled)
+                                            .orElse("no replica had the whole log")),
+                    "  see: aplomb db history " + after.name());
+        }
+        String reason =
+                "%s is still the primary: %s"
+                        .formatted(
+                                after.primary(), cancelled.orElse("the switchover was cancelled"));
+        List<HandOverCheck.Transaction> open =
+                new SwitchoverCheck(admin.peers(), after).olderThan(request.drainMs());
+        throw open.isEmpty()
+                ? CommandFailure.because(reason)
+                : SwitchoverCheck.failure(reason, open, advice(after, request));
+    }
+
+    private static CommandFailure otherPrimary(ReplicaSet set, Change.Switchover request) {
+        return CommandFailure.because(
+                "%s is the primary now, because %s could not take over"
+                        .formatted(set.primary(), request.target()));
+    }
+
+    /** Returns the text of the latest event of a kind between two states. */
+    private static Optional<String> latest(
+            HistoryEntry.Kind kind, ReplicaSet before, ReplicaSet after) {
+        return after.history().reversed().stream()
+                .filter(each -> each.number() > before.history().getLast().number())
+                .filter(each -> each.kind() == kind)
+                .map(HistoryEntry::text)
+                .findFirst();
     }
 
     /**

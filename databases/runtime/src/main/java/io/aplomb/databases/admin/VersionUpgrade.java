@@ -105,6 +105,10 @@ public record VersionUpgrade(LocalDatabaseAdmin admin, SetStore store, Backups b
         ReplicaSet set = store.set();
         int from = rehearse(set, target);
         admin.peers().prepareHandOver(set.primary(), set.name());
+        if (!cut) {
+            new SwitchoverCheck(admin.peers(), set)
+                    .awaitTransactions(DatabaseAdmin.DRAIN.toMillis(), advice(set));
+        }
         store.commit(
                 new Change.Upgrade(set.epoch(), from, target, DatabaseAdmin.DRAIN.toMillis(), cut));
         admin.progress("the pause has begun");
@@ -114,12 +118,20 @@ public record VersionUpgrade(LocalDatabaseAdmin admin, SetStore store, Backups b
                 "the pause has ended after %d s"
                         .formatted(Math.ceilDiv(SystemClock.nowMs() - startMs, 1000)));
         if (!runs(target)) {
-            throw CommandFailure.because(
+            throw SwitchoverCheck.failure(
                     "version %d is serving again: %s".formatted(from, failure()),
-                    "  repeat the command; --cut rolls back the transactions that do not end",
-                    "  to give up, and delete the unfinished copy: aplomb db upgrade %s --confirm"
-                            .formatted(set.name()));
+                    new SwitchoverCheck(admin.peers(), set)
+                            .olderThan(DatabaseAdmin.DRAIN.toMillis()),
+                    advice(set));
         }
+    }
+
+    private static String[] advice(ReplicaSet set) {
+        return new String[] {
+            "  repeat the command; --cut rolls back the transactions that do not end",
+            "  to give up, and delete the unfinished copy: aplomb db upgrade %s --confirm"
+                    .formatted(set.name())
+        };
     }
 
     /** Returns the first failure since the start of the last pause. */

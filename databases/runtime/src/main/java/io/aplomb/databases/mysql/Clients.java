@@ -2,10 +2,13 @@ package io.aplomb.databases.mysql;
 
 import io.aplomb.host.time.Poll;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -15,10 +18,21 @@ final class Clients {
     private static final Set<String> INTERNAL_USERS = Set.of(REPLICATION_USER, "event_scheduler");
     private static final Pattern TRANSACTION_THREAD =
             Pattern.compile("(?m)^(?:MariaDB|MySQL) thread id (\\d+),");
+    private static final Pattern TRANSACTION_AGE =
+            Pattern.compile(".*?, ACTIVE \\D*(\\d{1,9}) sec");
     private static final int UNKNOWN_THREAD = 1094;
 
     /** A row of the process list. */
     record Client(long id, String user, String host, String command) {
+        static Client of(Session.Row row) {
+            return new Client(row.number("i"), row.get("u"), row.get("h"), row.get("c"));
+        }
+
+        /** Returns whether it reads the binary log, and is not a member of the set. */
+        boolean isForeignLogReader() {
+            return command.startsWith("Binlog Dump") && !user.startsWith(Accounts.PREFIX);
+        }
+
         boolean isLoggingIn() {
             return user.equals("unauthenticated user");
         }
@@ -58,22 +72,27 @@ final class Clients {
                 .rows(
                         "SELECT id AS i, user AS u, host AS h, command AS c FROM information_schema.processlist WHERE id <> CONNECTION_ID()")
                 .stream()
-                .map(row -> new Client(row.number("i"), row.get("u"), row.get("h"), row.get("c")))
+                .map(Client::of)
                 .toList();
     }
 
     /**
-     * Returns the sessions that have a transaction. The table INNODB_TRX is a cache, and may be out
-     * of date.
+     * Returns the age in seconds of each transaction, by session. The table INNODB_TRX is a cache,
+     * and may be out of date.
      */
-    static Set<Long> inTransaction(Session session) throws IOException {
+    static Map<Long, Long> transactionAgesS(Session session) throws IOException {
         String status = session.row("SHOW ENGINE INNODB STATUS").get("Status");
         String current = status.substring(Math.max(0, status.lastIndexOf("\nTRANSACTIONS\n")));
-        return TRANSACTION_THREAD
-                .matcher(current)
-                .results()
-                .map(each -> Long.valueOf(each.group(1)))
-                .collect(Collectors.toSet());
+        Map<Long, Long> agesS = new HashMap<>();
+        for (String entry : current.split("\n---TRANSACTION ", -1)) {
+            Matcher age = TRANSACTION_AGE.matcher(entry);
+            long ageS = age.lookingAt() ? Long.parseLong(age.group(1)) : 0;
+            TRANSACTION_THREAD
+                    .matcher(entry)
+                    .results()
+                    .forEach(each -> agesS.merge(Long.valueOf(each.group(1)), ageS, Math::max));
+        }
+        return agesS;
     }
 
     /** Returns the sessions whose last command is more recent than a time. MySQL counts seconds. */

@@ -12,6 +12,7 @@ import io.aplomb.databases.server.Activity;
 import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.DiskSpace;
 import io.aplomb.databases.server.Environment;
+import io.aplomb.databases.server.HandOverCheck;
 import io.aplomb.databases.server.Health;
 import io.aplomb.databases.server.Inspection;
 import io.aplomb.databases.server.PasswordChange;
@@ -333,6 +334,11 @@ public final class GaleraServer implements DatabaseServer {
         }
         barrier.begin();
         return barrier.await(limit);
+    }
+
+    @Override
+    public HandOverCheck handOverCheck() {
+        return new MysqlHandOverCheck(instance);
     }
 
     /**

@@ -12,6 +12,7 @@ import io.aplomb.databases.server.Activity;
 import io.aplomb.databases.server.DataCopy;
 import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.Environment;
+import io.aplomb.databases.server.HandOverCheck;
 import io.aplomb.databases.server.Health;
 import io.aplomb.databases.server.Inspection;
 import io.aplomb.databases.server.PasswordChange;
@@ -282,6 +283,11 @@ public final class MysqlServer implements DatabaseServer {
     @Override
     public boolean awaitReplication(Duration limit) throws IOException, InterruptedException {
         return primary.awaitReplication(limit);
+    }
+
+    @Override
+    public HandOverCheck handOverCheck() {
+        return new MysqlHandOverCheck(instance);
     }
 
     @Override

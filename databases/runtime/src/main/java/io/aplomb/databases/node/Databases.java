@@ -220,6 +220,14 @@ public final class Databases implements AutoCloseable {
                 .on(
                         MemberClient.INSPECT,
                         set -> inspect(ReplicaSetCodec.decode(ByteString.copyFrom(set.toArray()))))
+                .on(
+                        MemberClient.TRANSACTIONS,
+                        set ->
+                                new MemberClient.Transactions(
+                                        member(set).handOverCheck().transactions()))
+                .on(
+                        MemberClient.LOSSES,
+                        set -> new MemberClient.Losses(member(set).handOverCheck().losses()))
                 .onVoid(MemberClient.PREPARE, set -> member(set).prepareHandOver())
                 .onVoid(
                         MemberClient.CREATE,

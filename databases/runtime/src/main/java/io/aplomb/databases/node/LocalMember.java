@@ -17,6 +17,7 @@ import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.Settings;
 import io.aplomb.databases.server.DatabaseServer;
+import io.aplomb.databases.server.HandOverCheck;
 import io.aplomb.databases.server.Health;
 import io.aplomb.databases.server.PasswordChange;
 import io.aplomb.databases.server.Upgrader;
@@ -162,6 +163,10 @@ final class LocalMember {
         return role == ServerStatus.Role.PRIMARY || role == ServerStatus.Role.REPLICA
                 ? load.latest()
                 : Optional.empty();
+    }
+
+    HandOverCheck handOverCheck() {
+        return server.handOverCheck();
     }
 
     void prepareHandOver() throws IOException, InterruptedException {

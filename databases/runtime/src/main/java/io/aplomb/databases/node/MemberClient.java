@@ -6,6 +6,7 @@ import io.aplomb.databases.model.OtherVersion;
 import io.aplomb.databases.model.OwnedDatabase;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.ReplicaSetCodec;
+import io.aplomb.databases.server.HandOverCheck;
 import io.aplomb.databases.server.Inspection;
 import io.aplomb.databases.server.PasswordChange;
 import io.aplomb.databases.server.Upgrader;
@@ -26,6 +27,10 @@ public record MemberClient(Transport transport) {
     static final Operation<Bytes, Inspection> INSPECT =
             new Operation<>("databases.inspect", Bytes.class, Inspection.class);
     static final Operation<String, Empty> PREPARE = Operation.of("databases.prepare", String.class);
+    static final Operation<String, Transactions> TRANSACTIONS =
+            new Operation<>("databases.transactions", String.class, Transactions.class);
+    static final Operation<String, Losses> LOSSES =
+            new Operation<>("databases.hand-over-losses", String.class, Losses.class);
     static final Operation<Create, Empty> CREATE = Operation.of("databases.create", Create.class);
     static final Operation<Password, Boolean> PASSWORD =
             new Operation<>("databases.password", Password.class, Boolean.class);
@@ -68,6 +73,10 @@ public record MemberClient(Transport transport) {
 
     record Load(Optional<DatabaseLoad> load) {}
 
+    record Transactions(List<HandOverCheck.Transaction> open) {}
+
+    record Losses(List<String> sentences) {}
+
     record Create(String set, OwnedDatabase database) {}
 
     record Password(String set, PasswordChange change) {}
@@ -96,6 +105,17 @@ public record MemberClient(Transport transport) {
     /** Examines a node's installation for a set that need not exist yet. */
     public Inspection inspect(String node, ReplicaSet set) throws IOException {
         return transport.call(node, INSPECT, Bytes.of(ReplicaSetCodec.encode(set).toByteArray()));
+    }
+
+    /** Returns the {@link HandOverCheck#transactions} of a primary. */
+    public List<HandOverCheck.Transaction> transactions(String node, String set)
+            throws IOException {
+        return transport.call(node, TRANSACTIONS, set).open();
+    }
+
+    /** Returns the {@link HandOverCheck#losses} of a primary. */
+    public List<String> handOverLosses(String node, String set) throws IOException {
+        return transport.call(node, LOSSES, set).sentences();
     }
 
     /** Has the primary do the work that would otherwise prolong a switchover. */

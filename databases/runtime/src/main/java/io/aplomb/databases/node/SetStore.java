@@ -133,6 +133,11 @@ public final class SetStore {
         return value.update(known -> apply(known.orElseThrow(), change)).changed();
     }
 
+    /** Returns the set as a change would leave it, and commits nothing. */
+    public ReplicaSet preview(Change change) throws RefusedException {
+        return apply(set(), change).orElseThrow();
+    }
+
     /** Commits even without a change, so that no delayed command of this node can succeed later. */
     void commitAlways(Change change) throws RefusedException, IOException, InterruptedException {
         value.update(

@@ -5,6 +5,10 @@ import io.aplomb.databases.server.Environment;
 import io.aplomb.databases.server.ServerProcesses;
 import io.aplomb.databases.session.SessionSql;
 import io.aplomb.host.time.Poll;
+import io.aplomb.linux.ChildProcess;
+import io.aplomb.linux.ProcessTable;
+import io.aplomb.linux.Processes;
+import io.aplomb.linux.RunningProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -14,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +41,13 @@ final class Instance implements AutoCloseable {
 
     /** Time after which a fast shutdown is ended by SIGKILL. */
     private static final Duration SHUTDOWN_LIMIT = Duration.ofSeconds(60);
+
+    /** Time in which other clients of the log can read its end during a shutdown. */
+    private static final Duration CONSUMER_LIMIT = Duration.ofSeconds(1);
+
+    /** The start of such a client's process title, in which the cluster's name is optional. */
+    private static final Pattern FOREIGN_SENDER =
+            Pattern.compile("postgres: (.*?: )?walsender (?!%s )".formatted(Session.REPLICATION));
 
     private final Environment environment;
     private final Installation installation;
@@ -313,9 +325,30 @@ final class Instance implements AutoCloseable {
         close();
         if (isRunning()) {
             processes.signal(SIGINT);
-            boolean _ = processes.awaitExit(SHUTDOWN_LIMIT);
+            if (!processes.awaitExit(CONSUMER_LIMIT)) {
+                endForeignSenders();
+                boolean _ = processes.awaitExit(SHUTDOWN_LIMIT);
+            }
         }
         kill();
+    }
+
+    /**
+     * Ends the WAL senders of all clients but the members. A shutdown waits until each client has
+     * confirmed the end of the log. The server accepts no connection by now, so no client can
+     * return, and the senders are found by their process titles.
+     */
+    private void endForeignSenders() throws IOException {
+        for (int pid : ProcessTable.pids()) {
+            if (ProcessTable.running(pid).filter(data::isServerProcess).isPresent()
+                    && ProcessTable.find(pid).filter(Instance::isForeignSender).isPresent()) {
+                Processes.signal(pid, ChildProcess.SIGTERM);
+            }
+        }
+    }
+
+    private static boolean isForeignSender(RunningProcess process) {
+        return FOREIGN_SENDER.matcher(String.join(" ", process.commandLine())).lookingAt();
     }
 
     void kill() throws IOException, InterruptedException {

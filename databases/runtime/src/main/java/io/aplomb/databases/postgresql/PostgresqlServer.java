@@ -13,6 +13,7 @@ import io.aplomb.databases.server.DataCopy;
 import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.DiskSpace;
 import io.aplomb.databases.server.Environment;
+import io.aplomb.databases.server.HandOverCheck;
 import io.aplomb.databases.server.Health;
 import io.aplomb.databases.server.Inspection;
 import io.aplomb.databases.server.PasswordChange;
@@ -369,6 +370,11 @@ public final class PostgresqlServer implements DatabaseServer {
     public boolean awaitReplication(Duration limit) throws IOException, InterruptedException {
         return (environment.set().voters().synchronous() || primary.awaitQuorumInEffect(limit))
                 && Primary.awaitReplication(instance.session(), limit);
+    }
+
+    @Override
+    public HandOverCheck handOverCheck() {
+        return new PostgresqlHandOverCheck(instance);
     }
 
     @Override

@@ -24,7 +24,8 @@ import org.slf4j.LoggerFactory;
 final class Primary {
     private static final Logger LOG = LoggerFactory.getLogger(Primary.class);
 
-    private static final String CLIENTS =
+    /** The sessions for which a switchover waits, as the end of a query. */
+    static final String CLIENTS =
             ("FROM pg_stat_activity WHERE backend_type = 'client backend'"
                             + " AND usename NOT IN ('%s', '%s')")
                     .formatted(Session.MONITOR, Session.REPLICATION);

@@ -18,9 +18,10 @@ import java.util.stream.Stream;
  * @param target the installation of the new version
  */
 record UpgradeChecks(Environment environment, Instance instance, Installation target) {
-    private static final String FOREIGN_SLOTS =
+    /** The replication slots that Aplomb does not manage, as the end of a query. */
+    static final String FOREIGN_SLOTS =
             """
-            SELECT string_agg(slot_name, ', ') FROM pg_replication_slots
+            FROM pg_replication_slots
             WHERE NOT temporary AND (slot_type = 'logical' OR slot_name !~ '^(%s|%s)')
             """
                     .formatted(Upstream.SLOT_PREFIX, WalArchive.SLOT_PREFIX);
@@ -87,7 +88,7 @@ record UpgradeChecks(Environment environment, Instance instance, Installation ta
 
     private static void checkReplication(Session session, List<String> obstacles)
             throws IOException {
-        String slots = session.text(FOREIGN_SLOTS);
+        String slots = session.text("SELECT string_agg(slot_name, ', ') " + FOREIGN_SLOTS);
         if (!slots.isEmpty()) {
             obstacles.add(
                     "the replication slots %s would be lost; drop them first".formatted(slots));

@@ -132,6 +132,9 @@ public interface DatabaseServer extends AutoCloseable {
      */
     boolean awaitReplication(Duration limit) throws IOException, InterruptedException;
 
+    /** Returns the means to examine the primary before a switchover. Thread-safe. */
+    HandOverCheck handOverCheck();
+
     /** Does the work that would otherwise prolong {@link #handOver}. Any thread may call it. */
     default void prepareHandOver() throws IOException, InterruptedException {}
 

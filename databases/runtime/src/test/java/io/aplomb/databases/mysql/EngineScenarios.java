@@ -18,6 +18,7 @@ import io.aplomb.databases.model.Voters;
 import io.aplomb.databases.mysql.DataDirectory.Marker;
 import io.aplomb.databases.server.Account;
 import io.aplomb.databases.server.Activity;
+import io.aplomb.databases.server.HandOverCheck;
 import io.aplomb.databases.server.Health;
 import io.aplomb.databases.server.PasswordChange;
 import io.aplomb.testkit.Polling;
@@ -412,6 +413,56 @@ abstract class EngineScenarios {
         assertThat(primary().server().observe()).isInstanceOf(Observation.Stopped.class);
         promote(primary(), Position.START, replicas());
         assertThat(rows(primary())).contains("-9");
+    }
+
+    @Test
+    void handOverCheck_namesOldTransactionsForeignReadersAndMemoryTables() throws Exception {
+        HandOverCheck check = primary().server().handOverCheck();
+        assertThat(check.losses()).isEmpty();
+        try (Session idle = primary().client();
+                Session busy = primary().client();
+                Session administrator = primary().administrator()) {
+            assertThat(check.transactions()).isEmpty();
+            busy.execute("BEGIN", "SELECT * FROM app.t");
+            Polling.await(
+                    "an old transaction",
+                    () -> check.transactions().stream().anyMatch(each -> each.ageMs() >= 1000),
+                    () -> "");
+            assertThat(check.transactions())
+                    .extracting(HandOverCheck.Transaction::session)
+                    .containsExactly(Long.valueOf(busy.text("CONNECTION_ID()")));
+
+            idle.execute("CREATE TABLE app.cache (id INT) ENGINE = MEMORY");
+            administrator.execute("GRANT REPLICATION SLAVE ON *.* TO app");
+            Process reader = readBinaryLog(administrator.row("SHOW BINARY LOGS").get("Log_name"));
+            try {
+                Polling.await("the reader", () -> check.losses().size() == 2, () -> "");
+                assertThat(check.losses().getFirst())
+                        .contains("binary log", "app at ")
+                        .doesNotContain("aplomb_");
+                assertThat(check.losses().getLast()).contains("MEMORY").endsWith(": app.cache");
+            } finally {
+                reader.destroyForcibly().waitFor();
+                administrator.execute(
+                        "DROP TABLE app.cache", "REVOKE REPLICATION SLAVE ON *.* FROM app");
+            }
+        }
+    }
+
+    private Process readBinaryLog(String file) throws Exception {
+        return new ProcessBuilder(
+                        Installation.find(primary()).program("mysqlbinlog"),
+                        "--no-defaults",
+                        "--read-from-remote-server",
+                        "--stop-never",
+                        "--host=" + primary().address(primary().node()),
+                        "--port=" + primary().settings().port(),
+                        "--user=app",
+                        "--password=" + TestNode.PASSWORD,
+                        file)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
     }
 
     @Test

@@ -49,7 +49,7 @@ final class MaintainCommand {
      * apply}.
      */
     void begin(Desired desired, List<String> command, boolean reboot, List<String> paths)
-            throws IOException {
+            throws IOException, InterruptedException {
         Optional<Maintenance> last = cluster.local().maintenance().state();
         if (last.filter(Maintenance::isActive).isPresent()) {
             Maintenance.Order running = last.orElseThrow().order();
@@ -71,6 +71,7 @@ final class MaintainCommand {
                 reboot ? " reboot," : "");
         SinglePoints.of(desired.platform())
                 .forEach(each -> out.println("Single point of failure: " + each));
+        SwitchoverWarnings.print(cluster, out);
         if (!cluster.local().maintenance().replace(last, next)) {
             throw new IOException(
                     "another maintenance has just begun; to follow it: aplomb maintain");

@@ -300,7 +300,8 @@ public record PlatformCommands(
         return report.passed() ? OK : FAILED;
     }
 
-    private Drill prepareDrill(ParseResult command, Source source) throws IOException {
+    private Drill prepareDrill(ParseResult command, Source source)
+            throws IOException, InterruptedException {
         if (command.hasMatchedOption(PlatformSpec.LAB_DIRECTORY)) {
             LabControl power =
                     labs.apply(Path.of(command.matchedOptionValue(PlatformSpec.LAB_DIRECTORY, "")));
@@ -318,6 +319,7 @@ public record PlatformCommands(
         DaemonCluster cluster = new DaemonCluster(environment, _ -> {});
         Platform site = ownSite(source.contents()).orElseThrow();
         requireDaemon(environment);
+        SwitchoverWarnings.print(cluster, out);
         if (!isConfirmed(
                 command,
                 site.name(),

@@ -61,6 +61,7 @@ final class AdminContract {
             admin.configure("contract", Map.of("max-lag", "3"));
             admin.createDatabase(
                     "contract", new OwnedDatabase("blog", "blog", "database-password"));
+            assertThat(admin.switchoverWarnings("contract")).isEmpty();
             admin.switchOver(
                     "contract", new Change.Switchover("n2", DatabaseAdmin.DRAIN.toMillis(), false));
         }

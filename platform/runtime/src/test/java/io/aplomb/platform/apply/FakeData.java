@@ -318,6 +318,12 @@ final class FakeData {
         }
 
         @Override
+        public List<String> switchoverWarnings(String name) throws CommandFailure {
+            set(name);
+            return List.of();
+        }
+
+        @Override
         public void switchOver(String name, Change.Switchover request)
                 throws CommandFailure, IOException {
             ReplicaSetSpec set = set(name);

@@ -62,6 +62,7 @@ final class Moves {
             return;
         }
         requireReady(call, site);
+        warn(call, site);
         catchUp(call, site);
         call.progress("switching over to " + destination);
         long attempt =
@@ -69,6 +70,19 @@ final class Moves {
                         ? call.sites().handOver(true)
                         : call.sites().member().callPeer(Sites.HAND_OVER, true);
         awaitHandOver(call, site, attempt);
+    }
+
+    /** Names what the databases will lose. The other site may be too old to tell. */
+    private static void warn(SiteCall call, Pairing site) {
+        try {
+            Sites.Warnings found =
+                    site.step().holdsTicket()
+                            ? call.sites().switchoverWarnings()
+                            : call.sites().member().callPeer(Sites.WARNINGS, Operation.EMPTY);
+            found.sentences().forEach(each -> call.progress("Warning: " + each));
+        } catch (IOException failed) {
+            call.progress("Warning: the databases could not be examined: " + failed.getMessage());
+        }
     }
 
     /** Changes nothing, and waits until the site that has the ticket serves. */

@@ -9,6 +9,9 @@ import io.aplomb.cluster.join.EnrolReply;
 import io.aplomb.cluster.join.EnrolRequest;
 import io.aplomb.cluster.join.ForeignMachines;
 import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.databases.admin.DatabaseAdmin;
+import io.aplomb.databases.admin.SwitchoverCheck;
+import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.host.control.MachineStreams;
 import io.aplomb.host.rpc.Call;
 import io.aplomb.host.rpc.CallFailedException;
@@ -62,6 +65,10 @@ public final class Sites implements ForeignMachines, AutoCloseable {
     /** The other site's request to {@link #catchUp}. */
     public static final Operation<Empty, Boolean> CATCH_UP =
             new Operation<>("site-link.catch-up", Empty.class, Boolean.class);
+
+    /** The other site's request for the {@link #switchoverWarnings}. */
+    public static final Operation<Empty, Warnings> WARNINGS =
+            new Operation<>("site-link.switchover-warnings", Empty.class, Warnings.class);
 
     static final Operation<SiteReport, SiteReport> EXCHANGE =
             new Operation<>("site-link.exchange", SiteReport.class, SiteReport.class);
@@ -258,6 +265,7 @@ public final class Sites implements ForeignMachines, AutoCloseable {
                                                 false))
                 .on(HAND_OVER, this::handOver)
                 .on(CATCH_UP, _ -> catchUp())
+                .on(WARNINGS, _ -> switchoverWarnings())
                 .on(TEXT, this::text)
                 .handle(request);
     }
@@ -268,6 +276,22 @@ public final class Sites implements ForeignMachines, AutoCloseable {
             return provedToken;
         }
         return request.is(Arbitrator.ARBITRATE) || isPeer(fingerprint);
+    }
+
+    /** What the databases of the active site lose in a switchover, as sentences. */
+    public record Warnings(List<String> sentences) {}
+
+    /** Examines the databases of this site before it hands over. It changes nothing. */
+    public Warnings switchoverWarnings() throws IOException {
+        List<String> sentences = new ArrayList<>();
+        LocalItems items = member().items(new SiteStore(attachment().node()).pairing());
+        for (SiteDatabase database : items.databases().values()) {
+            ReplicaSet set = database.store().set();
+            new SwitchoverCheck(database.servers(), set)
+                    .warnings(DatabaseAdmin.DRAIN.toMillis(), true)
+                    .forEach(each -> sentences.add(set.name() + ": " + each));
+        }
+        return new Warnings(sentences);
     }
 
     /**

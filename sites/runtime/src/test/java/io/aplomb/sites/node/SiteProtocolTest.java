@@ -32,7 +32,13 @@ import org.junit.jupiter.api.io.TempDir;
  */
 final class SiteProtocolTest {
     private static final List<Operation<?, ?>> OF_THE_PEER =
-            List.of(Sites.EXCHANGE, Sites.REPORT, Sites.HAND_OVER, Sites.CATCH_UP, Sites.TEXT);
+            List.of(
+                    Sites.EXCHANGE,
+                    Sites.REPORT,
+                    Sites.HAND_OVER,
+                    Sites.CATCH_UP,
+                    Sites.TEXT,
+                    Sites.WARNINGS);
     private static final String IDENTITY = "0a1b2c3d-0000-4000-8000-000000000001";
     private static final String TICKET =
             "{\"epoch\":3,\"revision\":2,\"holder\":\"north\",\"lossless\":true,\"lease\":null}";

@@ -1,0 +1,108 @@
+package io.aplomb.databases.admin;
+
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.databases.model.Phase;
+import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.node.MemberClient;
+import io.aplomb.databases.server.HandOverCheck;
+import io.aplomb.databases.server.HandOverCheck.Transaction;
+import io.aplomb.host.time.Poll;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The search for what would block a switchover, or be lost in it. No client notices it.
+ * Thread-safe; its calls block.
+ *
+ * <p>A primary that cannot be examined does not prevent a switchover, which may be the remedy.
+ */
+public record SwitchoverCheck(MemberClient peers, ReplicaSet set) {
+    private static final Logger LOG = LoggerFactory.getLogger(SwitchoverCheck.class);
+
+    private static final long POLL_MS = 200;
+
+    /** The shortest wait, so that ordinary traffic does not prevent a switchover. */
+    private static final long MIN_WAIT_MS = 1_000;
+
+    /** Returns a warning for each kind of thing that the next primary will lack. */
+    List<String> losses() {
+        try {
+            return peers.handOverLosses(set.primary(), set.name());
+        } catch (IOException failed) {
+            return List.of(
+                    "%s could not be examined for what a switchover loses: %s"
+                            .formatted(set.primary(), failed.getMessage()));
+        }
+    }
+
+    /**
+     * Returns the {@link #losses}, and a warning for each transaction that is older than the drain
+     * time. There are none unless the primary serves.
+     *
+     * @param cut whether the switchover rolls such transactions back
+     */
+    public List<String> warnings(long drainMs, boolean cut) {
+        if (!(set.phase() instanceof Phase.Serving)) {
+            return List.of();
+        }
+        List<String> warnings = new ArrayList<>(losses());
+        String outcome = cut ? "will be rolled back" : "will prevent the switchover";
+        for (String each : describe(olderThan(drainMs))) {
+            warnings.add("a transaction %s unless it ends: %s".formatted(outcome, each));
+        }
+        return warnings;
+    }
+
+    /**
+     * Waits for the end of the transactions that are open now. If one outlasts the drain time, the
+     * switchover would have been cancelled after holding up all other clients.
+     *
+     * @param advice the indented last lines of the failure
+     * @throws CommandFailure if one does not end
+     */
+    void awaitTransactions(long drainMs, String... advice)
+            throws CommandFailure, InterruptedException {
+        Poll poll = new Poll(Duration.ofMillis(Math.max(drainMs, MIN_WAIT_MS)), POLL_MS);
+        List<Transaction> open = olderThan(0);
+        while (!open.isEmpty() && poll.pause()) {
+            open = olderThan(poll.elapsed().toMillis());
+        }
+        if (!open.isEmpty()) {
+            throw failure(
+                    "no client was disturbed, and %s stays the primary: %d transaction(s) did not end within %d s"
+                            .formatted(set.primary(), open.size(), poll.elapsed().toSeconds()),
+                    open,
+                    advice);
+        }
+    }
+
+    /** Returns the primary's transactions that are older than a time, the oldest first. */
+    List<Transaction> olderThan(long ageMs) {
+        try {
+            return peers.transactions(set.primary(), set.name()).stream()
+                    .filter(each -> each.ageMs() > ageMs)
+                    .sorted(Comparator.comparingLong(Transaction::ageMs).reversed())
+                    .toList();
+        } catch (IOException failed) {
+            LOG.info("{}: cannot list the transactions: {}", set.name(), failed.getMessage());
+            return List.of();
+        }
+    }
+
+    /** Returns a failure that names some transactions. */
+    static CommandFailure failure(String reason, List<Transaction> open, String... advice) {
+        List<String> lines = new ArrayList<>(List.of(reason));
+        describe(open).forEach(each -> lines.add("  " + each));
+        lines.addAll(List.of(advice));
+        return CommandFailure.because(lines.toArray(String[]::new));
+    }
+
+    private static List<String> describe(List<Transaction> open) {
+        return open.stream().limit(HandOverCheck.MAX_LISTED).map(Transaction::description).toList();
+    }
+}

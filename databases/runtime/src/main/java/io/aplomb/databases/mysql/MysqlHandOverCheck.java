@@ -1,0 +1,78 @@
+package io.aplomb.databases.mysql;
+
+import io.aplomb.databases.server.HandOverCheck;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** The {@link HandOverCheck} of MariaDB, MySQL and Galera. These servers count ages in seconds. */
+record MysqlHandOverCheck(Instance instance) implements HandOverCheck {
+    private static final String SESSIONS =
+            "SELECT id AS i, user AS u, host AS h, command AS c, db AS d, time AS t,"
+                    + " LEFT(info, 200) AS s FROM information_schema.processlist";
+
+    private static final String TABLES =
+            """
+            SELECT CONCAT(table_schema, '.', table_name) FROM information_schema.tables
+            WHERE table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema')
+            """;
+
+    @Override
+    public List<Transaction> transactions() throws IOException {
+        List<Transaction> open = new ArrayList<>();
+        try (Session session = instance.connect(Session.TIMEOUT)) {
+            Map<Long, Long> agesS = Clients.transactionAgesS(session);
+            for (Session.Row row : session.rows(SESSIONS)) {
+                Clients.Client client = Clients.Client.of(row);
+                boolean busy = !client.isIdle() || agesS.containsKey(client.id());
+                if (busy && client.isApplication(instance.installation())) {
+                    long statementS = client.isIdle() ? 0 : row.number("t");
+                    long ageS = Math.max(statementS, agesS.getOrDefault(client.id(), 0L));
+                    // These servers also accept string constants in double quotes.
+                    String statement = row.get("s").replace('"', '\'');
+                    open.add(
+                            new Transaction(
+                                    client.id(),
+                                    client.user(),
+                                    row.get("d"),
+                                    ageS * 1000,
+                                    statement));
+                }
+            }
+        }
+        return open;
+    }
+
+    @Override
+    public List<String> losses() throws IOException {
+        List<String> losses = new ArrayList<>();
+        try (Session session = instance.connect(Session.TIMEOUT)) {
+            List<String> consumers =
+                    Clients.list(session).stream()
+                            .filter(Clients.Client::isForeignLogReader)
+                            .map(
+                                    each ->
+                                            "%s at %s (session %d)"
+                                                    .formatted(each.user(), each.host(), each.id()))
+                            .toList();
+            if (!consumers.isEmpty()) {
+                losses.add(
+                        "these readers of the binary log can continue on the new primary only by GTID, and not by file and position: "
+                                + HandOverCheck.list(consumers));
+            }
+            boolean galera = instance.environment().set().isGalera();
+            List<String> tables =
+                    session.column(
+                            TABLES + (galera ? "AND engine <> 'InnoDB'" : "AND engine = 'MEMORY'"));
+            if (!tables.isEmpty()) {
+                losses.add(
+                        (galera
+                                        ? "Galera replicates only InnoDB by default, so the new primary may lack the rows of these tables: "
+                                        : "these MEMORY tables lack their rows on a server that has restarted since they were filled: ")
+                                + HandOverCheck.list(tables));
+            }
+        }
+        return losses;
+    }
+}
