@@ -45,6 +45,7 @@ class PostgresqlFailoverTest {
 
             restoreToATime(lab);
             switchOverWithObstacles(lab);
+            cloneWithLinks(lab);
         }
     }
 
@@ -86,6 +87,44 @@ class PostgresqlFailoverTest {
                 .contains("postgres at localhost", "slots archiver;", "empty: app.public.filled")
                 .doesNotContain("unused", "failover");
         assertThat(lab.awaitHealthy().primary()).isNotEqualTo(old.name());
+    }
+
+    private static void cloneWithLinks(DatabaseLab lab) throws Exception {
+        LabMachine replica = lab.replicas().getFirst();
+        String data = psql(replica, "SHOW data_directory");
+        String clone = "clone main %1$s --overwrite %1$s:%2$s".formatted(replica.name(), data);
+        for (LabMachine each : lab.servers()) {
+            each.runChecked(
+                    "sh",
+                    "-ec",
+                    "mkdir /srv/space; mount -t tmpfs -o size=16m none /srv/space; chown postgres /srv/space");
+        }
+        psql(lab.primary(), "CREATE TABLESPACE space LOCATION '/srv/space'");
+        psql(lab.primary(), "CREATE TABLE spaced TABLESPACE space AS SELECT 42");
+        lab.cluster()
+                .await("the table", () -> !psql(replica, "SELECT to_regclass('spaced')").isEmpty());
+        String started = psql(replica, "SELECT pg_postmaster_start_time()");
+
+        assertThat(lab.tryDb(clone).errors()).contains("/srv/space has", "nothing was changed");
+        assertThat(psql(replica, "SELECT pg_postmaster_start_time()")).isEqualTo(started);
+
+        replica.runChecked(
+                "sh", "-ec", "mount -o remount,size=256m /srv/space; chmod u-w /srv/space");
+        assertThat(lab.tryDb(clone).errors()).contains("Permission denied", "withdrawn");
+        lab.awaitHealthy();
+
+        replica.runChecked(
+                "sh",
+                "-ec",
+                "chmod u+w /srv/space; mv $0/pg_wal $0.wal; ln -s $0.wal $0/pg_wal",
+                data);
+        lab.db(clone);
+        assertThat(psql(replica, "TABLE spaced")).isEqualTo("42");
+        assertThat(
+                        replica.runChecked("sh", "-c", "readlink $0/pg_wal $0/pg_tblspc/*", data)
+                                .lines())
+                .containsExactly(data + ".wal", "/srv/space");
+        assertThat(replica.runChecked("ls", data + ".wal", "/srv/space")).doesNotContain("aplomb-");
     }
 
     private static String psql(LabMachine server, String sql) throws IOException {

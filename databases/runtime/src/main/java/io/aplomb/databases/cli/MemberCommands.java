@@ -2,6 +2,7 @@ package io.aplomb.databases.cli;
 
 import io.aplomb.cluster.cli.Arguments;
 import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.databases.admin.Clones;
 import io.aplomb.databases.admin.Members;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.ReplicaSet;
@@ -36,7 +37,7 @@ final class MemberCommands {
                 Members.confirmOverwrite(call.tool(), call.list(OVERWRITE), node, found);
             }
         }
-        call.admin().request(store, node, Member.Request.CLONE);
+        Clones.run(call.admin(), store, node);
         return call.finish(store);
     }
 

@@ -48,13 +48,17 @@ final class GaleraJoiner {
     /** Returns once the server is synced and read-only. */
     void join(Member.Request request) throws IOException, InterruptedException {
         boolean diverged = environment.set().component().diverged().contains(environment.node());
-        if (diverged || request == Member.Request.CLONE) {
+        boolean replaces = diverged || request == Member.Request.CLONE;
+        if (replaces) {
             process.end();
             setDataAside(diverged);
         }
         if (!process.isRunning() || !process.isCurrent()) {
             mayBeUnsynced = true;
             process.end();
+            if (!replaces && process.isUnused() && rebuild.hasReplacedData()) {
+                rebuild.restoreReplacedData(); // the clone has failed, and has been withdrawn
+            }
             process.join(position());
         }
         try (CopyProgress _ =

@@ -381,6 +381,23 @@ public final class GaleraServer implements DatabaseServer {
     }
 
     @Override
+    public void checkClone() throws IOException, InterruptedException {
+        if (isStandby()) {
+            ordinary.checkClone();
+            return;
+        }
+        new Rebuild(instance).check("mariadb-backup", "socat");
+        try (Session session = instance.connect(Session.TIMEOUT)) {
+            session.execute(NO_SYNC_WAIT);
+            GaleraState state = GaleraState.of(session);
+            if (!state.isInPrimaryComponent()
+                    || !view(state).contains(environment.set().primary())) {
+                throw new IOException("it is not connected to the primary");
+            }
+        }
+    }
+
+    @Override
     public Path copyData() throws IOException, InterruptedException {
         return ordinary.copyData();
     }

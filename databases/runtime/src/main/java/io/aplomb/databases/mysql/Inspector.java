@@ -1,14 +1,12 @@
 package io.aplomb.databases.mysql;
 
 import io.aplomb.databases.mysql.DataDirectory.Marker;
+import io.aplomb.databases.server.CloneChecks;
 import io.aplomb.databases.server.Inspection;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -100,18 +98,11 @@ final class Inspector {
         return version.group(1) + "." + version.group(2);
     }
 
-    private void checkFiles() throws IOException {
-        Path data = installation.data();
-        if (Files.isSymbolicLink(data)
-                || (Files.exists(data)
-                        && !Files.getAttribute(data, "unix:dev")
-                                .equals(
-                                        Files.getAttribute(
-                                                Objects.requireNonNull(data.getParent()),
-                                                "unix:dev")))) {
-            errors.add(
-                    "%s is a mount point or a link, so a clone cannot replace it; use a plain directory"
-                            .formatted(data));
+    private void checkFiles() {
+        try {
+            CloneChecks.requireReplaceable(installation.data());
+        } catch (IOException unsuitable) {
+            errors.add(String.valueOf(unsuitable.getMessage()));
         }
         for (String option : new TreeSet<>(installation.configured().keySet())) {
             if (FILTER.matcher(option).matches()) {

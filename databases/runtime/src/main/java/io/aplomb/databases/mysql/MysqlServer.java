@@ -306,6 +306,20 @@ public final class MysqlServer implements DatabaseServer {
     }
 
     @Override
+    public void checkClone() throws IOException, InterruptedException {
+        if (instance.dialect() instanceof MariadbDialect) {
+            new Rebuild(instance).check("mariadb-dump", "mariadb");
+        } else {
+            new Rebuild(instance).check();
+        }
+        try {
+            Upstream.of(environment, environment.set().primary()).connect().close();
+        } catch (IOException failed) {
+            throw new IOException("cannot connect to the primary: " + failed.getMessage(), failed);
+        }
+    }
+
+    @Override
     public Path copyData() throws IOException, InterruptedException {
         instance.requireMember();
         Path copy = copy().create(environment::progress);

@@ -2,6 +2,7 @@ package io.aplomb.databases.mysql;
 
 import io.aplomb.databases.mysql.DataDirectory.Marker;
 import io.aplomb.databases.server.Account;
+import io.aplomb.databases.server.CloneChecks;
 import io.aplomb.databases.server.CopyProgress;
 import io.aplomb.databases.server.Environment;
 import io.aplomb.host.account.SystemAccount;
@@ -19,6 +20,9 @@ import java.util.Map;
 /** The replacement of the data directory by a clone, which is made beside it. Not thread-safe. */
 final class Rebuild {
     private static final int NAME_LENGTH = 12;
+
+    /** The names of the binary logs and of the relay logs, as a shell pattern. */
+    private static final String LOG_FILES = "*.[0-9][0-9][0-9][0-9][0-9][0-9]";
 
     private final Instance instance;
     private final Environment environment;
@@ -60,6 +64,15 @@ final class Rebuild {
         }
     }
 
+    /** Fails unless the data directory can be replaced, and the clone has the given programs. */
+    void check(String... programs) throws IOException, InterruptedException {
+        for (String each : programs) {
+            installation.program(each);
+        }
+        CloneChecks.requireReplaceable(installation.data());
+        CloneChecks.requireRoom(account, List.of(installation.data()), LOG_FILES);
+    }
+
     /**
      * Stops the server, and replaces its data. The old data stays until {@link
      * #removeReplacedData}.
@@ -76,6 +89,10 @@ final class Rebuild {
         Path copy;
         try (CopyProgress _ = CopyProgress.watch(work, environment::progress)) {
             copy = copy(upstream, primary);
+        } catch (IOException failed) {
+            instance.kill();
+            remove(work); // the disk may be full, and the old data needs room to run
+            throw failed;
         } finally {
             instance.kill();
         }
@@ -133,6 +150,22 @@ final class Rebuild {
             throw new IOException("the temporary server does not stop");
         }
         return copy;
+    }
+
+    /** Returns whether there is data that a clone has set aside. */
+    boolean hasReplacedData() {
+        return Files.exists(installation.sibling("aplomb-replaced"));
+    }
+
+    /** Puts that data back, in place of an unfinished clone. The server must be stopped. */
+    void restoreReplacedData() throws IOException, InterruptedException {
+        remove(installation.data());
+        account.actingOn(installation.data())
+                .run(
+                        () ->
+                                AtomicFile.rename(
+                                        installation.sibling("aplomb-replaced"),
+                                        installation.data()));
     }
 
     void removeReplacedData() throws IOException, InterruptedException {

@@ -228,6 +228,7 @@ public final class Databases implements AutoCloseable {
                 .on(
                         MemberClient.LOSSES,
                         set -> new MemberClient.Losses(member(set).handOverCheck().losses()))
+                .onVoid(MemberClient.CHECK_CLONE, set -> member(set).checkClone())
                 .onVoid(MemberClient.PREPARE, set -> member(set).prepareHandOver())
                 .onVoid(
                         MemberClient.CREATE,

@@ -169,6 +169,10 @@ final class LocalMember {
         return server.handOverCheck();
     }
 
+    void checkClone() throws IOException, InterruptedException {
+        server.checkClone();
+    }
+
     void prepareHandOver() throws IOException, InterruptedException {
         server.prepareHandOver();
     }

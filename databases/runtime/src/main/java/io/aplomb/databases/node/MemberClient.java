@@ -31,6 +31,8 @@ public record MemberClient(Transport transport) {
             new Operation<>("databases.transactions", String.class, Transactions.class);
     static final Operation<String, Losses> LOSSES =
             new Operation<>("databases.hand-over-losses", String.class, Losses.class);
+    static final Operation<String, Empty> CHECK_CLONE =
+            Operation.of("databases.check-clone", String.class);
     static final Operation<Create, Empty> CREATE = Operation.of("databases.create", Create.class);
     static final Operation<Password, Boolean> PASSWORD =
             new Operation<>("databases.password", Password.class, Boolean.class);
@@ -131,6 +133,11 @@ public record MemberClient(Transport transport) {
      */
     public String copyData(String node, String set, String id) throws IOException {
         return transport.call(node, COPY, new Copy(set, id));
+    }
+
+    /** Fails if a clone of a replica that is up to date can be expected to fail. */
+    public void checkClone(String node, String set) throws IOException {
+        transport.run(node, CHECK_CLONE, set);
     }
 
     /** Removes the copy that {@link #copyData} has made, if there is one. */

@@ -395,6 +395,12 @@ public final class PostgresqlServer implements DatabaseServer {
     }
 
     @Override
+    public void checkClone() throws IOException, InterruptedException {
+        new Rebuild(environment, instance, Upstream.of(environment, environment.set().primary()))
+                .check();
+    }
+
+    @Override
     public void admitServers() throws IOException, InterruptedException {
         instance.install(false);
     }

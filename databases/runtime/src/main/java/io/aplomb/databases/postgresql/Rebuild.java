@@ -1,7 +1,9 @@
 package io.aplomb.databases.postgresql;
 
 import io.aplomb.databases.server.Account;
+import io.aplomb.databases.server.CloneChecks;
 import io.aplomb.databases.server.CopyProgress;
+import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.Environment;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +26,9 @@ import org.slf4j.LoggerFactory;
  * server streams again. While it does, the directory is not started, and is cloned anew.
  */
 final class Rebuild {
+    /** The suffix of the data directory that a clone has replaced. */
+    static final String OLD = "aplomb-old";
+
     private static final Logger LOG = LoggerFactory.getLogger(Rebuild.class);
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS'Z'").withZone(ZoneOffset.UTC);
@@ -81,8 +86,7 @@ final class Rebuild {
                 .forEach(name -> copy.add(instance.data().resolve("pg_wal/" + name).toString()));
         if (!Files.exists(instance.data().resolve("pg_wal/" + first))) {
             // The log has been recycled, so only the tables have the diverged writes.
-            run("cp", "-a", installation.data().toString(), saved.toString());
-            run("sync", "-f", saved.toString());
+            copyData(saved);
             environment.diverged(
                     "the data with the writes from %s to %s is saved in %s"
                             .formatted(fork, end, saved));
@@ -94,6 +98,15 @@ final class Rebuild {
         run("sync", "-f", saved.toString());
         environment.diverged(
                 "the WAL from %s to %s%s is saved in %s".formatted(fork, end, commits, saved));
+    }
+
+    /** Copies the data, with the files behind its links, which the server will go on using. */
+    private void copyData(Path saved) throws IOException, InterruptedException {
+        run("cp", "-a", installation.data().toString(), saved.toString());
+        for (LinkedDirectory each : LinkedDirectory.of(installation, installation.data())) {
+            each.copyInto(saved);
+        }
+        run("sync", "-f", saved.toString());
     }
 
     /**
@@ -123,48 +136,108 @@ final class Rebuild {
         }
     }
 
+    /** See {@link DatabaseServer#checkClone}. */
+    void check() throws IOException, InterruptedException {
+        CloneChecks.requireReplaceable(installation.data());
+        layout().requireRoom(installation);
+    }
+
+    private CloneLayout layout() throws IOException {
+        Session primary;
+        try {
+            primary = Session.remote(upstream);
+        } catch (IOException failed) {
+            throw new IOException("cannot connect to the primary: " + failed.getMessage(), failed);
+        }
+        try (primary) {
+            return CloneLayout.of(instance, primary);
+        }
+    }
+
     /**
      * Copies the primary's data beside the local data, and then exchanges the two.
      *
      * @param diverged whether the local data has writes that the primary lacks, and must be kept
      */
     void cloneData(boolean diverged) throws IOException, InterruptedException {
+        CloneLayout layout = layout();
         environment.rebuilding();
         instance.stop();
         account.createDirectory(Objects.requireNonNull(installation.data().getParent()));
         Path copy = installation.sibling("aplomb-clone");
-        run("rm", "-rf", "--", copy.toString());
+        removeCopy(copy, layout);
         try (CopyProgress _ = CopyProgress.watch(copy, environment::progress)) {
-            if (installation.hasProgram("pg_basebackup")) {
-                runWithPassword(
-                        installation.program("pg_basebackup"),
-                        "--pgdata=" + copy,
-                        "--dbname=" + upstream.connection(),
-                        "--slot=" + Upstream.slot(environment.node()),
-                        "--checkpoint=fast",
-                        "--no-manifest");
-            } else {
-                SqlBaseBackup.copy(upstream, account, copy);
+            fetch(copy, layout);
+            if (diverged) {
+                saveData();
             }
+        } catch (IOException failed) {
+            removeCopy(copy, layout); // the disk may be full, and the old data needs room to run
+            throw failed;
         }
-        moveOldData(diverged);
+        moveOldData();
+        for (LinkedDirectory each : layout.directories()) {
+            each.exchange(copy);
+        }
         run("mv", "-T", copy.toString(), installation.data().toString());
         startAttached();
+    }
+
+    private void removeCopy(Path copy, CloneLayout layout)
+            throws IOException, InterruptedException {
+        run("rm", "-rf", "--", copy.toString());
+        for (LinkedDirectory each : layout.directories()) {
+            run("rm", "-rf", "--", each.staging().toString());
+        }
+    }
+
+    private void fetch(Path copy, CloneLayout layout) throws IOException, InterruptedException {
+        if (!installation.hasProgram("pg_basebackup")) {
+            SqlBaseBackup.copy(upstream, account, copy);
+            for (LinkedDirectory wal : layout.directories()) {
+                run("mv", "-T", copy.resolve(wal.link()).toString(), wal.staging().toString());
+                run("sync", "-f", wal.staging().toString());
+            }
+            return;
+        }
+        List<String> command =
+                new ArrayList<>(
+                        List.of(
+                                installation.program("pg_basebackup"),
+                                "--pgdata=" + copy,
+                                "--dbname=" + upstream.connection(),
+                                "--slot=" + Upstream.slot(environment.node()),
+                                "--checkpoint=fast",
+                                "--no-manifest"));
+        command.addAll(layout.options());
+        runWithPassword(command.toArray(String[]::new));
+    }
+
+    /** Saves diverged data. With links, it is copied, because the clone replaces their targets. */
+    private void saveData() throws IOException, InterruptedException {
+        Path saved = installation.sibling("diverged-" + STAMP.format(Instant.now()));
+        String report = "the data of a timeline that the primary lacks is saved in " + saved;
+        if (LinkedDirectory.of(installation, installation.data()).isEmpty()) {
+            environment.diverged(report);
+            run("mv", "-T", installation.data().toString(), saved.toString());
+            return;
+        }
+        try {
+            copyData(saved);
+        } catch (IOException failed) {
+            run("rm", "-rf", "--", saved.toString()); // the next attempt needs the space
+            throw failed;
+        }
+        environment.diverged(report);
     }
 
     /**
      * Moves the old data directory out of the way. An earlier attempt may have moved the old data
      * already, and left a copy that never worked.
      */
-    private void moveOldData(boolean diverged) throws IOException, InterruptedException {
+    private void moveOldData() throws IOException, InterruptedException {
         String data = installation.data().toString();
-        Path old = installation.sibling("aplomb-old");
-        if (diverged) {
-            Path saved = installation.sibling("diverged-" + STAMP.format(Instant.now()));
-            environment.diverged(
-                    "the data of a timeline that the primary lacks is saved in " + saved);
-            run("mv", "-T", data, saved.toString());
-        }
+        Path old = installation.sibling(OLD);
         account.write(instance.incompleteMarker(), "");
         if (Files.exists(installation.data()) && !Files.exists(old)) {
             run("mv", "-T", data, old.toString());
@@ -197,9 +270,12 @@ final class Rebuild {
     /** Removes the old data, once the server is streaming. */
     void complete() throws IOException, InterruptedException {
         if (Files.exists(instance.incompleteMarker())) {
+            for (LinkedDirectory each : LinkedDirectory.of(installation, installation.data())) {
+                run("rm", "-rf", "--", each.old().toString());
+            }
             run("rm", "--", instance.incompleteMarker().toString());
             run("sync", "--", String.valueOf(installation.data().getParent()));
-            run("rm", "-rf", "--", installation.sibling("aplomb-old").toString());
+            run("rm", "-rf", "--", installation.sibling(OLD).toString());
         }
     }
 

@@ -155,6 +155,12 @@ public interface DatabaseServer extends AutoCloseable {
     void follow(Step.Follow upstream) throws IOException, InterruptedException;
 
     /**
+     * Fails if a clone of this replica, which is up to date, can be expected to fail. It changes
+     * nothing, and is thread-safe.
+     */
+    void checkClone() throws IOException, InterruptedException;
+
+    /**
      * Lets new members and the {@linkplain Settings#remoteServers servers of the other site}
      * connect, and has the server read its {@linkplain Settings#parameters parameters}.
      */

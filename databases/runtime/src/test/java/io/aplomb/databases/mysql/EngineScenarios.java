@@ -18,6 +18,7 @@ import io.aplomb.databases.model.Voters;
 import io.aplomb.databases.mysql.DataDirectory.Marker;
 import io.aplomb.databases.server.Account;
 import io.aplomb.databases.server.Activity;
+import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.HandOverCheck;
 import io.aplomb.databases.server.Health;
 import io.aplomb.databases.server.PasswordChange;
@@ -463,6 +464,20 @@ abstract class EngineScenarios {
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
+    }
+
+    @Test
+    void checkClone_passesUnlessThePrimaryIsUnreachable() throws Exception {
+        DatabaseServer replica = nodes.get(1).server();
+        ReplicaSet usual = primary().set();
+        replica.checkClone();
+
+        set.set(usual.with(usual.settings().with(Option.PORT, Integer.toString(Ports.free()))));
+        try {
+            assertThatThrownBy(replica::checkClone).hasMessageContaining("cannot connect");
+        } finally {
+            set.set(usual);
+        }
     }
 
     @Test

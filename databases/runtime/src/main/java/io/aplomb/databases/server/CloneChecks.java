@@ -1,0 +1,61 @@
+package io.aplomb.databases.server;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** The conditions for a clone that are the same for all engines. They change nothing. */
+public final class CloneChecks {
+    /** The room for the log that arrives during the copy. */
+    private static final long RESERVE_MIB = 128;
+
+    private static final Duration LIMIT = Duration.ofMinutes(10);
+
+    /** The files of a running server come and go, so the exit code of du means nothing. */
+    private static final String MEASURE =
+            "du -sxm --exclude=\"$2\" -- \"$1/\" 2>/dev/null | cut -f1; df -m --output=avail,target -- \"$1/\" | tail -n 1";
+
+    private CloneChecks() {}
+
+    /** Fails unless a directory beside the data directory can take its place. */
+    public static void requireReplaceable(Path data) throws IOException {
+        Path parent = Objects.requireNonNull(data.getParent());
+        if (Files.isSymbolicLink(data)
+                || (Files.exists(data)
+                        && !Files.getAttribute(data, "unix:dev")
+                                .equals(Files.getAttribute(parent, "unix:dev")))) {
+            throw new IOException(
+                    "%s is a mount point or a link, so a clone cannot replace it; use a plain directory"
+                            .formatted(data));
+        }
+    }
+
+    /**
+     * Fails unless the file system of each directory has room for a second copy of it.
+     *
+     * @param logs a shell pattern for the names of the files that a clone does not copy
+     */
+    public static void requireRoom(Account account, List<Path> directories, String logs)
+            throws IOException, InterruptedException {
+        Map<String, Long> sizesMib = new HashMap<>();
+        for (Path each : directories) {
+            List<String> command = List.of("sh", "-c", MEASURE, "sh", each.toString(), logs);
+            String[] fields = account.run(command, Map.of(), "", LIMIT).strip().split("\\s+", 3);
+            if (fields.length < 3 || !fields[0].matches("\\d+") || !fields[1].matches("\\d+")) {
+                throw new IOException("cannot measure " + each);
+            }
+            long neededMib =
+                    sizesMib.merge(fields[2], Long.valueOf(fields[0]), Long::sum) + RESERVE_MIB;
+            if (Long.parseLong(fields[1]) < neededMib) {
+                throw new IOException(
+                        "the file system of %s has %s MiB free, and a second copy needs %d MiB"
+                                .formatted(each, fields[1], neededMib));
+            }
+        }
+    }
+}
