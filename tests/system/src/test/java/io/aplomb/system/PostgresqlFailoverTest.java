@@ -44,13 +44,21 @@ class PostgresqlFailoverTest {
             lab.cluster().awaitStatus(lab.primary(), "Promoted: [ db2 ]");
 
             restoreToATime(lab);
+        }
+    }
+
+    @Test
+    void switchoverAndClone_lookForObstaclesFirst() throws Exception {
+        RequiredTool.path("pg_ctlcluster");
+        try (DatabaseLab lab =
+                DatabaseLab.boot(directory, Launcher.built(), Engine.POSTGRESQL, 2)) {
+            lab.create("setup", "");
             switchOverWithObstacles(lab);
             cloneWithLinks(lab);
         }
     }
 
     private static void switchOverWithObstacles(DatabaseLab lab) throws Exception {
-        lab.awaitHealthy();
         LabMachine old = lab.primary();
         try (Connection idle = lab.connect(old);
                 Connection busy = lab.connect(old);

@@ -325,9 +325,10 @@ final class Instance implements AutoCloseable {
         close();
         if (isRunning()) {
             processes.signal(SIGINT);
-            if (!processes.awaitExit(CONSUMER_LIMIT)) {
+            // A sender whose client does not read blocks on its last message, until a second signal.
+            Poll poll = new Poll(SHUTDOWN_LIMIT);
+            while (!processes.awaitExit(CONSUMER_LIMIT) && poll.pause()) {
                 endForeignSenders();
-                boolean _ = processes.awaitExit(SHUTDOWN_LIMIT);
             }
         }
         kill();

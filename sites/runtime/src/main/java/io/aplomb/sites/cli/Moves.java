@@ -72,7 +72,7 @@ final class Moves {
         awaitHandOver(call, site, attempt);
     }
 
-    /** Names what the databases will lose. The other site may be too old to tell. */
+    /** Reports what the databases will lose. An earlier version lacks the request. */
     private static void warn(SiteCall call, Pairing site) {
         try {
             Sites.Warnings found =
