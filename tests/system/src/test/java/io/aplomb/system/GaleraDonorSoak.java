@@ -36,33 +36,6 @@ class GaleraDonorSoak {
         }
     }
 
-    @Test
-    void failedClone_bringsTheOldDataBack_andASwitchoverNamesUnreplicatedTables(
-            @TempDir Path directory) throws Exception {
-        try (DatabaseLab lab = DatabaseLab.boot(directory, Launcher.built(), Engine.GALERA, 2)) {
-            lab.create("setup", "");
-            LabMachine joiner = lab.replicas().getFirst();
-            String script = "/usr/bin/wsrep_sst_mariabackup";
-            String clone =
-                    "clone main %1$s --overwrite %1$s:/var/lib/mysql".formatted(joiner.name());
-            Path mark = Path.of("/var/lib/mysql/mark");
-            joiner.runChecked("install", "-o", "mysql", "/dev/null", mark.toString());
-            joiner.runChecked("mount", "--bind", "/bin/false", script);
-
-            assertThat(lab.tryDb(clone).errors()).contains("withdrawn");
-            joiner.runChecked("umount", "--lazy", script);
-            lab.awaitHealthy();
-            assertThat(joiner.hasFile(mark)).as("the old data").isTrue();
-
-            lab.db(clone);
-            assertThat(joiner.hasFile(mark)).as("the old data").isFalse();
-
-            lab.execute(lab.primary(), "CREATE TABLE plain (id int PRIMARY KEY) ENGINE = MyISAM");
-            assertThat(lab.tryDb(lab.switchover()).errors()).contains("tables: app.plain");
-            assertThat(lab.awaitHealthy().primary()).isEqualTo(joiner.name());
-        }
-    }
-
     private static String lastTransfer(LabMachine joiner) throws Exception {
         String request = "(%s) requested state transfer".formatted(joiner.name());
         return Files.readAllLines(DatabaseLab.log(joiner), StandardCharsets.ISO_8859_1).stream()

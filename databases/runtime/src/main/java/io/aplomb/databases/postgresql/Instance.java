@@ -325,7 +325,8 @@ final class Instance implements AutoCloseable {
         close();
         if (isRunning()) {
             processes.signal(SIGINT);
-            // A sender whose client does not read blocks on its last message, until a second signal.
+            // A sender whose client does not read blocks on its last message, until a second
+            // signal.
             Poll poll = new Poll(SHUTDOWN_LIMIT);
             while (!processes.awaitExit(CONSUMER_LIMIT) && poll.pause()) {
                 endForeignSenders();

@@ -1,0 +1,210 @@
+package io.aplomb.databases.postgresql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.aplomb.databases.failover.Quorum;
+import io.aplomb.databases.failover.Step;
+import io.aplomb.databases.model.Engine;
+import io.aplomb.databases.model.Member;
+import io.aplomb.databases.model.Option;
+import io.aplomb.databases.model.Phase;
+import io.aplomb.databases.model.Position;
+import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.model.Settings;
+import io.aplomb.databases.server.Account;
+import io.aplomb.databases.server.CloneChecks;
+import io.aplomb.databases.server.DatabaseServer;
+import io.aplomb.databases.server.HandOverCheck;
+import io.aplomb.linux.Processes;
+import io.aplomb.testkit.Polling;
+import io.aplomb.testkit.Ports;
+import io.aplomb.testkit.RequiredPrivileges;
+import io.aplomb.testkit.SystemTest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests what can obstruct a clone or a switchover of two real servers. The handover comes last. */
+@SystemTest
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.MethodName.class)
+final class PostgresqlObstaclesTest {
+    private static final int SIGSTOP = 19;
+
+    private record Node(DatabaseServer server, Instance instance) {
+        String query(String sql) throws IOException {
+            try (Session session = instance.connect(Session.MONITOR, Polling.LIMIT)) {
+                return session.text(sql);
+            }
+        }
+
+        Path data() {
+            return instance.installation().data();
+        }
+    }
+
+    private final List<Node> nodes = new ArrayList<>();
+    private volatile ReplicaSet set;
+    private Node primary;
+    private Node replica;
+    private Account account;
+
+    @BeforeAll
+    void createSet(@TempDir Path directory) throws Exception {
+        RequiredPrivileges.root();
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Settings settings =
+                new Settings("db", Engine.POSTGRESQL, Map.of())
+                        .with(Option.LISTEN, "cluster")
+                        .with(Option.PORT, Integer.toString(Ports.free()))
+                        .with(Option.DATA_DIRECTORY, directory + "/{node}/data")
+                        .with(Option.DATABASE, "app")
+                        .with(Option.PASSWORD_SECRET, "app");
+        List<Member> members =
+                Stream.of("n1", "n2")
+                        .map(
+                                node ->
+                                        new Member(
+                                                node,
+                                                Member.Tags.DEFAULT,
+                                                Member.Status.UNKNOWN,
+                                                Member.Request.NONE))
+                        .toList();
+        set = ReplicaSet.create(settings, "n1", members);
+        for (Member each : members) {
+            LoopbackNode node = new LoopbackNode(each.node(), directory, () -> set);
+            nodes.add(
+                    new Node(
+                            PostgresqlServer.open(node),
+                            new Instance(node, Installation.find(node))));
+        }
+        primary = nodes.getFirst();
+        replica = nodes.getLast();
+        account = primary.instance().installation().account();
+        set = set.withIdentity(primary.server().initialize()).with(new Phase.Serving());
+        primary.server().promote(1, Quorum.NONE, Position.START);
+        follow(Member.Request.NONE);
+    }
+
+    @AfterAll
+    void killServers() throws Exception {
+        for (Node each : nodes) {
+            each.server().kill();
+            each.server().close();
+        }
+    }
+
+    private void follow(Member.Request request) throws Exception {
+        replica.server().follow(new Step.Follow("n1", 1, false, request));
+    }
+
+    private void shell(Node node, String script) throws Exception {
+        account.run("sh", "-ec", "cd $0; " + script, node.data().toString());
+    }
+
+    @Test
+    void clone_keepsTheLinkedDirectories_andOverwritesNoOtherServer() throws Exception {
+        replica.server().checkClone();
+        assertThatThrownBy(
+                        () -> CloneChecks.requireRoom(account, List.of(Path.of("/proc/fs")), "log"))
+                .hasMessageContaining("0 MiB free");
+        replica.server().stop();
+        shell(primary, "mkdir -m700 ../space");
+        primary.query(
+                "CREATE TABLESPACE space LOCATION '%s'"
+                        .formatted(primary.data().resolveSibling("space")));
+        primary.query("CREATE TABLE public.spaced TABLESPACE space AS SELECT 42");
+
+        // Both servers share this machine, so the primary's location is taken.
+        assertThatThrownBy(replica.server()::checkClone).hasMessageContaining("does not belong");
+        assertThatThrownBy(() -> follow(Member.Request.CLONE))
+                .hasMessageContaining("does not belong");
+
+        String link = "pg_tblspc/" + primary.query("SELECT max(oid) FROM pg_tablespace");
+        shell(
+                replica,
+                "mv pg_wal ../wal; ln -s ../wal pg_wal; mkdir -m500 ../own; ln -s $0/../own "
+                        + link);
+        assertThatThrownBy(() -> follow(Member.Request.CLONE))
+                .hasMessageContaining("Permission denied");
+        replica.instance().requireOwnData();
+        Path wal = replica.data().resolveSibling("wal");
+        assertThat(wal.resolve("aplomb-clone")).doesNotExist();
+
+        shell(replica, "chmod 700 ../own");
+        follow(Member.Request.CLONE);
+        String former = replica.instance().data().segments().getFirst();
+        follow(Member.Request.CLONE);
+
+        Path own = replica.data().resolveSibling("own");
+        assertThat(replica.query("TABLE public.spaced")).isEqualTo("42");
+        assertThat(Files.readSymbolicLink(replica.data().resolve("pg_wal"))).isEqualTo(wal);
+        assertThat(Files.readSymbolicLink(replica.data().resolve(link))).isEqualTo(own);
+        assertThat(wal.resolve(former)).doesNotExist();
+        assertThat(wal).isDirectoryNotContaining("glob:**/aplomb-*");
+        assertThat(own).isDirectoryNotContaining("glob:**/aplomb-*");
+    }
+
+    @Test
+    void handOver_namesItsLosses_andDoesNotWaitForAReaderThatHangs() throws Exception {
+        HandOverCheck check = primary.server().handOverCheck();
+        assertThat(check.losses()).isEmpty();
+        String url = "jdbc:postgresql://127.0.0.11:%d/app".formatted(set.settings().port());
+        try (Connection client = DriverManager.getConnection(url, "app", "secret")) {
+            assertThat(check.transactions()).isEmpty();
+            client.createStatement().execute("BEGIN; SELECT 'a password'");
+            assertThat(check.transactions().getFirst().description())
+                    .contains(" of app in app, open for ")
+                    .endsWith("SELECT ...");
+        }
+        primary.query(
+                "CREATE UNLOGGED TABLE public.filled AS SELECT 1; CREATE UNLOGGED TABLE public.unused ()");
+        primary.query("SELECT pg_create_physical_replication_slot('archiver', true)");
+        shell(primary, "mkdir ../archive");
+        List<String> command =
+                List.of(
+                        primary.instance().installation().program("pg_receivewal"),
+                        "--host=" + primary.data().getParent(),
+                        "--port=" + set.settings().port(),
+                        "--slot=archiver",
+                        "--directory=" + primary.data().resolveSibling("archive"));
+        Process reader = new ProcessBuilder(account.command(command)).start();
+        try {
+            String streams = "SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming'";
+            Polling.await("the reader", () -> primary.query(streams).equals("2"), reader::toString);
+            Processes.signal(Math.toIntExact(reader.pid()), SIGSTOP);
+            assertThat(String.join("\n", check.losses()))
+                    .contains(
+                            "postgres at localhost",
+                            "slots archiver;",
+                            "empty: postgres.public.filled")
+                    .doesNotContain("unused", "aplomb_");
+
+            primary.server().prepareHandOver();
+            long startNs = System.nanoTime();
+            Position end = primary.server().handOver(new Phase.SwitchingOver("n2", 5_000, false));
+
+            assertThat(Duration.ofNanos(System.nanoTime() - startNs))
+                    .isLessThan(Duration.ofSeconds(25));
+            assertThat(replica.server().freeze().includes(end)).isTrue();
+        } finally {
+            reader.destroyForcibly().waitFor();
+        }
+    }
+}
