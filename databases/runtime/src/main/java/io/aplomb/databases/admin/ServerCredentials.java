@@ -16,6 +16,10 @@ record ServerCredentials(LocalDatabaseAdmin admin, SetStore store) {
     void changePassword() throws CommandFailure, IOException, InterruptedException {
         ReplicaSet set = requireAllMembers();
         admin.primary(set);
+        for (Member each : set.members()) {
+            // This fails on a node of an earlier version, which would keep the former password.
+            boolean _ = admin.peers().hasLogin(each.node(), set.name(), store.loginVersion());
+        }
         admin.setSecret(set.settings().loginSecret(), SetCreation.newPassword());
         long version = store.loginVersion();
         for (Member each : set.members()) {

@@ -131,6 +131,11 @@ sealed interface Dialect permits MariadbDialect, MysqlDialect {
     /** Adds the findings about a running server that only this dialect has. */
     void diagnose(Session session, List<String> errors, List<String> warnings) throws IOException;
 
+    /** Returns whether a replication filter is set, also on a server that has just started. */
+    default boolean hasFilter(Session session) throws IOException {
+        return status(session).isFiltered();
+    }
+
     /** Returns the state of replication, which has no columns on a server without a primary. */
     default ReplicaStatus status(Session session) throws IOException {
         return new ReplicaStatus(this, session.row(spell("SHOW REPLICA STATUS")));

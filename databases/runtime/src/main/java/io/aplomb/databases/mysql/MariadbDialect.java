@@ -340,6 +340,15 @@ record MariadbDialect(Installation installation, DataDirectory data) implements 
         data.remove(installation.option("master-info-file").orElse("master.info"));
     }
 
+    /** Reads the variables, because {@link #starting} leaves the server without a status. */
+    @Override
+    public boolean hasFilter(Session session) throws IOException {
+        String filters =
+                "SHOW GLOBAL VARIABLES WHERE Value <> '' AND Variable_name"
+                        + " RLIKE '^replicate_(wild_)?(do|ignore|rewrite)_(db|table)$'";
+        return !session.row(filters).columns().isEmpty();
+    }
+
     @Override
     public void started(Session session) throws IOException {
         if (data.has(Marker.INITIAL_GTIDS)) {

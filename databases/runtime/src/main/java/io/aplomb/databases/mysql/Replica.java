@@ -116,7 +116,7 @@ final class Replica {
             throw new IOException(ERRANT);
         }
         ReplicaStatus status = dialect.status(session);
-        if (status.isFiltered()) {
+        if (dialect.hasFilter(session)) {
             throw new IOException(FILTERED);
         }
         Position received = dialect.applyRelayLog(session);

@@ -111,7 +111,7 @@ final class TextCopies {
         Map<String, String> all = new HashMap<>();
         states.forEach(
                 (item, state) -> {
-                    if (state.problem().isEmpty()) {
+                    if (state.problem().isEmpty() && !state.stamp().isEmpty()) {
                         all.put(
                                 item.label(),
                                 state.stamp().substring(0, state.stamp().indexOf(' ')));

@@ -15,11 +15,14 @@ import java.util.List;
  * <p>Source: restic's manual, "Encryption".
  */
 public record RepositoryKeys(Restic restic) {
+    /** The length of the identifiers that restic lists up to version 0.16. */
+    private static final int ID_LENGTH = 8;
+
     /** Returns the identifier of the key that the repository's password opens. */
     public String current() throws IOException, InterruptedException {
         return list().stream()
                 .filter(each -> each.get("current").getAsBoolean())
-                .map(each -> each.get("id").getAsString())
+                .map(RepositoryKeys::id)
                 .findFirst()
                 .orElseThrow(() -> new IOException("restic does not name the key that it uses"));
     }
@@ -37,9 +40,13 @@ public record RepositoryKeys(Restic restic) {
 
     /** Removes another key than the current one, if it exists. It needs the exclusive lock. */
     public void remove(String id) throws IOException, InterruptedException {
-        if (list().stream().anyMatch(each -> each.get("id").getAsString().equals(id))) {
+        if (list().stream().anyMatch(each -> id(each).equals(id))) {
             restic.query("", "key", "remove", id);
         }
+    }
+
+    private static String id(JsonObject key) {
+        return key.get("id").getAsString().substring(0, ID_LENGTH);
     }
 
     private List<JsonObject> list() throws IOException, InterruptedException {
