@@ -63,9 +63,11 @@ public final class Descriptors {
     private static final MethodHandle GETSOCKNAME =
             intFunction("getsockname", JAVA_INT, ADDRESS, ADDRESS);
 
-    /** Lazy holder for isatty(3), which few processes need. */
+    /** Lazy holder for the functions of terminals, which few processes need. */
     private static final class Terminals {
         static final MethodHandle ISATTY = intFunction("isatty", JAVA_INT);
+        static final MethodHandle TCGETPGRP = intFunction("tcgetpgrp", JAVA_INT);
+        static final MethodHandle GETPGRP = intFunction("getpgrp");
 
         private Terminals() {}
     }
@@ -103,6 +105,22 @@ public final class Descriptors {
                             "isatty", (_, state) -> (int) Terminals.ISATTY.invokeExact(state, fd))
                     == 1;
         } catch (SystemCallException closed) {
+            return false;
+        }
+    }
+
+    /**
+     * Returns whether {@code fd} is the controlling terminal, and this process is in its
+     * background. A read would then stop the process with SIGTTIN.
+     */
+    public static boolean isInBackground(int fd) {
+        try {
+            return Libc.callOnce(
+                            "tcgetpgrp",
+                            (_, state) -> (int) Terminals.TCGETPGRP.invokeExact(state, fd))
+                    != Libc.callOnce(
+                            "getpgrp", (_, state) -> (int) Terminals.GETPGRP.invokeExact(state));
+        } catch (SystemCallException notControlling) {
             return false;
         }
     }

@@ -41,9 +41,13 @@ public final class BatchProgram {
 
     /**
      * The child of timeout(1), which signals its child and then its process group. As that child,
-     * the program could get the signal twice.
+     * the program could get the signal twice. It passes the signal on only to a program that has
+     * formed its own process group. env(1) restores the signals that a shell ignores in a
+     * background job.
      */
-    private static final String PARENT = "trap : TERM; \"$@\"";
+    private static final String PARENT =
+            "trap 'trap \"\" TERM; kill -TERM -$! 2>/dev/null; wait $!; exit' TERM;"
+                    + " env --default-signal=INT,QUIT \"$@\" & wait $!";
 
     private final AgentPaths paths;
     private final AgentCall call;

@@ -62,7 +62,7 @@ class BatchProgramTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"./slow", "./slow; :", "trap : TERM; ./slow; :"})
+    @ValueSource(strings = {"./slow", "./slow; :", "trap : TERM; ./slow; :", "setsid ./slow"})
     void stop_givesTheProgramOneSignalAndItsTime(String command) throws Exception {
         SlowProgram slow = new SlowProgram(directory);
         start(command, 60);

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
  * A stream of UTF-8 that neutralizes the control characters and the escape sequences (ECMA-48) with
  * which an application or a client could command a terminal. Such a character becomes a question
  * mark, and the rest of its sequence stays as plain text. Colors and window titles that are not
- * allowed are left out. The beginning of a sequence is held back until the sequence is complete.
- * Not thread-safe.
+ * allowed are left out, as are the other control sequences in the mode for screens. The beginning
+ * of a sequence is held back until the sequence is complete. Not thread-safe.
  */
 public final class TerminalFilter extends OutputStream {
     /** What passes in addition to text. */
@@ -51,6 +51,9 @@ public final class TerminalFilter extends OutputStream {
                 Pattern.compile("\r|\\xC2|\\e(\\(|\\[[0-?]*|][^\\a\\e\n]*\\e?)?");
         static final Pattern OMITTED =
                 Pattern.compile("\\e(\\[[0-9;:]*m|][012];[^\\a\\e]*(\\a|\\e\\\\))");
+
+        /** The shifts and the other control sequences that terminfo gives to ordinary programs. */
+        static final Pattern OMITTED_ON_SCREEN = Pattern.compile("[\\x0E\\x0F]|\\e\\[[0-?]*[@-~]");
 
         private Sequences() {}
     }
@@ -101,7 +104,9 @@ public final class TerminalFilter extends OutputStream {
         if (mode.allowed.matcher(pending).matches() || isLatinCharacter()) {
             pending.chars().forEach(passed::write);
             pending.setLength(0);
-        } else if (Sequences.OMITTED.matcher(pending).matches()) {
+        } else if (Sequences.OMITTED.matcher(pending).matches()
+                || (mode == Mode.SCREEN
+                        && Sequences.OMITTED_ON_SCREEN.matcher(pending).matches())) {
             pending.setLength(0);
         } else if (pending.length() == MAX_SEQUENCE_BYTES
                 || !Sequences.INCOMPLETE.matcher(pending).matches()) {

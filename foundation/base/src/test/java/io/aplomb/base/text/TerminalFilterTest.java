@@ -42,6 +42,11 @@ class TerminalFilterTest {
         assertThat(screen(text)).isEqualTo(text);
     }
 
+    @Test
+    void screen_leavesOutTheOtherSequencesOfTerminfo() throws IOException {
+        assertThat(screen("a\033[m\017\033[34h\033[22;0;0t\033[?1034hb")).isEqualTo("a\033[mb");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -52,7 +52,10 @@ public final class TerminalRelay {
         return Descriptors.isTerminal(fd) ? Redirect.PIPE : Redirect.INHERIT;
     }
 
-    /** Starts to pass what is typed to a child, until either side ends. Does not block. */
+    /**
+     * Starts to pass what is typed to a child, until either side ends. In a background job, the
+     * child's input is empty. Does not block.
+     */
     public static void copyInput(Process child) {
         if (Descriptors.isTerminal(INPUT)) {
             Thread _ =
@@ -65,6 +68,9 @@ public final class TerminalRelay {
 
     private static void passInput(Process child) {
         try (OutputStream pipe = child.getOutputStream()) {
+            if (Descriptors.isInBackground(INPUT)) {
+                return;
+            }
             for (int next = System.in.read(); next >= 0; next = System.in.read()) {
                 pipe.write(next);
                 pipe.flush();

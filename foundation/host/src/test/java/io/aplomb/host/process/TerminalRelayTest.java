@@ -39,7 +39,7 @@ class TerminalRelayTest {
     private String run(String redirection) throws Exception {
         Files.writeString(directory.resolve("child"), CHILD);
         String line =
-                "'%s/bin/java' --enable-native-access=ALL-UNNAMED '%s' sh child %s"
+                "set -m; '%s/bin/java' --enable-native-access=ALL-UNNAMED '%s' sh child %s"
                         .formatted(
                                 System.getProperty("java.home"),
                                 Driver.class.getName(),
@@ -64,8 +64,14 @@ class TerminalRelayTest {
     @Test
     void child_getsNoTerminal_andCannotCommandIt() throws Exception {
         assertThat(run(""))
-                .contains("output typed?[21t", "errors", "?]52;c;?")
+                .contains("output typed", "errors", "?]52;c;?")
                 .doesNotContain("has terminal", "\033");
+    }
+
+    @Test
+    void backgroundJob_isNotStoppedForItsInput() throws Exception {
+        assertThat(run(">file & wait $!")).contains("errors");
+        assertThat(directory.resolve("file")).hasContent("output \033[21t");
     }
 
     @Test
