@@ -75,6 +75,9 @@ class PlatformTest {
             assertThat(lab.runOrFail(controlSocket, "config", "history"))
                     .as("the witness, which came later, has agreed to the same")
                     .isEqualTo(lab.runOrFail(first, "config", "history"));
+            assertThat(DoctorFindings.problems(lab.run(first, "doctor", "--json").output()))
+                    .isNotEmpty()
+                    .allMatch(problem -> problem.startsWith("fencing-off "));
             PlatformSnapshot snapshot = snapshot(controlSocket);
             assertThat(snapshot.name()).isEqualTo("watched");
             assertThat(snapshot.machines())

@@ -23,6 +23,10 @@ class WordPressTest {
         WordPressSite site = new WordPressSite(lab, directory);
         try {
             site.install();
+            assertThat(
+                            DoctorFindings.problems(
+                                    lab.run("aplomb lab exec node1 aplomb doctor --json").output()))
+                    .isEmpty();
             String upload = site.upload();
             replaceSecondMachine(lab);
             lab.underLoad(
