@@ -99,7 +99,9 @@ class SecretRotationSoak {
         String backup = NODE + "aplomb backup ";
         lab.must(backup + "destination vault " + directory.resolve("vault"));
         lab.must(backup + "schedule data db:database --to vault");
-        lab.must(backup + "create data");
+        String id =
+                lab.must(backup + "create data")
+                        .replaceAll("(?s).*backup (\\w+) is verified.*", "$1");
         String before = password("web");
         requireRefusalOfSet();
 
@@ -119,7 +121,7 @@ class SecretRotationSoak {
         assertThat(lab.must(APPLY)).contains("No changes");
         lab.switchOver("node2");
         rotateBackupKey();
-        lab.must(backup + "restore data 1 --overwrite db:database");
+        lab.must(backup + "restore data " + id + " --overwrite db:database");
         assertThat(story.curl("--retry 5", "/visits")).contains("Visits: 2");
     }
 

@@ -281,9 +281,18 @@ final class RuntimeRequestExecutor {
                 onNode
                         ? List.of("resource", "clear", name, restart.node())
                         : List.of("resource", "enable", name);
-        int code = followUp.run(stop);
+        int code;
+        try {
+            code = followUp.run(stop);
+            if (code == 0) {
+                ClusterWait.untilIdle(call.cluster().node(), restart.timeoutSeconds());
+            }
+        } catch (CommandFailure | InterruptedException unfinished) {
+            // After a timeout, or if the client has gone, the resource must not stay disabled.
+            int _ = followUp.run(start);
+            throw unfinished;
+        }
         if (code == 0) {
-            ClusterWait.untilIdle(call.cluster().node(), restart.timeoutSeconds());
             code = followUp.run(start);
         }
         if (code != 0) {
