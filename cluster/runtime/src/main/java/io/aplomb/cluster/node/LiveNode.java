@@ -115,8 +115,7 @@ final class LiveNode implements ClusterNode {
         this.emitter = new ClusterEventEmitter(settings.eventSink());
         this.files = new NodeFiles(state);
         this.savedMembership = new SavedMembership(files, membership);
-        this.savedConfiguration =
-                new RetriedWrite<>("configuration", new SavedConfiguration(files.state())::save);
+        this.savedConfiguration = new SavedConfiguration(files.state()).retriedWrite();
         this.controller =
                 new Controller(self, UUID.randomUUID().toString(), Map.of(), System.nanoTime());
         this.loop = createLoop();

@@ -85,4 +85,9 @@ public final class SavedConfiguration {
     private static long epoch(Element cib) {
         return Long.parseLong(cib.attribute("epoch", "0"));
     }
+
+    /** Returns a writer that repeats a save that has failed. The caller closes it. */
+    RetriedWrite<ClusterState> retriedWrite() {
+        return new RetriedWrite<>("configuration", this::save);
+    }
 }
