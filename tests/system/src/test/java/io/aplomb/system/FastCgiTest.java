@@ -186,7 +186,6 @@ class FastCgiTest {
         "GET, /other.php?do=much, '', 200",
         "GET, /other.php?do=slow, '', 200",
         "GET, /nothing.php, '', 404",
-        "GET, /index%0a.php, '', 500",
         "GET, /ping, '', 200",
     })
     void request_getsTheSameResponseAsFromHaproxy(
@@ -195,6 +194,12 @@ class FastCgiTest {
 
         assertThat(response.status()).isEqualTo(status);
         assertThat(response).isEqualTo(send(haproxyPort, method, path, body));
+    }
+
+    @Test
+    void invalidScriptName_isTheClientsError_unlikeWithHaproxy() throws Exception {
+        assertThat(send(aplombPort, "GET", "/index%0a.php", "").status()).isEqualTo(400);
+        assertThat(send(haproxyPort, "GET", "/index%0a.php", "").status()).isEqualTo(500);
     }
 
     @Test
