@@ -22,11 +22,11 @@ public final class HostileRequests {
     private static final int MAX_REPORTED = 12;
 
     private static final List<String> METHODS =
-            words(
+            parts(
                     "GET GET GET GET GET HEAD POST POST PUT DELETE OPTIONS PATCH TRACE PURGE get G.T");
 
     private static final List<String> PIECES =
-            words(
+            parts(
                     """
                     / / // . .. ../ ./ % %0 %zz %00 %0a %0d%0a %20 %09 %7f %2f %2e%2e %25 %3f %23 %5c %ff %c0%ae
                     %ed%a0%80 %f0%9f%92%a9 %u0041 \u00ff \u00c3 \\ " ' < { | ^ * ; : @ ? ? # & = + $1 ${a} %s [ ( a -1
@@ -34,7 +34,7 @@ public final class HostileRequests {
                     """);
 
     private static final List<String> NAMES =
-            words(
+            parts(
                     """
                     Range Range If-Range If-Modified-Since If-Unmodified-Since If-Match If-None-Match Accept
                     Accept-Encoding Accept-Language Cookie Authorization Cache-Control Pragma Connection Upgrade TE
@@ -62,7 +62,7 @@ public final class HostileRequests {
             List.of("", "{", "{}", "[]", "null", "\"", "\u00ff\u0000", "a=%zz", "[".repeat(5_000));
 
     private static final List<String> JSON_VALUES =
-            words(
+            parts(
                     """
                     null true -1 0 1.5 1e999 99999999999999999999 "" "a" "\\u0000" "\\ud800" "\\u" "../a" "-a" "%s"
                     [] [null] [[]] {} {"a":null} "\u00ff"
@@ -72,7 +72,7 @@ public final class HostileRequests {
     private static final List<Integer> LIMITS =
             List.of(256, 4_096, 5_400, 8_192, 8_192, 15_360, 15_360, 16_384, 32_768, 65_536);
 
-    private static final List<String> FILLERS = words("a a / a/ %ff %20 \u00ff \" , a=b; 0-0, & 9");
+    private static final List<String> FILLERS = parts("a a / a/ %ff %20 \u00ff \" , a=b; 0-0, & 9");
 
     private final SplittableRandom random = new SplittableRandom(54);
     private final List<String> paths;
@@ -96,7 +96,7 @@ public final class HostileRequests {
         return this;
     }
 
-    private static List<String> words(String text) {
+    private static List<String> parts(String text) {
         return List.of(text.strip().split("\\s+"));
     }
 

@@ -174,17 +174,17 @@ class KeyChangesTest {
     private static JsonObject edited(JsonObject original, List<String> edits) {
         JsonObject file = original.deepCopy();
         for (String edit : edits) {
-            String[] words = edit.split(" ", 3);
-            List<String> path = List.of(words[1].split("\\.", -1));
+            String[] parts = edit.split(" ", 3);
+            List<String> path = List.of(parts[1].split("\\.", -1));
             JsonObject parent = file;
             for (String key : path.subList(0, path.size() - 1)) {
                 parent.asMap().putIfAbsent(key, new JsonObject());
                 parent = parent.getAsJsonObject(key);
             }
             String key = path.getLast();
-            assertThat(words[0].equals("set") || parent.has(key)).as(edit).isTrue();
-            switch (words[0]) {
-                case "set" -> parent.add(key, yaml(words[2]));
+            assertThat(parts[0].equals("set") || parent.has(key)).as(edit).isTrue();
+            switch (parts[0]) {
+                case "set" -> parent.add(key, yaml(parts[2]));
                 case "remove" -> parent.remove(key);
                 case "rename" ->
                         file =
@@ -192,7 +192,7 @@ class KeyChangesTest {
                                                 file.toString()
                                                         .replace(
                                                                 '"' + key + '"',
-                                                                '"' + words[2] + '"'))
+                                                                '"' + parts[2] + '"'))
                                         .getAsJsonObject();
                 default -> throw new AssertionError(edit);
             }

@@ -46,7 +46,7 @@ public final class BrickRepair {
     public record Link(Name name, String gfid, String target, int uid, int gid) {}
 
     /**
-     * What a brick with pending heals tells the others of its replica set.
+     * The request of a brick with pending heals to the others of its replica set.
      *
      * @param directories those that are pending, or have a pending entry
      * @param deleted the entries whose deletion another brick has missed
