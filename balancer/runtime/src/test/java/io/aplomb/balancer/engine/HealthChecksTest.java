@@ -17,6 +17,7 @@ import io.aplomb.base.Clock;
 import io.aplomb.linux.AbstractSockets;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.ScriptedServer;
+import io.aplomb.testkit.Wire;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -192,6 +193,32 @@ class HealthChecksTest {
             ServerRuntime server = server(proxies, "app/s");
             assertThat(server.backendRuntime().read(server, ServerHealth::check).last().status())
                     .isEqualTo(CheckStatus.SOCKET_ERROR);
+        }
+    }
+
+    /** The body is larger than the check's buffer, so the status is known before its end. */
+    @Test
+    void httpCheck_withLinger_readsTheBodyAndDoesNotReset() throws Exception {
+        try (ScriptedServer checked = ScriptedServer.listening()) {
+            RunningProxies proxies =
+                    running(
+                            """
+                            backend app
+                                option httpchk
+                                option log-health-checks
+                                http-check connect default linger
+                                http-check send meth GET uri /
+                                server s 127.0.0.1:%d check inter 1d
+                            """
+                                    .formatted(checked.port()));
+            try (HealthChecks _ = start(proxies);
+                    Wire wire = checked.accept()) {
+                assertThat(wire.readHead()).startsWith("GET / ");
+                wire.send("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n");
+                wire.send(("3e8\r\n" + "x".repeat(1_000) + "\r\n").repeat(200) + "0\r\n\r\n");
+                assertThat(nextLine()).contains("succeeded");
+                assertThat(wire.socket().getInputStream().read()).isEqualTo(-1);
+            }
         }
     }
 

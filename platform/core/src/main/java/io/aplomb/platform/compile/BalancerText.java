@@ -281,6 +281,8 @@ record BalancerText(Platform platform) {
             lines.add("http-response cache-store pages unless { res.hdr(set-cookie) -m found }");
         }
         lines.add("option httpchk");
+        // Without linger, a check resets its connection, which many servers log as an error.
+        lines.add("http-check connect default linger");
         lines.add(
                 "http-check send meth GET uri %s ver HTTP/1.1 hdr Host %s"
                         .formatted(routing.health(), routing.host().orElse("localhost")));

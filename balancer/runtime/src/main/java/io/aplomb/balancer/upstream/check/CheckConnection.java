@@ -166,6 +166,10 @@ final class CheckConnection implements AutoCloseable {
         out = connected.getOutputStream();
     }
 
+    CloseMode closeMode() {
+        return closeMode;
+    }
+
     StreamConnection facts() {
         return facts;
     }

@@ -224,6 +224,9 @@ final class CheckRun {
 
     private void disconnect() {
         if (conversation != null) {
+            if (connection != null && connection.closeMode() == CloseMode.CLOSE) {
+                conversation.discardResponse();
+            }
             conversation.close();
             conversation = null;
         }

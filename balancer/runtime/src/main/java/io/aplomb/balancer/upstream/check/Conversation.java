@@ -25,6 +25,9 @@ sealed interface Conversation extends AutoCloseable permits HttpConversation, Tc
      */
     MatchResult expect(CheckStep.Expect step, StepText text) throws IOException, CheckFailure;
 
+    /** Reads what is left of the response, so that the server can finish sending it. */
+    default void discardResponse() {}
+
     @Override
     default void close() {}
 }

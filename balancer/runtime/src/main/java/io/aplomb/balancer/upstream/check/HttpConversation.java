@@ -34,6 +34,9 @@ import org.jspecify.annotations.Nullable;
 final class HttpConversation implements Conversation {
     private static final HeadLimits LIMITS = HeadLimits.DEFAULT.withDialect(Dialect.HAPROXY);
 
+    /** More than an ordinary page. It limits the work for a response that never ends. */
+    private static final int MAX_DISCARDED_BYTES = 4 << 20;
+
     private static final int SWITCHING_PROTOCOLS = 101;
     private static final int OK = 200;
     private static final int NOT_FOUND = 404;
@@ -154,6 +157,29 @@ final class HttpConversation implements Conversation {
                     matchHead(step, ExpectMatcher.field(wanted, head, context));
             default -> matchBody(step);
         };
+    }
+
+    /** Linux resets a connection that is closed with unread data, or that receives more. */
+    @Override
+    public void discardResponse() {
+        long discardedBytes = 0;
+        try {
+            while (headReceived
+                    && !ended
+                    && !reader.isFinished()
+                    && discardedBytes < MAX_DISCARDED_BYTES) {
+                in.discardReadBytes();
+                readMore();
+                int count = reader.scan(in);
+                if (count == BodyReader.ERROR) {
+                    return;
+                }
+                in.skipBytes(count);
+                discardedBytes += count;
+            }
+        } catch (IOException | CheckFailure _) {
+            // The result of the check is already known.
+        }
     }
 
     @Override
