@@ -4,9 +4,9 @@ import io.aplomb.cluster.cli.LiveCluster;
 import io.aplomb.cluster.cli.Tool;
 import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.cluster.cli.command.ClusterPrograms;
-import io.aplomb.cluster.join.EnrolHandler;
-import io.aplomb.cluster.join.EnrolServer;
-import io.aplomb.cluster.join.EnrolTokens;
+import io.aplomb.cluster.join.HostRequestHandler;
+import io.aplomb.cluster.join.HostServer;
+import io.aplomb.cluster.join.JoinTokens;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.ClusterNodeFactory;
 import io.aplomb.cluster.node.SavedConfiguration;
@@ -64,7 +64,7 @@ final class ClusterDaemon implements AutoCloseable {
     private final List<DaemonService> capabilities;
     private final DaemonContext context;
 
-    private final EnrolServer enrolment;
+    private final HostServer enrolment;
     private final AdminServer server;
 
     /**
@@ -88,8 +88,8 @@ final class ClusterDaemon implements AutoCloseable {
         Operations services = extensions.services();
         this.saved = new SavedConfiguration(state.path());
 
-        EnrolTokens tokens =
-                new EnrolTokens(
+        JoinTokens tokens =
+                new JoinTokens(
                         state.path(), settings.provisioned(), settings.environment(), clock);
         LocalMachine machine = new LocalMachine(settings, lifecycle);
         RemoteMachineClient others = new RemoteMachineClient(settings.name(), state.path(), tokens);
@@ -149,10 +149,10 @@ final class ClusterDaemon implements AutoCloseable {
         }
     }
 
-    private static EnrolServer enrolment(
-            DaemonSettings settings, EnrolTokens tokens, EnrolHandler handler) throws IOException {
+    private static HostServer enrolment(
+            DaemonSettings settings, JoinTokens tokens, HostRequestHandler handler) throws IOException {
         try {
-            return EnrolServer.start(
+            return HostServer.start(
                     settings.name(), settings.state().path(), settings.listen(), tokens, handler);
         } catch (BindException taken) {
             throw new IOException(

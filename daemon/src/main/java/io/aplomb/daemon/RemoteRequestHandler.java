@@ -2,10 +2,10 @@ package io.aplomb.daemon;
 
 import io.aplomb.base.Check;
 import io.aplomb.cluster.cli.CommandFailure;
-import io.aplomb.cluster.join.EnrolChannel;
-import io.aplomb.cluster.join.EnrolHandler;
-import io.aplomb.cluster.join.EnrolReply;
-import io.aplomb.cluster.join.EnrolRequest;
+import io.aplomb.cluster.join.HostChannel;
+import io.aplomb.cluster.join.HostRequestHandler;
+import io.aplomb.cluster.join.HostReply;
+import io.aplomb.cluster.join.HostRequest;
 import io.aplomb.cluster.join.ForeignMachines;
 import io.aplomb.daemon.capability.DaemonService;
 import io.aplomb.daemon.command.MembershipChanges;
@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * Dispatches requests from other machines: operations on this machine, forwarded console calls and
  * requests to join its cluster.
  */
-final class RemoteRequestHandler implements EnrolHandler {
+final class RemoteRequestHandler implements HostRequestHandler {
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.daemon");
 
     private final LocalMachine machine;
@@ -56,24 +56,24 @@ final class RemoteRequestHandler implements EnrolHandler {
     }
 
     @Override
-    public EnrolReply handle(EnrolRequest request, String host) {
-        if (request instanceof EnrolRequest.Invoke(Call call)) {
+    public HostReply handle(HostRequest request, String host) {
+        if (request instanceof HostRequest.Invoke(Call call)) {
             return platform.handleRemote(call);
         }
-        if (request instanceof EnrolRequest.Stream(Call call)
+        if (request instanceof HostRequest.Stream(Call call)
                 && streams.containsKey(call.operation())) {
-            return new EnrolReply.Done();
+            return new HostReply.Done();
         }
-        if (!(request instanceof EnrolRequest.Join join)) {
+        if (!(request instanceof HostRequest.Join join)) {
             return machine.handle(request, host);
         }
         LOG.info("{} requests to join as {} {}", host, join.node(), join.addresses());
         Optional<String> refusal = cluster.refusal(join);
-        return refusal.isPresent() ? new EnrolReply.Refused(refusal.get()) : new EnrolReply.Done();
+        return refusal.isPresent() ? new HostReply.Refused(refusal.get()) : new HostReply.Done();
     }
 
     @Override
-    public void admit(EnrolRequest.Join join, EnrolChannel channel) throws IOException {
+    public void admit(HostRequest.Join join, HostChannel channel) throws IOException {
         try {
             cluster.admit(join, channel);
             LOG.info("{} has joined the cluster", join.node());
@@ -86,7 +86,7 @@ final class RemoteRequestHandler implements EnrolHandler {
     }
 
     @Override
-    public void serve(EnrolRequest.Stream stream, Socket socket) throws IOException {
+    public void serve(HostRequest.Stream stream, Socket socket) throws IOException {
         Objects.requireNonNull(streams.get(stream.call().operation())).serve(stream.call(), socket);
     }
 

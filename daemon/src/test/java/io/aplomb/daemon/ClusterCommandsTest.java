@@ -10,8 +10,8 @@ import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.controller.LeaseTerms;
 import io.aplomb.cluster.controller.Membership;
 import io.aplomb.cluster.controller.VersionRange;
-import io.aplomb.cluster.join.EnrolReply;
-import io.aplomb.cluster.join.EnrolRequest;
+import io.aplomb.cluster.join.HostReply;
+import io.aplomb.cluster.join.HostRequest;
 import io.aplomb.cluster.node.AgentDebugResult;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.ClusterNodeFactory;
@@ -428,14 +428,14 @@ class ClusterCommandsTest {
         int later = VersionRange.SUPPORTED.highest() + 1;
         byte[] none = {};
         try (ClusterDaemon daemon = daemon()) {
-            EnrolReply reply =
+            HostReply reply =
                     new LocalMachine(settings(), daemon.lifecycle())
                             .handle(
-                                    new EnrolRequest.Prepare(
+                                    new HostRequest.Prepare(
                                             none, none, Optional.empty(), List.of(), none, later),
                                     "node2");
 
-            assertThat(((EnrolReply.Refused) reply).reason())
+            assertThat(((HostReply.Refused) reply).reason())
                     .contains("node1: the cluster has version " + later, "upgrade Aplomb");
         }
     }

@@ -3,7 +3,7 @@ package io.aplomb.daemon.capability;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.ToolCall;
-import io.aplomb.cluster.join.EnrolChannel;
+import io.aplomb.cluster.join.HostChannel;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.daemon.config.ClusterDocuments;
 import io.aplomb.host.control.MachineStreams;
@@ -43,6 +43,6 @@ public record DaemonContext(
          * Proves the token that is configured, or that the user enters. The caller closes the
          * channel.
          */
-        EnrolChannel authenticate(String host, ToolCall call) throws CommandFailure;
+        HostChannel authenticate(String host, ToolCall call) throws CommandFailure;
     }
 }

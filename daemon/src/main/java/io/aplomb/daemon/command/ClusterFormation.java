@@ -6,8 +6,8 @@ import io.aplomb.cluster.controller.ClusterVersion;
 import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.controller.MemberRoles;
 import io.aplomb.cluster.controller.Membership;
-import io.aplomb.cluster.join.EnrolChannel;
-import io.aplomb.cluster.join.EnrolRequest;
+import io.aplomb.cluster.join.HostChannel;
+import io.aplomb.cluster.join.HostRequest;
 import io.aplomb.cluster.pcs.ClusterRequest;
 import io.aplomb.cluster.pki.ClusterAuthority;
 import io.aplomb.daemon.machine.InitialTiming;
@@ -88,7 +88,7 @@ final class ClusterFormation {
         enrolment.introduce(membership, List.of());
         for (Member member : membership.members()) {
             if (setup.enable()) {
-                enrolment.send(member, new EnrolRequest.Enable(true));
+                enrolment.send(member, new HostRequest.Enable(true));
             }
         }
         if (setup.start()) {
@@ -140,7 +140,7 @@ final class ClusterFormation {
                 throw CommandFailure.because(String.valueOf(failed.getMessage()));
             }
         }
-        try (EnrolChannel channel = others.connect(member.name(), member.addresses())) {
+        try (HostChannel channel = others.connect(member.name(), member.addresses())) {
             enrolment.prepare(
                     channel, member, membership, authority, List.of(), ClusterVersion.FIRST);
         } catch (IOException failed) {

@@ -5,9 +5,9 @@ import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.controller.Membership;
 import io.aplomb.cluster.controller.MembershipCodec;
-import io.aplomb.cluster.join.EnrolChannel;
-import io.aplomb.cluster.join.EnrolReply;
-import io.aplomb.cluster.join.EnrolRequest;
+import io.aplomb.cluster.join.HostChannel;
+import io.aplomb.cluster.join.HostReply;
+import io.aplomb.cluster.join.HostRequest;
 import io.aplomb.cluster.pcs.ClusterRequest;
 import io.aplomb.cluster.pki.CertificateRequest;
 import io.aplomb.cluster.pki.ClusterAuthority;
@@ -64,7 +64,7 @@ final class Enrolment {
                 List<String> outdated =
                         replaced.contains(member.name()) ? List.copyOf(known.keySet()) : replaced;
                 try {
-                    send(member, new EnrolRequest.Introduce(known, outdated));
+                    send(member, new HostRequest.Introduce(known, outdated));
                 } catch (CommandFailure failures) {
                     LOG.warn(
                             "cannot send the known hosts to {}: {}",
@@ -93,13 +93,13 @@ final class Enrolment {
      * @param obsolete decides whether its existing cluster configuration may be destroyed
      */
     void ensureUnconfigured(
-            ClusterRequest.Host host, Predicate<EnrolReply.Status> obsolete, ToolCall call)
+            ClusterRequest.Host host, Predicate<HostReply.Status> obsolete, ToolCall call)
             throws CommandFailure {
         boolean here = host.name().equals(machine.name());
         if (!here) {
             others.authenticate(host.name(), host.addresses(), Optional.empty(), call);
         }
-        EnrolReply.Status status = status(host.name(), host.addresses());
+        HostReply.Status status = status(host.name(), host.addresses());
         if (status.cluster().isEmpty()) {
             return;
         }
@@ -109,42 +109,42 @@ final class Enrolment {
                             .formatted(host.name(), status.cluster()),
                     "  run aplomb cluster destroy there, or use --force");
         }
-        call(host.name(), host.addresses(), new EnrolRequest.Destroy());
+        call(host.name(), host.addresses(), new HostRequest.Destroy());
     }
 
-    private EnrolReply.Status status(String host, List<String> addresses) throws CommandFailure {
-        return call(host, addresses, new EnrolRequest.Status()) instanceof EnrolReply.Status status
+    private HostReply.Status status(String host, List<String> addresses) throws CommandFailure {
+        return call(host, addresses, new HostRequest.Status()) instanceof HostReply.Status status
                 ? status
-                : new EnrolReply.Status(host, "", "", "", 0, false, false);
+                : new HostReply.Status(host, "", "", "", 0, false, false);
     }
 
     /** Sends a request to a machine, which may be this one. */
-    EnrolReply call(String host, List<String> addresses, EnrolRequest request)
+    HostReply call(String host, List<String> addresses, HostRequest request)
             throws CommandFailure {
         if (!host.equals(machine.name())) {
             return others.send(host, addresses, request);
         }
-        EnrolReply reply = machine.handle(request, machine.name());
-        if (reply instanceof EnrolReply.Refused refused) {
+        HostReply reply = machine.handle(request, machine.name());
+        if (reply instanceof HostReply.Refused refused) {
             throw CommandFailure.because(refused.reason());
         }
         return reply;
     }
 
-    void send(Member member, EnrolRequest request) throws CommandFailure {
+    void send(Member member, HostRequest request) throws CommandFailure {
         call(member.name(), member.addresses(), request);
     }
 
     void prepare(
-            EnrolChannel channel,
+            HostChannel channel,
             Member member,
             Membership membership,
             ClusterAuthority authority,
             List<byte[]> rotation,
             int clusterVersion)
             throws CommandFailure, GeneralSecurityException {
-        EnrolReply key = RemoteMachineClient.send(channel, new EnrolRequest.NewKey(member.name()));
-        if (!(key instanceof EnrolReply.Key generated)) {
+        HostReply key = RemoteMachineClient.send(channel, new HostRequest.NewKey(member.name()));
+        if (!(key instanceof HostReply.Key generated)) {
             throw CommandFailure.because(member.name() + " did not generate a key");
         }
         X509Certificate certificate =
@@ -155,7 +155,7 @@ final class Enrolment {
                         clock.instant());
         RemoteMachineClient.send(
                 channel,
-                new EnrolRequest.Prepare(
+                new HostRequest.Prepare(
                         certificate.getEncoded(),
                         authority.certificate().getEncoded(),
                         Optional.of(authority.encoded()),

@@ -5,8 +5,8 @@ import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.Tool;
 import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.cluster.controller.Member;
-import io.aplomb.cluster.join.EnrolReply;
-import io.aplomb.cluster.join.EnrolRequest;
+import io.aplomb.cluster.join.HostReply;
+import io.aplomb.cluster.join.HostRequest;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.daemon.machine.NodeLifecycle;
 import io.aplomb.daemon.machine.RemoteMachineClient;
@@ -51,10 +51,10 @@ public final class EventsCommand implements Tool {
         for (Member member : members) {
             if (!member.name().equals(node.orElseThrow().self())) {
                 try {
-                    EnrolReply reply =
+                    HostReply reply =
                             others.send(
-                                    member.name(), member.addresses(), new EnrolRequest.Events());
-                    if (reply instanceof EnrolReply.Output output) {
+                                    member.name(), member.addresses(), new HostRequest.Events());
+                    if (reply instanceof HostReply.Output output) {
                         call.print(output.output());
                     }
                 } catch (CommandFailure unreachable) {

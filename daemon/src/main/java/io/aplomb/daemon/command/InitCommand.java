@@ -5,7 +5,7 @@ import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.Tool;
 import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.cluster.cli.command.MachineOperations;
-import io.aplomb.cluster.join.EnrolTokens;
+import io.aplomb.cluster.join.JoinTokens;
 import io.aplomb.cluster.model.TimingProfile;
 import io.aplomb.cluster.pcs.ClusterRequest;
 import io.aplomb.cluster.pki.NodeSubject;
@@ -37,14 +37,14 @@ final class InitCommand implements Tool {
 
     private final String node;
     private final MachineOperations machines;
-    private final EnrolTokens tokens;
+    private final JoinTokens tokens;
 
     /**
      * Creates the command.
      *
      * @param node the name of this machine
      */
-    InitCommand(String node, MachineOperations machines, EnrolTokens tokens) {
+    InitCommand(String node, MachineOperations machines, JoinTokens tokens) {
         this.node = node;
         this.machines = machines;
         this.tokens = tokens;

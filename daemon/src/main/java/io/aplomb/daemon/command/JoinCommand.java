@@ -5,9 +5,9 @@ import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.LiveCluster;
 import io.aplomb.cluster.cli.Tool;
 import io.aplomb.cluster.cli.ToolCall;
-import io.aplomb.cluster.join.EnrolChannel;
-import io.aplomb.cluster.join.EnrolReply;
-import io.aplomb.cluster.join.EnrolRequest;
+import io.aplomb.cluster.join.HostChannel;
+import io.aplomb.cluster.join.HostReply;
+import io.aplomb.cluster.join.HostRequest;
 import io.aplomb.daemon.machine.LocalMachine;
 import io.aplomb.daemon.machine.NodeLifecycle;
 import io.aplomb.daemon.machine.RemoteMachineClient;
@@ -59,7 +59,7 @@ public final class JoinCommand implements Tool {
                     "  MEMBER is its name or address; create the token there: aplomb cluster token");
         }
         try {
-            EnrolReply.Status status = machine.status();
+            HostReply.Status status = machine.status();
             if (!status.cluster().isEmpty() && (status.running() || !arguments.has("--force"))) {
                 throw CommandFailure.because(
                         "this machine is already a member of the cluster '%s'"
@@ -78,26 +78,26 @@ public final class JoinCommand implements Tool {
 
     private void join(String member, List<String> addresses, Optional<String> token, ToolCall call)
             throws CommandFailure, IOException, InterruptedException {
-        try (EnrolChannel channel = others.authenticated(member, List.of(), token, call)) {
+        try (HostChannel channel = others.authenticated(member, List.of(), token, call)) {
             List<String> own =
                     addresses.isEmpty()
                             ? List.of(channel.localAddress().getHostAddress())
                             : addresses;
-            EnrolReply reply =
+            HostReply reply =
                     others.client()
                             .join(
                                     channel,
-                                    new EnrolRequest.Join(
+                                    new HostRequest.Join(
                                             machine.name(),
                                             own,
                                             Enrolment.LINK_PORT,
                                             Enrolment.LINK_PORT + 1),
                                     machine);
-            if (reply instanceof EnrolReply.Refused refused) {
+            if (reply instanceof HostReply.Refused refused) {
                 throw CommandFailure.because(refused.reason());
             }
         }
-        EnrolReply.Status now = machine.status();
+        HostReply.Status now = machine.status();
         if (!now.running()) {
             throw CommandFailure.because(
                     member + " did not complete the admission of this machine; see its log");

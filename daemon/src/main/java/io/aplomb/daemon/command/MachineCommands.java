@@ -7,7 +7,7 @@ import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.cluster.cli.command.MachineOperations;
 import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.controller.Membership;
-import io.aplomb.cluster.join.EnrolTokens;
+import io.aplomb.cluster.join.JoinTokens;
 import io.aplomb.cluster.node.ClusterNodeFactory;
 import io.aplomb.cluster.node.NodeFiles;
 import io.aplomb.daemon.machine.NodeLifecycle;
@@ -27,7 +27,7 @@ public final class MachineCommands {
     private final StateDirectory state;
     private final NodeLifecycle lifecycle;
     private final ClusterNodeFactory nodes;
-    private final EnrolTokens tokens;
+    private final JoinTokens tokens;
     private final Map<String, Tool> others;
 
     /**
@@ -39,7 +39,7 @@ public final class MachineCommands {
             StateDirectory state,
             NodeLifecycle lifecycle,
             ClusterNodeFactory nodes,
-            EnrolTokens tokens,
+            JoinTokens tokens,
             Map<String, Tool> others) {
         this.state = state;
         this.lifecycle = lifecycle;

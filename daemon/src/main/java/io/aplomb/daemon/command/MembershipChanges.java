@@ -9,8 +9,8 @@ import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.controller.MemberRoles;
 import io.aplomb.cluster.controller.Membership;
 import io.aplomb.cluster.controller.Reply;
-import io.aplomb.cluster.join.EnrolChannel;
-import io.aplomb.cluster.join.EnrolRequest;
+import io.aplomb.cluster.join.HostChannel;
+import io.aplomb.cluster.join.HostRequest;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.SessionEnd;
 import io.aplomb.cluster.pcs.ClusterRequest;
@@ -132,7 +132,7 @@ public final class MembershipChanges {
                                 && status.generation() <= membership.generation(),
                 call);
         Member member;
-        try (EnrolChannel channel = others.connect(host.name(), host.addresses())) {
+        try (HostChannel channel = others.connect(host.name(), host.addresses())) {
             member =
                     admit(
                             channel,
@@ -165,7 +165,7 @@ public final class MembershipChanges {
      * previous one produced. The commit is the last step, because nothing repeats an admission that
      * is interrupted after it.
      */
-    private Member admit(EnrolChannel channel, boolean enable, Function<Membership, Member> wanted)
+    private Member admit(HostChannel channel, boolean enable, Function<Membership, Member> wanted)
             throws CommandFailure, InterruptedException {
         admitting.lockInterruptibly();
         try {
@@ -181,13 +181,13 @@ public final class MembershipChanges {
                     new AuthorityRotation(state.path()).export(),
                     node.state().clusterVersion().number());
             if (enable) {
-                RemoteMachineClient.send(channel, new EnrolRequest.Enable(true));
+                RemoteMachineClient.send(channel, new HostRequest.Enable(true));
             }
-            RemoteMachineClient.send(channel, new EnrolRequest.Start());
+            RemoteMachineClient.send(channel, new HostRequest.Start());
             enrolment.introduce(extended, List.of(member.name()));
             if (LiveCluster.await(node.changeMembership(now, extended))
                     instanceof Reply.Refused refused) {
-                RemoteMachineClient.send(channel, new EnrolRequest.Destroy());
+                RemoteMachineClient.send(channel, new HostRequest.Destroy());
                 throw CommandFailure.because(refused.reason());
             }
             return member;
@@ -199,7 +199,7 @@ public final class MembershipChanges {
     }
 
     /** Returns the reason for rejecting a join request, or empty if it is acceptable. */
-    public Optional<String> refusal(EnrolRequest.Join join) {
+    public Optional<String> refusal(HostRequest.Join join) {
         try {
             Membership membership = control.running().state().membership();
             authority();
@@ -244,7 +244,7 @@ public final class MembershipChanges {
      * Admits a machine whose request has passed {@link #refusal}. If it replaces a member, it keeps
      * that member's number and role.
      */
-    public void admit(EnrolRequest.Join join, EnrolChannel channel)
+    public void admit(HostRequest.Join join, HostChannel channel)
             throws CommandFailure, InterruptedException {
         List<String> addresses = Networks.resolved(join.addresses());
         admit(
@@ -318,7 +318,7 @@ public final class MembershipChanges {
         }
         Map<String, CommandFailure> failures = new LinkedHashMap<>();
         try {
-            enrolment.send(member, new EnrolRequest.Stop());
+            enrolment.send(member, new HostRequest.Stop());
         } catch (CommandFailure unreachable) {
             if (!evenOffline) {
                 throw unreachable;
@@ -331,14 +331,14 @@ public final class MembershipChanges {
             throw CommandFailure.because(refused.reason());
         }
         if (failures.isEmpty()) {
-            enrolment.send(member, new EnrolRequest.Destroy());
+            enrolment.send(member, new HostRequest.Destroy());
         } else {
             call.warn(
                     List.of(
                             "Warning: %s could not be reached; run aplomb cluster destroy there"
                                     .formatted(name)));
         }
-        machine.handle(new EnrolRequest.Introduce(Map.of(), List.of(name)), machine.name());
+        machine.handle(new HostRequest.Introduce(Map.of(), List.of(name)), machine.name());
         enrolment.introduce(reduced, List.of(name));
         call.print(name + ": removed from the cluster\n");
         call.warn(

@@ -6,7 +6,7 @@ import io.aplomb.cluster.cli.command.ClusterWait;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.controller.Membership;
-import io.aplomb.cluster.join.EnrolRequest;
+import io.aplomb.cluster.join.HostRequest;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.NodeFiles;
 import io.aplomb.cluster.pcs.ClusterRequest;
@@ -75,20 +75,20 @@ final class NodeControl {
                 // time.
                 sendToEach(
                         chosen.reversed(),
-                        new EnrolRequest.Stop(),
+                        new HostRequest.Stop(),
                         "Stopping Cluster...",
                         "Cluster Stopped",
                         call);
             }
             case ENABLE ->
-                    sendToEach(chosen, new EnrolRequest.Enable(true), "", "Cluster Enabled", call);
+                    sendToEach(chosen, new HostRequest.Enable(true), "", "Cluster Enabled", call);
             case DISABLE ->
                     sendToEach(
-                            chosen, new EnrolRequest.Enable(false), "", "Cluster Disabled", call);
+                            chosen, new HostRequest.Enable(false), "", "Cluster Disabled", call);
             case DESTROY ->
                     sendToEach(
                             chosen.reversed(),
-                            new EnrolRequest.Destroy(),
+                            new HostRequest.Destroy(),
                             "Destroying Cluster...",
                             "Successfully destroyed cluster",
                             call);
@@ -132,7 +132,7 @@ final class NodeControl {
     }
 
     private void sendToEach(
-            List<Member> members, EnrolRequest request, String before, String after, ToolCall call)
+            List<Member> members, HostRequest request, String before, String after, ToolCall call)
             throws CommandFailure {
         List<String> failures = new ArrayList<>();
         for (Member member : members) {
@@ -178,7 +178,7 @@ final class NodeControl {
     /** Starts a node, and returns the lines of its failure, if any. */
     private List<String> start(Member member) {
         try {
-            enrolment.send(member, new EnrolRequest.Start());
+            enrolment.send(member, new HostRequest.Start());
             return List.of();
         } catch (CommandFailure failure) {
             return failure.lines();
@@ -188,7 +188,7 @@ final class NodeControl {
     private void startAll(List<Member> members, Optional<Long> waitSeconds, ToolCall call)
             throws CommandFailure, InterruptedException {
         sendToEach(
-                members, new EnrolRequest.Start(), "Starting Cluster...", "Cluster Started", call);
+                members, new HostRequest.Start(), "Starting Cluster...", "Cluster Started", call);
         awaitStart(members, waitSeconds);
     }
 

@@ -10,8 +10,8 @@ import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.controller.Membership;
 import io.aplomb.cluster.controller.StoredSecret;
-import io.aplomb.cluster.join.EnrolReply;
-import io.aplomb.cluster.join.EnrolRequest;
+import io.aplomb.cluster.join.HostReply;
+import io.aplomb.cluster.join.HostRequest;
 import io.aplomb.cluster.pki.AuthorityRotation;
 import io.aplomb.cluster.pki.AuthorityRotation.Step;
 import io.aplomb.cluster.pki.SecretCipher;
@@ -54,17 +54,17 @@ public final class RotateCommand implements Tool {
                     new AuthorityRotation(state)
                             .successor(membership.cluster(), clock.instant())
                             .encoded();
-            onAll(call, membership, new EnrolRequest.Rotate(Step.TRUST, next), "trusts the new CA");
+            onAll(call, membership, new HostRequest.Rotate(Step.TRUST, next), "trusts the new CA");
             onAll(
                     call,
                     membership,
-                    new EnrolRequest.Rotate(Step.SWITCH, next),
+                    new HostRequest.Rotate(Step.SWITCH, next),
                     "has a new key and certificate");
             encryptSecretsAgain(call);
             onAll(
                     call,
                     membership,
-                    new EnrolRequest.Rotate(Step.RETIRE, next),
+                    new HostRequest.Rotate(Step.RETIRE, next),
                     "no longer trusts the old CA");
             return 0;
         } catch (IOException | GeneralSecurityException failed) {
@@ -89,17 +89,17 @@ public final class RotateCommand implements Tool {
         return now;
     }
 
-    private void onAll(ToolCall call, Membership membership, EnrolRequest step, String done)
+    private void onAll(ToolCall call, Membership membership, HostRequest step, String done)
             throws CommandFailure, InterruptedException {
         for (Member member : membership.members()) {
             if (!requireAllOnline(call).membership().equals(membership)) {
                 throw CommandFailure.because("the membership has changed");
             }
-            EnrolReply reply =
+            HostReply reply =
                     member.name().equals(machine.name())
                             ? machine.handle(step, machine.name())
                             : others.send(member.name(), member.addresses(), step);
-            if (reply instanceof EnrolReply.Refused refused) {
+            if (reply instanceof HostReply.Refused refused) {
                 throw CommandFailure.because(refused.reason());
             }
             call.print(member.name() + ": " + done + "\n");

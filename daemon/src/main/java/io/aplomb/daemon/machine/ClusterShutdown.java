@@ -7,8 +7,8 @@ import io.aplomb.cluster.cli.command.ClusterWait;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.controller.Member;
-import io.aplomb.cluster.join.EnrolReply;
-import io.aplomb.cluster.join.EnrolRequest;
+import io.aplomb.cluster.join.HostReply;
+import io.aplomb.cluster.join.HostRequest;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.schedule.ClusterStop;
 import java.util.ArrayDeque;
@@ -39,7 +39,7 @@ public final class ClusterShutdown {
 
     /** Sends a request to a member's machine. */
     public interface Sender {
-        EnrolReply send(Member member, EnrolRequest request) throws CommandFailure;
+        HostReply send(Member member, HostRequest request) throws CommandFailure;
     }
 
     /**
@@ -59,8 +59,8 @@ public final class ClusterShutdown {
                 throw new InterruptedException();
             }
             try {
-                if (sender.send(candidates.getFirst(), new EnrolRequest.StopResources())
-                                instanceof EnrolReply.Output output
+                if (sender.send(candidates.getFirst(), new HostRequest.StopResources())
+                                instanceof HostReply.Output output
                         && output.exit() == STOPPED) {
                     return;
                 }
@@ -80,9 +80,9 @@ public final class ClusterShutdown {
     }
 
     /** Requests that all resources stop, and waits a limited time for the result. */
-    static EnrolReply stopResources(Optional<ClusterNode> running) {
+    static HostReply stopResources(Optional<ClusterNode> running) {
         if (running.isEmpty() || !running.get().view().hasQuorum()) {
-            return new EnrolReply.Refused("the node is not running or has no quorum");
+            return new HostReply.Refused("the node is not running or has no quorum");
         }
         ClusterNode node = running.get();
         try {
@@ -94,13 +94,13 @@ public final class ClusterShutdown {
                             new Command.SetAttribute(member.name(), ClusterStop.ATTRIBUTE, "true"));
                 }
             }
-            return new EnrolReply.Output(
+            return new HostReply.Output(
                     ClusterWait.isIdleWithin(node, WAIT_S) ? STOPPED : STILL_STOPPING, "", "");
         } catch (CommandFailure failure) {
-            return new EnrolReply.Refused(failure.reason());
+            return new HostReply.Refused(failure.reason());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            return new EnrolReply.Refused("the request was interrupted");
+            return new HostReply.Refused("the request was interrupted");
         }
     }
 

@@ -1,7 +1,7 @@
 package io.aplomb.daemon.machine;
 
-import io.aplomb.cluster.join.EnrolClient;
-import io.aplomb.cluster.join.EnrolTokens;
+import io.aplomb.cluster.join.HostClient;
+import io.aplomb.cluster.join.JoinTokens;
 import io.aplomb.host.process.StateDirectory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -45,8 +45,8 @@ public record DaemonSettings(
                 state,
                 named.isEmpty() ? Files.readString(HOST_NAME).strip() : named,
                 version,
-                new InetSocketAddress(EnrolClient.PORT),
-                EnrolTokens.PROVISIONED,
+                new InetSocketAddress(HostClient.PORT),
+                JoinTokens.PROVISIONED,
                 environment);
     }
 }

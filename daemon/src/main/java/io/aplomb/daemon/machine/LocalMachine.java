@@ -6,9 +6,9 @@ import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.controller.Membership;
 import io.aplomb.cluster.controller.MembershipCodec;
 import io.aplomb.cluster.controller.VersionRange;
-import io.aplomb.cluster.join.EnrolHandler;
-import io.aplomb.cluster.join.EnrolReply;
-import io.aplomb.cluster.join.EnrolRequest;
+import io.aplomb.cluster.join.HostRequestHandler;
+import io.aplomb.cluster.join.HostReply;
+import io.aplomb.cluster.join.HostRequest;
 import io.aplomb.cluster.join.KnownHosts;
 import io.aplomb.cluster.node.NodeFiles;
 import io.aplomb.cluster.pki.AuthorityRotation;
@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * Executes requests from a local operator or a trusted machine to configure, start, stop or destroy
  * this machine's node. Thread-safe; requests run one at a time.
  */
-public final class LocalMachine implements EnrolHandler {
+public final class LocalMachine implements HostRequestHandler {
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.daemon");
     private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(90);
 
@@ -86,35 +86,35 @@ public final class LocalMachine implements EnrolHandler {
     }
 
     @Override
-    public synchronized EnrolReply handle(EnrolRequest request, String host) {
+    public synchronized HostReply handle(HostRequest request, String host) {
         try {
             LOG.info("request from {}: {}", host, request.getClass().getSimpleName());
             return switch (request) {
-                case EnrolRequest.Status _ -> status();
-                case EnrolRequest.NewKey key -> newKey(key.node());
-                case EnrolRequest.Prepare prepare -> prepare(prepare);
-                case EnrolRequest.Start _ -> {
+                case HostRequest.Status _ -> status();
+                case HostRequest.NewKey key -> newKey(key.node());
+                case HostRequest.Prepare prepare -> prepare(prepare);
+                case HostRequest.Start _ -> {
                     lifecycle.node().ifPresent(ClusterShutdown::cancel);
                     lifecycle.start();
-                    yield new EnrolReply.Done();
+                    yield new HostReply.Done();
                 }
-                case EnrolRequest.Stop _ -> {
+                case HostRequest.Stop _ -> {
                     lifecycle.stop(LEAVE_TIMEOUT);
-                    yield new EnrolReply.Done();
+                    yield new HostReply.Done();
                 }
-                case EnrolRequest.Enable enable -> {
+                case HostRequest.Enable enable -> {
                     lifecycle.enable(enable.on());
-                    yield new EnrolReply.Done();
+                    yield new HostReply.Done();
                 }
-                case EnrolRequest.Rotate rotate -> {
+                case HostRequest.Rotate rotate -> {
                     new LocalRotation(state.path(), lifecycle).perform(rotate);
-                    yield new EnrolReply.Done();
+                    yield new HostReply.Done();
                 }
-                case EnrolRequest.Destroy _ -> {
+                case HostRequest.Destroy _ -> {
                     destroy();
-                    yield new EnrolReply.Done();
+                    yield new HostReply.Done();
                 }
-                case EnrolRequest.Introduce(Map<String, String> hosts, List<String> replaced) -> {
+                case HostRequest.Introduce(Map<String, String> hosts, List<String> replaced) -> {
                     Map<String, String> others = new HashMap<>(hosts);
                     others.remove(name);
                     KnownHosts known = new KnownHosts(state.path());
@@ -125,20 +125,20 @@ public final class LocalMachine implements EnrolHandler {
                         }
                     }
                     known.addNew(others);
-                    yield new EnrolReply.Done();
+                    yield new HostReply.Done();
                 }
-                case EnrolRequest.Events _ ->
-                        new EnrolReply.Output(0, EventHistory.lines(environment), "");
-                case EnrolRequest.StopResources _ ->
+                case HostRequest.Events _ ->
+                        new HostReply.Output(0, EventHistory.lines(environment), "");
+                case HostRequest.StopResources _ ->
                         ClusterShutdown.stopResources(lifecycle.node());
-                case EnrolRequest.Invoke _,
-                        EnrolRequest.Foreign _,
-                        EnrolRequest.Stream _,
-                        EnrolRequest.Join _ ->
-                        new EnrolReply.Refused("this request is not supported by " + name);
+                case HostRequest.Invoke _,
+                        HostRequest.Foreign _,
+                        HostRequest.Stream _,
+                        HostRequest.Join _ ->
+                        new HostReply.Refused("this request is not supported by " + name);
             };
         } catch (IOException | GeneralSecurityException | IncompatibleVersionException failed) {
-            return new EnrolReply.Refused(name + ": " + failed.getMessage());
+            return new HostReply.Refused(name + ": " + failed.getMessage());
         }
     }
 
@@ -154,9 +154,9 @@ public final class LocalMachine implements EnrolHandler {
     }
 
     /** Returns this machine's version and cluster, and whether its node runs and starts at boot. */
-    public EnrolReply.Status status() throws IOException {
+    public HostReply.Status status() throws IOException {
         Optional<Membership> membership = new NodeFiles(state.path()).membership();
-        return new EnrolReply.Status(
+        return new HostReply.Status(
                 name,
                 version,
                 membership.map(Membership::cluster).orElse(""),
@@ -166,21 +166,21 @@ public final class LocalMachine implements EnrolHandler {
                 lifecycle.isEnabled());
     }
 
-    private EnrolReply newKey(String node) throws GeneralSecurityException {
+    private HostReply newKey(String node) throws GeneralSecurityException {
         KeyPair pair = Keys.generate();
         pendingKey = pair;
-        return new EnrolReply.Key(CertificateRequest.of(pair, node));
+        return new HostReply.Key(CertificateRequest.of(pair, node));
     }
 
-    private EnrolReply prepare(EnrolRequest.Prepare prepare)
+    private HostReply prepare(HostRequest.Prepare prepare)
             throws IOException, GeneralSecurityException {
         VersionRange.SUPPORTED.require(prepare.clusterVersion());
         KeyPair pair = pendingKey;
         if (pair == null) {
-            return new EnrolReply.Refused(name + " has not generated a key for the certificate");
+            return new HostReply.Refused(name + " has not generated a key for the certificate");
         }
         if (lifecycle.node().isPresent()) {
-            return new EnrolReply.Refused(
+            return new HostReply.Refused(
                     name + " is already running a node; first run: aplomb cluster destroy " + name);
         }
         configure(
@@ -194,7 +194,7 @@ public final class LocalMachine implements EnrolHandler {
         }
         new AuthorityRotation(state.path()).adopt(prepare.rotation());
         pendingKey = null;
-        return new EnrolReply.Done();
+        return new HostReply.Done();
     }
 
     /** Configures this machine as a node, after deleting the state of any previous cluster. */

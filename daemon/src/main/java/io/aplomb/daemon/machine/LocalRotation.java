@@ -4,7 +4,7 @@ import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.LiveCluster;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.NodeSession;
-import io.aplomb.cluster.join.EnrolRequest;
+import io.aplomb.cluster.join.HostRequest;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.NodeView;
 import io.aplomb.cluster.pki.AuthorityRotation;
@@ -40,7 +40,7 @@ final class LocalRotation {
     }
 
     /** Returns once the node is connected to the cluster again. */
-    void perform(EnrolRequest.Rotate request) throws IOException, GeneralSecurityException {
+    void perform(HostRequest.Rotate request) throws IOException, GeneralSecurityException {
         try {
             ClusterNode node =
                     lifecycle.node().orElseThrow(() -> new IOException("the node is not running"));

@@ -3,12 +3,12 @@ package io.aplomb.daemon.machine;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.StartingDaemon;
 import io.aplomb.cluster.cli.ToolCall;
-import io.aplomb.cluster.join.EnrolChannel;
-import io.aplomb.cluster.join.EnrolClient;
-import io.aplomb.cluster.join.EnrolException;
-import io.aplomb.cluster.join.EnrolReply;
-import io.aplomb.cluster.join.EnrolRequest;
-import io.aplomb.cluster.join.EnrolTokens;
+import io.aplomb.cluster.join.HostChannel;
+import io.aplomb.cluster.join.HostClient;
+import io.aplomb.cluster.join.HostAuthException;
+import io.aplomb.cluster.join.HostReply;
+import io.aplomb.cluster.join.HostRequest;
+import io.aplomb.cluster.join.JoinTokens;
 import io.aplomb.cluster.join.KnownHosts;
 import io.aplomb.host.rpc.Call;
 import io.aplomb.host.rpc.CallFailedException;
@@ -36,12 +36,12 @@ public final class RemoteMachineClient {
 
     private static final String STANDARD_INPUT = "-";
 
-    private final EnrolClient client;
-    private final EnrolTokens tokens;
+    private final HostClient client;
+    private final JoinTokens tokens;
     private final KnownHosts known;
 
-    public RemoteMachineClient(String self, Path state, EnrolTokens tokens) throws IOException {
-        this.client = new EnrolClient(self, state);
+    public RemoteMachineClient(String self, Path state, JoinTokens tokens) throws IOException {
+        this.client = new HostClient(self, state);
         this.tokens = tokens;
         this.known = new KnownHosts(state);
     }
@@ -86,13 +86,13 @@ public final class RemoteMachineClient {
             client.connect(host, socketAddress(host, addresses)).close();
             return false;
         } catch (IOException failed) {
-            return failed instanceof EnrolException refused
-                    && refused.reason() == EnrolException.Reason.OTHER_MACHINE;
+            return failed instanceof HostAuthException refused
+                    && refused.reason() == HostAuthException.Reason.OTHER_MACHINE;
         }
     }
 
     /** Authenticates a host and returns the connection, which the caller must close. */
-    public EnrolChannel authenticated(
+    public HostChannel authenticated(
             String host, List<String> addresses, Optional<String> explicitToken, ToolCall call)
             throws CommandFailure {
         try {
@@ -118,7 +118,7 @@ public final class RemoteMachineClient {
      * Proves a token to a machine of another site, and returns the connection, which the caller
      * must close.
      */
-    public EnrolChannel authenticatedForeign(String host, ToolCall call) throws CommandFailure {
+    public HostChannel authenticatedForeign(String host, ToolCall call) throws CommandFailure {
         try {
             String token = token(host, Optional.empty(), call.caller()).orElse("").strip();
             if (token.isEmpty()) {
@@ -176,7 +176,7 @@ public final class RemoteMachineClient {
     }
 
     /** Connects to a known host. */
-    public EnrolChannel connect(String host, List<String> addresses) throws CommandFailure {
+    public HostChannel connect(String host, List<String> addresses) throws CommandFailure {
         try {
             return client.connect(host, socketAddress(host, addresses));
         } catch (IOException failed) {
@@ -185,11 +185,11 @@ public final class RemoteMachineClient {
     }
 
     /** Sends a request on a connection and converts a refusal into a failure. */
-    public static EnrolReply send(EnrolChannel channel, EnrolRequest request)
+    public static HostReply send(HostChannel channel, HostRequest request)
             throws CommandFailure {
         try {
-            EnrolReply reply = channel.call(request, TIMEOUT);
-            if (reply instanceof EnrolReply.Refused refused) {
+            HostReply reply = channel.call(request, TIMEOUT);
+            if (reply instanceof HostReply.Refused refused) {
                 throw CommandFailure.because(refused.reason());
             }
             return reply;
@@ -203,11 +203,11 @@ public final class RemoteMachineClient {
      *
      * @throws CommandFailure if the machine does not answer
      */
-    public static String invoke(EnrolChannel channel, Call call)
+    public static String invoke(HostChannel channel, Call call)
             throws CallFailedException, CommandFailure {
-        EnrolReply reply;
+        HostReply reply;
         try {
-            reply = channel.call(new EnrolRequest.Invoke(call), TIMEOUT);
+            reply = channel.call(new HostRequest.Invoke(call), TIMEOUT);
         } catch (IOException failed) {
             throw failure(channel.host(), failed);
         }
@@ -215,9 +215,9 @@ public final class RemoteMachineClient {
     }
 
     /** Sends a single request on a new connection. */
-    public EnrolReply send(String host, List<String> addresses, EnrolRequest request)
+    public HostReply send(String host, List<String> addresses, HostRequest request)
             throws CommandFailure {
-        try (EnrolChannel channel = connect(host, addresses)) {
+        try (HostChannel channel = connect(host, addresses)) {
             return send(channel, request);
         } catch (IOException failed) {
             throw failure(host, failed);
@@ -227,9 +227,9 @@ public final class RemoteMachineClient {
     /** Opens a byte stream on a new connection, which the caller must close. */
     public Socket openStream(String host, List<String> addresses, Call request)
             throws CommandFailure, IOException {
-        EnrolChannel channel = connect(host, addresses);
+        HostChannel channel = connect(host, addresses);
         try {
-            send(channel, new EnrolRequest.Stream(request));
+            send(channel, new HostRequest.Stream(request));
             return channel.socket();
         } catch (CommandFailure refused) {
             channel.close();
@@ -238,20 +238,20 @@ public final class RemoteMachineClient {
     }
 
     /** Returns the underlying client, which reports failures as {@link IOException}. */
-    public EnrolClient client() {
+    public HostClient client() {
         return client;
     }
 
     static InetSocketAddress socketAddress(String host, List<String> addresses)
             throws UnknownHostException {
         String address = addresses.isEmpty() ? host : addresses.getFirst();
-        return new InetSocketAddress(InetAddress.getByName(address), EnrolClient.PORT);
+        return new InetSocketAddress(InetAddress.getByName(address), HostClient.PORT);
     }
 
     /** Converts a failure to reach a host into an error for the user. */
     public static CommandFailure failure(String host, IOException failed) {
         return switch (failed) {
-            case EnrolException enrolFailure ->
+            case HostAuthException enrolFailure ->
                     CommandFailure.because(String.valueOf(enrolFailure.getMessage()));
             case UnknownHostException _ ->
                     CommandFailure.because(

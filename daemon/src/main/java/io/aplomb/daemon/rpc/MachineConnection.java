@@ -1,9 +1,9 @@
 package io.aplomb.daemon.rpc;
 
 import io.aplomb.cluster.cli.CommandFailure;
-import io.aplomb.cluster.join.EnrolChannel;
-import io.aplomb.cluster.join.EnrolReply;
-import io.aplomb.cluster.join.EnrolRequest;
+import io.aplomb.cluster.join.HostChannel;
+import io.aplomb.cluster.join.HostReply;
+import io.aplomb.cluster.join.HostRequest;
 import io.aplomb.daemon.cache.Peers;
 import io.aplomb.host.rpc.Call;
 import io.aplomb.host.rpc.CallFailedException;
@@ -26,13 +26,13 @@ final class MachineConnection implements Peers.Connection {
     private final Connector connector;
     private final Duration testAfterIdle;
     private final Duration timeout;
-    private volatile @Nullable EnrolChannel channel;
+    private volatile @Nullable HostChannel channel;
     private volatile long answeredMs;
 
     /** Means of reaching a machine. */
     interface Connector {
         /** Opens a connection, or returns null if this machine does not know the other. */
-        @Nullable EnrolChannel open() throws IOException, CommandFailure;
+        @Nullable HostChannel open() throws IOException, CommandFailure;
 
         /** Sends a request through a third machine. */
         String relayed(Call request) throws IOException;
@@ -64,7 +64,7 @@ final class MachineConnection implements Peers.Connection {
 
     /** Sends a request on the existing connection, or on a new one if the peer has closed it. */
     private String fetch(Call request) throws IOException, CommandFailure {
-        EnrolChannel open = channel;
+        HostChannel open = channel;
         if (open == null || !isUsable(open)) {
             open = connector.open();
             if (open == null) {
@@ -72,24 +72,24 @@ final class MachineConnection implements Peers.Connection {
             }
             channel = open;
         }
-        return exchange(open, new EnrolRequest.Invoke(request)).response();
+        return exchange(open, new HostRequest.Invoke(request)).response();
     }
 
     /** Tests an idle connection with a request that has no effect, and closes it if that fails. */
-    private boolean isUsable(EnrolChannel open) {
+    private boolean isUsable(HostChannel open) {
         try {
             return SystemClock.nowMs() - answeredMs < testAfterIdle.toMillis()
-                    || !(exchange(open, new EnrolRequest.Status()) instanceof EnrolReply.Refused);
+                    || !(exchange(open, new HostRequest.Status()) instanceof HostReply.Refused);
         } catch (IOException _) {
             return false;
         }
     }
 
-    private EnrolReply exchange(EnrolChannel open, EnrolRequest request) throws IOException {
+    private HostReply exchange(HostChannel open, HostRequest request) throws IOException {
         try {
-            EnrolReply reply = open.call(request, timeout);
+            HostReply reply = open.call(request, timeout);
             answeredMs = SystemClock.nowMs();
-            if (reply instanceof EnrolReply.Refused) {
+            if (reply instanceof HostReply.Refused) {
                 close(); // the certificate of this connection may have been replaced
             }
             return reply;
@@ -101,7 +101,7 @@ final class MachineConnection implements Peers.Connection {
 
     @Override
     public void close() throws IOException {
-        EnrolChannel open = channel;
+        HostChannel open = channel;
         channel = null;
         if (open != null) {
             open.close();

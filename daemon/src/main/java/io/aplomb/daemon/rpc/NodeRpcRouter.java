@@ -9,8 +9,8 @@ import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.status.ClusterStatusMapper;
 import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.controller.Membership;
-import io.aplomb.cluster.join.EnrolChannel;
-import io.aplomb.cluster.join.EnrolReply;
+import io.aplomb.cluster.join.HostChannel;
+import io.aplomb.cluster.join.HostReply;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.NodeFiles;
 import io.aplomb.daemon.cache.Peers;
@@ -128,11 +128,11 @@ public final class NodeRpcRouter implements Transport, Peers, MachineStreams, Au
     }
 
     /** Serves a request from another machine, which has been authorized. */
-    public EnrolReply handleRemote(Call call) {
+    public HostReply handleRemote(Call call) {
         try {
-            return new EnrolReply.Result(dispatch(call));
+            return new HostReply.Result(dispatch(call));
         } catch (IOException failed) {
-            return EnrolReply.Failure.of(failed);
+            return HostReply.Failure.of(failed);
         }
     }
 
@@ -295,7 +295,7 @@ public final class NodeRpcRouter implements Transport, Peers, MachineStreams, Au
     private MachineConnection.Connector connector(String name) {
         return new MachineConnection.Connector() {
             @Override
-            public @Nullable EnrolChannel open() throws IOException, CommandFailure {
+            public @Nullable HostChannel open() throws IOException, CommandFailure {
                 return others.names().contains(name) ? others.connect(name, addresses(name)) : null;
             }
 
@@ -337,7 +337,7 @@ public final class NodeRpcRouter implements Transport, Peers, MachineStreams, Au
     }
 
     private String sendDirectly(String name, Call request) throws IOException {
-        try (EnrolChannel channel = others.connect(name, addresses(name))) {
+        try (HostChannel channel = others.connect(name, addresses(name))) {
             return RemoteMachineClient.invoke(channel, request);
         } catch (CommandFailure unreachable) {
             throw new CallFailedException(Code.UNAVAILABLE, unreachable.reason(), unreachable);

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.controller.Membership;
-import io.aplomb.cluster.join.EnrolReply;
+import io.aplomb.cluster.join.HostReply;
 import io.aplomb.cluster.schedule.StatusReport;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ class ClusterShutdownTest {
     @Test
     void stopResources_lastsUntilAllNodesHaveRestarted() {
         assertThat(ClusterShutdown.stopResources(Optional.of(node)))
-                .isEqualTo(new EnrolReply.Output(0, "", ""));
+                .isEqualTo(new HostReply.Output(0, "", ""));
         assertThat(stopsAllResources()).isTrue();
 
         node.apply(new Command.NodeUp("node1", "restarted", Map.of(), 0));

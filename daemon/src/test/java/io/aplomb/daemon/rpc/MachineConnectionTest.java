@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.cluster.cli.CommandFailure;
-import io.aplomb.cluster.join.EnrolChannel;
-import io.aplomb.cluster.join.EnrolClient;
-import io.aplomb.cluster.join.EnrolReply;
-import io.aplomb.cluster.join.EnrolRequest;
-import io.aplomb.cluster.join.EnrolServer;
-import io.aplomb.cluster.join.EnrolTokens;
+import io.aplomb.cluster.join.HostChannel;
+import io.aplomb.cluster.join.HostClient;
+import io.aplomb.cluster.join.HostReply;
+import io.aplomb.cluster.join.HostRequest;
+import io.aplomb.cluster.join.HostServer;
+import io.aplomb.cluster.join.JoinTokens;
 import io.aplomb.cluster.join.KnownHosts;
 import io.aplomb.cluster.pki.HostIdentity;
 import io.aplomb.host.rpc.Call;
@@ -43,18 +43,18 @@ class MachineConnectionTest implements MachineConnection.Connector {
     @TempDir private Path two;
 
     private final List<String> handled = new CopyOnWriteArrayList<>();
-    private final List<EnrolChannel> opened = new ArrayList<>();
-    private final CompletableFuture<EnrolReply> late = new CompletableFuture<>();
-    private EnrolServer server;
+    private final List<HostChannel> opened = new ArrayList<>();
+    private final CompletableFuture<HostReply> late = new CompletableFuture<>();
+    private HostServer server;
 
     @BeforeEach
     void start() throws IOException {
         new KnownHosts(one).add("two", HostIdentity.of(two).fingerprint());
         new KnownHosts(two).add("one", HostIdentity.of(one).fingerprint());
-        EnrolTokens tokens =
-                new EnrolTokens(two, two.resolve("none"), Map.of(), InstantSource.system());
+        JoinTokens tokens =
+                new JoinTokens(two, two.resolve("none"), Map.of(), InstantSource.system());
         InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        server = EnrolServer.start("two", two, anyPort, tokens, (request, _) -> handle(request));
+        server = HostServer.start("two", two, anyPort, tokens, (request, _) -> handle(request));
     }
 
     @AfterEach
@@ -62,22 +62,22 @@ class MachineConnectionTest implements MachineConnection.Connector {
         server.close();
     }
 
-    private EnrolReply handle(EnrolRequest request) {
-        if (!(request instanceof EnrolRequest.Invoke(Call call))) {
-            return new EnrolReply.Status("two", "1", "", "", 0, true, true);
+    private HostReply handle(HostRequest request) {
+        if (!(request instanceof HostRequest.Invoke(Call call))) {
+            return new HostReply.Status("two", "1", "", "", 0, true, true);
         }
         handled.add(call.operation());
         return switch (call.operation()) {
-            case "fail" -> new EnrolReply.Failure(Code.NOT_FOUND, "no such set");
+            case "fail" -> new HostReply.Failure(Code.NOT_FOUND, "no such set");
             case "disconnect" -> throw new IllegalStateException("ends the connection");
             case "hang" -> late.join();
-            default -> new EnrolReply.Result(call.operation());
+            default -> new HostReply.Result(call.operation());
         };
     }
 
     @Override
-    public EnrolChannel open() throws IOException {
-        opened.add(new EnrolClient("one", one).connect("two", server.address()));
+    public HostChannel open() throws IOException {
+        opened.add(new HostClient("one", one).connect("two", server.address()));
         return opened.getLast();
     }
 
@@ -96,7 +96,7 @@ class MachineConnectionTest implements MachineConnection.Connector {
                     .isInstanceOfSatisfying(
                             CallFailedException.class,
                             failed -> assertThat(failed.code()).isEqualTo(code));
-            late.complete(new EnrolReply.Result("late"));
+            late.complete(new HostReply.Result("late"));
             assertThat(connection.send(new Call("next", ""))).isEqualTo("next");
         }
         assertThat(handled).containsExactly("first", operation, "next");
@@ -108,7 +108,7 @@ class MachineConnectionTest implements MachineConnection.Connector {
         MachineConnection.Connector unreachable =
                 new MachineConnection.Connector() {
                     @Override
-                    public EnrolChannel open() throws CommandFailure {
+                    public HostChannel open() throws CommandFailure {
                         throw CommandFailure.because("two: Connect timed out");
                     }
 

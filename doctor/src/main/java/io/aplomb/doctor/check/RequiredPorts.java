@@ -5,7 +5,7 @@ import io.aplomb.balancer.model.Bind;
 import io.aplomb.balancer.model.EndpointSpec;
 import io.aplomb.balancer.model.Proxy;
 import io.aplomb.cluster.controller.Member;
-import io.aplomb.cluster.join.EnrolClient;
+import io.aplomb.cluster.join.HostClient;
 import io.aplomb.doctor.facts.Configurations;
 import io.aplomb.doctor.facts.ProxyFile;
 import io.aplomb.doctor.facts.RequiredPort;
@@ -36,7 +36,7 @@ public final class RequiredPorts {
         }
         for (Member member : configurations.members()) {
             if (member.name().equals(machine)) {
-                all.add(new RequiredPort("tcp", EnrolClient.PORT, "other machines' daemons"));
+                all.add(new RequiredPort("tcp", HostClient.PORT, "other machines' daemons"));
                 all.add(new RequiredPort("tcp", member.linkPort(), "the cluster's links"));
                 all.add(new RequiredPort("udp", member.linkPort(), "the cluster's heartbeats"));
                 all.add(new RequiredPort("tcp", member.storePort(), "the cluster's store"));

@@ -20,13 +20,13 @@ import org.slf4j.LoggerFactory;
  * @param provedToken whether the peer proved a token on this connection
  */
 record AuthorizingHandler(
-        EnrolHandler handler, KnownHosts hosts, String fingerprint, boolean provedToken)
-        implements EnrolHandler {
+        HostRequestHandler handler, KnownHosts hosts, String fingerprint, boolean provedToken)
+        implements HostRequestHandler {
     private static final Logger LOG = LoggerFactory.getLogger(AuthorizingHandler.class);
 
     @Override
-    public EnrolReply handle(EnrolRequest request, String host) {
-        if (request instanceof EnrolRequest.Foreign(Call call)) {
+    public HostReply handle(HostRequest request, String host) {
+        if (request instanceof HostRequest.Foreign(Call call)) {
             return handleForeign(call);
         }
         try {
@@ -37,20 +37,20 @@ record AuthorizingHandler(
             LOG.error("cannot authorize a request: {}", unreadable.getMessage());
         }
         LOG.warn("refused a request of {} ({}), which is not a member", host, fingerprint);
-        return new EnrolReply.Refused(
+        return new HostReply.Refused(
                 host + " is not a member of the cluster of the machine that it asked");
     }
 
-    private EnrolReply handleForeign(Call call) {
+    private HostReply handleForeign(Call call) {
         try {
-            return new EnrolReply.Result(handler.foreign().handle(fingerprint, provedToken, call));
+            return new HostReply.Result(handler.foreign().handle(fingerprint, provedToken, call));
         } catch (IOException failed) {
-            return EnrolReply.Failure.of(failed);
+            return HostReply.Failure.of(failed);
         }
     }
 
-    private boolean isAllowed(EnrolRequest request) throws IOException {
-        if (request instanceof EnrolRequest.Stream(Call call)
+    private boolean isAllowed(HostRequest request) throws IOException {
+        if (request instanceof HostRequest.Stream(Call call)
                 && handler.foreign().mayOpen(fingerprint, call)) {
             return true;
         }
@@ -58,10 +58,10 @@ record AuthorizingHandler(
         if (names.isEmpty()) {
             return false;
         }
-        if (request instanceof EnrolRequest.Join) {
+        if (request instanceof HostRequest.Join) {
             return provedToken;
         }
-        if (request instanceof EnrolRequest.Status) {
+        if (request instanceof HostRequest.Status) {
             return true;
         }
         Optional<Set<String>> members = handler.members();
@@ -69,12 +69,12 @@ record AuthorizingHandler(
     }
 
     @Override
-    public void admit(EnrolRequest.Join join, EnrolChannel machine) throws IOException {
+    public void admit(HostRequest.Join join, HostChannel machine) throws IOException {
         handler.admit(join, machine);
     }
 
     @Override
-    public void serve(EnrolRequest.Stream stream, Socket socket) throws IOException {
+    public void serve(HostRequest.Stream stream, Socket socket) throws IOException {
         handler.serve(stream, socket);
     }
 }

@@ -2,7 +2,7 @@ package io.aplomb.sites.cli;
 
 import io.aplomb.base.RefusedException;
 import io.aplomb.cluster.cli.CommandFailure;
-import io.aplomb.cluster.join.EnrolChannel;
+import io.aplomb.cluster.join.HostChannel;
 import io.aplomb.cluster.model.SafetySettings;
 import io.aplomb.sites.model.Arbitration;
 import io.aplomb.sites.model.Lease;
@@ -114,7 +114,7 @@ final class LinkCommands {
     }
 
     private static Machine enrol(SiteCall call, Pairing site) throws CommandFailure, IOException {
-        try (EnrolChannel channel = call.enrolment().authenticate(call.operand(0), call.tool())) {
+        try (HostChannel channel = call.enrolment().authenticate(call.operand(0), call.tool())) {
             Machine machine =
                     new Machine(
                             channel.host(),

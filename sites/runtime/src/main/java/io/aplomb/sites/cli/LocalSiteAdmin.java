@@ -4,7 +4,7 @@ import io.aplomb.api.admin.Outcome;
 import io.aplomb.api.platform.SiteStatus.SiteStep;
 import io.aplomb.base.Suggestions;
 import io.aplomb.cluster.cli.CommandFailure;
-import io.aplomb.cluster.join.EnrolChannel;
+import io.aplomb.cluster.join.HostChannel;
 import io.aplomb.sites.model.Configuration;
 import io.aplomb.sites.model.Item;
 import io.aplomb.sites.model.ItemSpec;
@@ -49,7 +49,7 @@ record LocalSiteAdmin(SiteCall call) implements SiteAdmin {
     private void link(String address) throws CommandFailure, IOException, InterruptedException {
         Site local = call.sites().localSite();
         Link main;
-        try (EnrolChannel channel = call.enrolment().authenticate(address, call.tool())) {
+        try (HostChannel channel = call.enrolment().authenticate(address, call.tool())) {
             main = ForeignConnection.call(channel, Sites.LINK, local);
         }
         call.store()

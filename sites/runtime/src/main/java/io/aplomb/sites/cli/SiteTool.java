@@ -7,7 +7,7 @@ import io.aplomb.cluster.cli.ResourceSetup;
 import io.aplomb.cluster.cli.Subcommands;
 import io.aplomb.cluster.cli.Tool;
 import io.aplomb.cluster.cli.ToolCall;
-import io.aplomb.cluster.join.EnrolChannel;
+import io.aplomb.cluster.join.HostChannel;
 import io.aplomb.sites.model.SiteOption;
 import io.aplomb.sites.node.SiteAdmin;
 import io.aplomb.sites.node.Sites;
@@ -83,7 +83,7 @@ public final class SiteTool implements Tool {
          * Proves the token that is configured, or that the user enters. The caller closes the
          * channel.
          */
-        EnrolChannel authenticate(String address, ToolCall call) throws CommandFailure;
+        HostChannel authenticate(String address, ToolCall call) throws CommandFailure;
     }
 
     /**

@@ -1,8 +1,8 @@
 package io.aplomb.sites.node;
 
-import io.aplomb.cluster.join.EnrolChannel;
-import io.aplomb.cluster.join.EnrolClient;
-import io.aplomb.cluster.join.EnrolRequest;
+import io.aplomb.cluster.join.HostChannel;
+import io.aplomb.cluster.join.HostClient;
+import io.aplomb.cluster.join.HostRequest;
 import io.aplomb.host.rpc.Call;
 import io.aplomb.host.rpc.CallFailedException;
 import io.aplomb.host.rpc.CallFailedException.Code;
@@ -50,7 +50,7 @@ public final class ForeignConnection implements AutoCloseable {
 
     /** Returns the address at which a machine's daemon listens. */
     public static InetSocketAddress socketAddress(String address) throws IOException {
-        return new InetSocketAddress(InetAddress.getByName(address), EnrolClient.PORT);
+        return new InetSocketAddress(InetAddress.getByName(address), HostClient.PORT);
     }
 
     /**
@@ -58,13 +58,13 @@ public final class ForeignConnection implements AutoCloseable {
      *
      * @throws IOException with the other machine's message if that refuses
      */
-    public static <Q, R> R call(EnrolChannel open, Operation<Q, R> operation, Q request)
+    public static <Q, R> R call(HostChannel open, Operation<Q, R> operation, Q request)
             throws IOException {
         return Json.read(send(open, Call.of(operation, request)), operation.response());
     }
 
-    static String send(EnrolChannel open, Call call) throws IOException {
-        return open.call(new EnrolRequest.Foreign(call), TIMEOUT).response();
+    static String send(HostChannel open, Call call) throws IOException {
+        return open.call(new HostRequest.Foreign(call), TIMEOUT).response();
     }
 
     /** Sends a request to the connected machine, or else to the first one that answers. */

@@ -4,9 +4,9 @@ import io.aplomb.api.platform.SiteStatus;
 import io.aplomb.cluster.agent.ResourceAgent;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Membership;
-import io.aplomb.cluster.join.EnrolChannel;
-import io.aplomb.cluster.join.EnrolReply;
-import io.aplomb.cluster.join.EnrolRequest;
+import io.aplomb.cluster.join.HostChannel;
+import io.aplomb.cluster.join.HostReply;
+import io.aplomb.cluster.join.HostRequest;
 import io.aplomb.cluster.join.ForeignMachines;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.databases.admin.DatabaseAdmin;
@@ -369,11 +369,11 @@ public final class Sites implements ForeignMachines, AutoCloseable {
     }
 
     private Socket open(Machine machine, Call request) throws IOException {
-        EnrolChannel channel =
+        HostChannel channel =
                 new SystemEnvironment(state).open(attachment().node().self(), machine);
         try {
-            if (channel.call(new EnrolRequest.Stream(request), STREAM_TIMEOUT)
-                    instanceof EnrolReply.Done) {
+            if (channel.call(new HostRequest.Stream(request), STREAM_TIMEOUT)
+                    instanceof HostReply.Done) {
                 return channel.socket();
             }
             throw new IOException("its site has not added the directory");

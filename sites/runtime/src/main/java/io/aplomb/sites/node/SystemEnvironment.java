@@ -1,8 +1,8 @@
 package io.aplomb.sites.node;
 
 import io.aplomb.base.Clock;
-import io.aplomb.cluster.join.EnrolChannel;
-import io.aplomb.cluster.join.EnrolClient;
+import io.aplomb.cluster.join.HostChannel;
+import io.aplomb.cluster.join.HostClient;
 import io.aplomb.cluster.pki.HostIdentity;
 import io.aplomb.host.rpc.Call;
 import io.aplomb.host.time.Loop;
@@ -32,7 +32,7 @@ record SystemEnvironment(Path state) implements Environment {
 
     @Override
     public Channel connect(String self, Machine machine) throws IOException {
-        EnrolChannel channel = open(self, machine);
+        HostChannel channel = open(self, machine);
         return new Channel() {
             @Override
             public String send(Call call) throws IOException {
@@ -47,8 +47,8 @@ record SystemEnvironment(Path state) implements Environment {
     }
 
     /** Like {@link #connect}, for a channel that can also carry a stream. */
-    EnrolChannel open(String self, Machine machine) throws IOException {
-        return new EnrolClient(self, state)
+    HostChannel open(String self, Machine machine) throws IOException {
+        return new HostClient(self, state)
                 .connectForeign(
                         machine.name(),
                         ForeignConnection.socketAddress(machine.address()),

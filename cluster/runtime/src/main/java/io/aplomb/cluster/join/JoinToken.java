@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  * token has the form {@code apl-NAME-SECRET}. The name is public and identifies the token; the
  * secret has 130 bits. A token chosen by an operator has no name.
  */
-final class EnrolToken {
+final class JoinToken {
 
     // no look-alike characters
     private static final String LETTERS = "abcdefghijkmnpqrstuvwxyz23456789";
@@ -22,7 +22,7 @@ final class EnrolToken {
 
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    private EnrolToken() {}
+    private JoinToken() {}
 
     static String generate() {
         return "apl-" + letters(NAME_LETTERS) + "-" + letters(SECRET_LETTERS);

@@ -4,8 +4,8 @@ import io.aplomb.host.rpc.CallFailedException;
 import io.aplomb.host.rpc.CallFailedException.Code;
 import java.io.IOException;
 
-/** Reply to an {@link EnrolRequest}. */
-public sealed interface EnrolReply {
+/** Reply to an {@link HostRequest}. */
+public sealed interface HostReply {
 
     /**
      * Status of a machine.
@@ -26,25 +26,25 @@ public sealed interface EnrolReply {
             long generation,
             boolean running,
             boolean enabled)
-            implements EnrolReply {}
+            implements HostReply {}
 
     /** A certificate signing request (PKCS #10, DER). */
-    record Key(byte[] request) implements EnrolReply {}
+    record Key(byte[] request) implements HostReply {}
 
     /** The request succeeded. */
-    record Done() implements EnrolReply {}
+    record Done() implements HostReply {}
 
     /** The request was rejected, with a human-readable reason. */
-    record Refused(String reason) implements EnrolReply {}
+    record Refused(String reason) implements HostReply {}
 
     /** Exit code and output of a command line. */
-    record Output(int exit, String output, String errors) implements EnrolReply {}
+    record Output(int exit, String output, String errors) implements HostReply {}
 
     /** The response of an operation, as JSON. */
-    record Result(String json) implements EnrolReply {}
+    record Result(String json) implements HostReply {}
 
     /** The failure of an operation, with a message for the administrator. */
-    record Failure(Code code, String message) implements EnrolReply {
+    record Failure(Code code, String message) implements HostReply {
         /** Returns the reply that reports an exception. */
         public static Failure of(IOException failed) {
             return new Failure(Code.of(failed), String.valueOf(failed.getMessage()));

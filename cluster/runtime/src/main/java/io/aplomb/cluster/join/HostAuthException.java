@@ -5,7 +5,7 @@ import java.io.IOException;
 /**
  * Thrown when authentication between two machines fails. The message is suitable for the operator.
  */
-public final class EnrolException extends IOException {
+public final class HostAuthException extends IOException {
     private static final long serialVersionUID = 1;
 
     /** The cause of the failure. */
@@ -24,7 +24,7 @@ public final class EnrolException extends IOException {
 
     private final Reason reason;
 
-    EnrolException(Reason reason, String message) {
+    HostAuthException(Reason reason, String message) {
         super(message);
         this.reason = reason;
     }

@@ -48,69 +48,69 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Tests authentication between machines over the loopback interface. */
 @Timeout(120)
 @Execution(ExecutionMode.CONCURRENT)
-class EnrolTest {
+class HostServerTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Duration HOUR = Duration.ofHours(1);
 
     @TempDir Path directory;
 
-    private final List<EnrolServer> servers = new ArrayList<>();
+    private final List<HostServer> servers = new ArrayList<>();
     private Instant now = Instant.parse("2026-03-01T12:00:00Z");
 
     @AfterEach
     void close() throws IOException {
-        for (EnrolServer server : servers) {
+        for (HostServer server : servers) {
             server.close();
         }
     }
 
     @Test
     void token_authenticatesMachines_onlyOnce() throws Exception {
-        EnrolTokens tokens = tokens("two", Map.of());
-        EnrolServer two = serve("two", tokens, EnrolTest::status);
-        EnrolClient one = client("one");
+        JoinTokens tokens = tokens("two", Map.of());
+        HostServer two = serve("two", tokens, HostServerTest::status);
+        HostClient one = client("one");
         String token = tokens.create(HOUR);
-        try (EnrolChannel channel = one.authenticate("two", two.address(), token)) {
+        try (HostChannel channel = one.authenticate("two", two.address(), token)) {
             assertThat(channel.host()).isEqualTo("two");
-            assertThat(channel.call(new EnrolRequest.Status(), LIMIT))
-                    .isEqualTo(new EnrolReply.Status("asked by one", "1", "", "", 0, false, true));
+            assertThat(channel.call(new HostRequest.Status(), LIMIT))
+                    .isEqualTo(new HostReply.Status("asked by one", "1", "", "", 0, false, true));
         }
-        try (EnrolChannel channel = one.connect("two", two.address())) {
-            assertThat(channel.call(new EnrolRequest.Enable(true), LIMIT))
-                    .isEqualTo(new EnrolReply.Refused("not now"));
+        try (HostChannel channel = one.connect("two", two.address())) {
+            assertThat(channel.call(new HostRequest.Enable(true), LIMIT))
+                    .isEqualTo(new HostReply.Refused("not now"));
         }
         assertThat(directory.resolve("two/enrol.token")).doesNotExist();
         assertThatThrownBy(() -> client("three").authenticate("two", two.address(), token))
                 .isInstanceOfSatisfying(
-                        EnrolException.class,
+                        HostAuthException.class,
                         refused ->
                                 assertThat(refused.reason())
-                                        .isEqualTo(EnrolException.Reason.WRONG_TOKEN));
+                                        .isEqualTo(HostAuthException.Reason.WRONG_TOKEN));
     }
 
     @Test
     void unknownMachines_mustAuthenticate() throws Exception {
-        EnrolServer two = serve("two", tokens("two", Map.of()), EnrolTest::status);
+        HostServer two = serve("two", tokens("two", Map.of()), HostServerTest::status);
         assertThatThrownBy(() -> client("one").connect("two", two.address()))
                 .hasMessageContaining("pcs host auth two");
         new KnownHosts(directory.resolve("one")).add("two", fingerprint("two"));
         assertThatThrownBy(() -> client("one").connect("two", two.address()))
                 .isInstanceOfSatisfying(
-                        EnrolException.class,
+                        HostAuthException.class,
                         refused ->
                                 assertThat(refused.reason())
-                                        .isEqualTo(EnrolException.Reason.UNKNOWN));
+                                        .isEqualTo(HostAuthException.Reason.UNKNOWN));
     }
 
     @Test
     void unknownMachine_thatRetries_isLoggedOnce() throws Exception {
-        EnrolServer two = serve("two", tokens("two", Map.of()), EnrolTest::status);
-        EnrolClient client = client("retrying");
+        HostServer two = serve("two", tokens("two", Map.of()), HostServerTest::status);
+        HostClient client = client("retrying");
         new KnownHosts(directory.resolve("retrying")).add("two", fingerprint("two"));
 
         for (int i = 0; i < 4; i++) {
             assertThatThrownBy(() -> client.connect("two", two.address()))
-                    .isInstanceOf(EnrolException.class);
+                    .isInstanceOf(HostAuthException.class);
         }
 
         assertThat(RecentLines.all())
@@ -121,8 +121,8 @@ class EnrolTest {
 
     @Test
     void provisionedToken_servesManyMachines() throws Exception {
-        EnrolTokens tokens = tokens("two", Map.of("APLOMB_TOKEN", "a word"));
-        EnrolServer two = serve("two", tokens, EnrolTest::status);
+        JoinTokens tokens = tokens("two", Map.of("APLOMB_TOKEN", "a word"));
+        HostServer two = serve("two", tokens, HostServerTest::status);
         for (String name : List.of("one", "three", "four")) {
             client(name).authenticate("two", two.address(), "a word").close();
         }
@@ -132,17 +132,17 @@ class EnrolTest {
 
     @Test
     void wrongTokens_triggerARateLimit_thatAlsoBlocksTheRightToken() throws Exception {
-        EnrolTokens tokens = tokens("two", Map.of("APLOMB_TOKEN", "a word"));
-        EnrolServer two = serve("two", tokens, EnrolTest::status);
-        EnrolClient one = client("one");
+        JoinTokens tokens = tokens("two", Map.of("APLOMB_TOKEN", "a word"));
+        HostServer two = serve("two", tokens, HostServerTest::status);
+        HostClient one = client("one");
         for (int i = 0; i < 5; i++) {
             int guess = i;
             assertThatThrownBy(() -> one.authenticate("two", two.address(), "guess " + guess))
                     .isInstanceOfSatisfying(
-                            EnrolException.class,
+                            HostAuthException.class,
                             refused ->
                                     assertThat(refused.reason())
-                                            .isEqualTo(EnrolException.Reason.WRONG_TOKEN));
+                                            .isEqualTo(HostAuthException.Reason.WRONG_TOKEN));
         }
         assertThatThrownBy(() -> one.authenticate("two", two.address(), "a word"))
                 .hasMessageContaining("wait a minute");
@@ -152,23 +152,23 @@ class EnrolTest {
 
     @Test
     void otherMachineAtTheSameAddress_isRefused() throws Exception {
-        EnrolTokens tokens = tokens("two", Map.of("APLOMB_TOKEN", "a word"));
-        EnrolServer two = serve("two", tokens, EnrolTest::status);
-        EnrolClient one = client("one");
+        JoinTokens tokens = tokens("two", Map.of("APLOMB_TOKEN", "a word"));
+        HostServer two = serve("two", tokens, HostServerTest::status);
+        HostClient one = client("one");
         one.authenticate("two", two.address(), "a word").close();
-        EnrolServer impostor =
+        HostServer impostor =
                 serve(
                         "other",
                         tokens("other", Map.of("APLOMB_TOKEN", "a word")),
-                        EnrolTest::status);
+                        HostServerTest::status);
         assertThatThrownBy(() -> one.connect("two", impostor.address()))
                 .hasMessageContaining("a different certificate");
     }
 
     @Test
     void machineInTheMiddle_gainsNothing() throws Exception {
-        EnrolTokens tokens = tokens("two", Map.of());
-        EnrolServer two = serve("two", tokens, EnrolTest::status);
+        JoinTokens tokens = tokens("two", Map.of());
+        HostServer two = serve("two", tokens, HostServerTest::status);
         String token = tokens.create(HOUR);
         try (MachineInTheMiddle middle =
                 new MachineInTheMiddle(directory.resolve("m"), two.address())) {
@@ -183,8 +183,8 @@ class EnrolTest {
 
     @Test
     void expiredToken_isRejected() throws Exception {
-        EnrolTokens tokens = tokens("two", Map.of());
-        EnrolServer two = serve("two", tokens, EnrolTest::status);
+        JoinTokens tokens = tokens("two", Map.of());
+        HostServer two = serve("two", tokens, HostServerTest::status);
         String token = tokens.create(HOUR);
         now = now.plus(HOUR);
         assertThatThrownBy(() -> client("one").authenticate("two", two.address(), token))
@@ -194,49 +194,49 @@ class EnrolTest {
     @Test
     void newMachine_joinsWithAToken_andItsKeyStaysWithIt() throws Exception {
         ClusterAuthority authority = ClusterAuthority.create("demo", Instant.now());
-        BlockingQueue<EnrolReply> answers = new LinkedBlockingQueue<>();
-        EnrolHandler member =
-                new EnrolHandler() {
+        BlockingQueue<HostReply> answers = new LinkedBlockingQueue<>();
+        HostRequestHandler member =
+                new HostRequestHandler() {
                     @Override
-                    public EnrolReply handle(EnrolRequest request, String host) {
-                        return request instanceof EnrolRequest.Join
-                                ? new EnrolReply.Done()
-                                : new EnrolReply.Refused("only joins");
+                    public HostReply handle(HostRequest request, String host) {
+                        return request instanceof HostRequest.Join
+                                ? new HostReply.Done()
+                                : new HostReply.Refused("only joins");
                     }
 
                     @Override
-                    public void admit(EnrolRequest.Join join, EnrolChannel machine)
+                    public void admit(HostRequest.Join join, HostChannel machine)
                             throws IOException {
                         var key =
-                                (EnrolReply.Key)
-                                        machine.call(new EnrolRequest.NewKey(join.node()), LIMIT);
+                                (HostReply.Key)
+                                        machine.call(new HostRequest.NewKey(join.node()), LIMIT);
                         answers.add(
                                 machine.call(
                                         prepare(authority, join.node(), key.request()), LIMIT));
                     }
                 };
-        EnrolTokens tokens = tokens("member", Map.of());
-        EnrolServer server = serve("member", tokens, member);
-        EnrolClient fresh = client("fresh");
+        JoinTokens tokens = tokens("member", Map.of());
+        HostServer server = serve("member", tokens, member);
+        HostClient fresh = client("fresh");
         BlockingQueue<ClusterIdentity> identities = new LinkedBlockingQueue<>();
-        try (EnrolChannel channel =
+        try (HostChannel channel =
                 fresh.authenticate("member", server.address(), tokens.create(HOUR))) {
-            EnrolReply reply =
+            HostReply reply =
                     fresh.join(
                             channel,
-                            new EnrolRequest.Join("fresh", List.of("192.0.2.1"), 5405, 5406),
+                            new HostRequest.Join("fresh", List.of("192.0.2.1"), 5405, 5406),
                             new NewMachine(identities));
-            assertThat(reply).isEqualTo(new EnrolReply.Done());
+            assertThat(reply).isEqualTo(new HostReply.Done());
         }
-        assertThat(answers.poll(60, TimeUnit.SECONDS)).isEqualTo(new EnrolReply.Done());
+        assertThat(answers.poll(60, TimeUnit.SECONDS)).isEqualTo(new HostReply.Done());
         assertThat(identities.remove().name()).isEqualTo("fresh");
     }
 
-    private static EnrolRequest prepare(ClusterAuthority authority, String node, byte[] request)
+    private static HostRequest prepare(ClusterAuthority authority, String node, byte[] request)
             throws IOException {
         try {
             var subject = new NodeSubject("demo", node, UUID.randomUUID());
-            return new EnrolRequest.Prepare(
+            return new HostRequest.Prepare(
                     authority
                             .issue(
                                     subject,
@@ -255,7 +255,7 @@ class EnrolTest {
     }
 
     /** Handler of a machine that is becoming a node. */
-    private static final class NewMachine implements EnrolHandler {
+    private static final class NewMachine implements HostRequestHandler {
         private final KeyPair pair = Keys.generate();
         private final BlockingQueue<ClusterIdentity> identities;
 
@@ -264,31 +264,31 @@ class EnrolTest {
         }
 
         @Override
-        public EnrolReply handle(EnrolRequest request, String host) {
+        public HostReply handle(HostRequest request, String host) {
             try {
                 return switch (request) {
-                    case EnrolRequest.NewKey(String node) ->
-                            new EnrolReply.Key(CertificateRequest.of(pair, node));
-                    case EnrolRequest.Prepare prepare -> {
+                    case HostRequest.NewKey(String node) ->
+                            new HostReply.Key(CertificateRequest.of(pair, node));
+                    case HostRequest.Prepare prepare -> {
                         identities.add(
                                 ClusterIdentity.of(
                                         pair.getPrivate(),
                                         prepare.certificate(),
                                         prepare.authority()));
-                        yield new EnrolReply.Done();
+                        yield new HostReply.Done();
                     }
-                    default -> new EnrolReply.Refused("not asked for");
+                    default -> new HostReply.Refused("not asked for");
                 };
             } catch (GeneralSecurityException wrong) {
-                return new EnrolReply.Refused(String.valueOf(wrong.getMessage()));
+                return new HostReply.Refused(String.valueOf(wrong.getMessage()));
             }
         }
     }
 
     @Test
     void garbageAndIdleConnections_doNotBlockOtherClients() throws Exception {
-        EnrolTokens tokens = tokens("two", Map.of("APLOMB_TOKEN", "a word"));
-        EnrolServer two = serve("two", tokens, EnrolTest::status);
+        JoinTokens tokens = tokens("two", Map.of("APLOMB_TOKEN", "a word"));
+        HostServer two = serve("two", tokens, HostServerTest::status);
         List<Socket> attackers = new ArrayList<>();
         try {
             for (int i = 0; i < 200; i++) {
@@ -314,11 +314,11 @@ class EnrolTest {
     void removedMember_isRefused_alsoOnAnOpenConnection_andUnderAnotherName() throws Exception {
         Set<String> members = ConcurrentHashMap.newKeySet();
         members.addAll(Set.of("one", "two"));
-        EnrolHandler handler =
-                new EnrolHandler() {
+        HostRequestHandler handler =
+                new HostRequestHandler() {
                     @Override
-                    public EnrolReply handle(EnrolRequest request, String host) {
-                        return new EnrolReply.Done();
+                    public HostReply handle(HostRequest request, String host) {
+                        return new HostReply.Done();
                     }
 
                     @Override
@@ -326,34 +326,34 @@ class EnrolTest {
                         return Optional.of(members);
                     }
                 };
-        EnrolServer two = serve("two", tokens("two", Map.of("APLOMB_TOKEN", "a word")), handler);
+        HostServer two = serve("two", tokens("two", Map.of("APLOMB_TOKEN", "a word")), handler);
         client("one").authenticate("two", two.address(), "a word").close();
-        EnrolRequest command = new EnrolRequest.Invoke(new Call("machine.pcs", "{}"));
-        EnrolRequest join = new EnrolRequest.Join("one", List.of("::1"), 1, 2);
-        try (EnrolChannel open = client("one").connect("two", two.address());
-                EnrolChannel renamed =
-                        new EnrolClient("two", directory.resolve("one"))
+        HostRequest command = new HostRequest.Invoke(new Call("machine.pcs", "{}"));
+        HostRequest join = new HostRequest.Join("one", List.of("::1"), 1, 2);
+        try (HostChannel open = client("one").connect("two", two.address());
+                HostChannel renamed =
+                        new HostClient("two", directory.resolve("one"))
                                 .connect("two", two.address())) {
-            assertThat(open.call(command, LIMIT)).isEqualTo(new EnrolReply.Done());
+            assertThat(open.call(command, LIMIT)).isEqualTo(new HostReply.Done());
 
             // The policy for other sites decides alone, even about a member's request.
-            assertThat(open.call(new EnrolRequest.Foreign(new Call("machine.pcs", "{}")), LIMIT))
+            assertThat(open.call(new HostRequest.Foreign(new Call("machine.pcs", "{}")), LIMIT))
                     .isEqualTo(
-                            new EnrolReply.Failure(
+                            new HostReply.Failure(
                                     Code.REFUSED, "this machine serves no other site"));
 
             members.remove("one");
 
-            for (EnrolRequest request :
+            for (HostRequest request :
                     List.of(
                             command,
                             join,
-                            new EnrolRequest.Stream(new Call("mirrors.run", "{}")),
-                            new EnrolRequest.Events(),
-                            new EnrolRequest.StopResources(),
-                            new EnrolRequest.Destroy())) {
-                assertThat(open.call(request, LIMIT)).isInstanceOf(EnrolReply.Refused.class);
-                assertThat(renamed.call(request, LIMIT)).isInstanceOf(EnrolReply.Refused.class);
+                            new HostRequest.Stream(new Call("mirrors.run", "{}")),
+                            new HostRequest.Events(),
+                            new HostRequest.StopResources(),
+                            new HostRequest.Destroy())) {
+                assertThat(open.call(request, LIMIT)).isInstanceOf(HostReply.Refused.class);
+                assertThat(renamed.call(request, LIMIT)).isInstanceOf(HostReply.Refused.class);
             }
         }
     }
@@ -371,7 +371,7 @@ class EnrolTest {
 
     @Test
     void provisionedToken_thatEveryUserCanRead_isNotAccepted() throws Exception {
-        EnrolTokens tokens = tokens("one", Map.of());
+        JoinTokens tokens = tokens("one", Map.of());
         Path file = Files.writeString(directory.resolve("provisioned"), "a word\n");
 
         Files.setAttribute(file, "unix:mode", 0644);
@@ -382,8 +382,8 @@ class EnrolTest {
 
     @Test
     void outgoingTokens_followTheirPrecedence() throws Exception {
-        EnrolTokens plain = tokens("one", Map.of());
-        EnrolTokens variable = tokens("one", Map.of("APLOMB_TOKEN", "variable"));
+        JoinTokens plain = tokens("one", Map.of());
+        JoinTokens variable = tokens("one", Map.of("APLOMB_TOKEN", "variable"));
         assertThat(plain.outgoing(Optional.empty(), "two")).isEmpty();
         Files.writeString(directory.resolve("provisioned"), "# for all\nprovisioned\n");
         assertThat(plain.outgoing(Optional.empty(), "two")).contains("provisioned");
@@ -416,39 +416,39 @@ class EnrolTest {
 
     @Test
     void messages_roundTrip_andMalformedOnesAreRejected() throws Exception {
-        List<EnrolRequest> requests =
+        List<HostRequest> requests =
                 List.of(
-                        new EnrolRequest.Status(),
-                        new EnrolRequest.NewKey("näme"),
-                        new EnrolRequest.Start(),
-                        new EnrolRequest.Stop(),
-                        new EnrolRequest.Enable(true),
-                        new EnrolRequest.Destroy(),
-                        new EnrolRequest.Events(),
-                        new EnrolRequest.StopResources(),
-                        new EnrolRequest.Invoke(new Call("status", "[1]")),
-                        new EnrolRequest.Foreign(new Call("link", "2")),
-                        new EnrolRequest.Stream(new Call("run", "{}")),
-                        new EnrolRequest.Introduce(Map.of("n2", "ab", "n3", "cd"), List.of("n3")),
-                        new EnrolRequest.Join("n", List.of("::1"), 1, 2));
-        for (EnrolRequest request : requests) {
-            byte[] bytes = EnrolCodec.encode(request);
-            assertThat(EnrolCodec.request(bytes)).isEqualTo(request);
+                        new HostRequest.Status(),
+                        new HostRequest.NewKey("näme"),
+                        new HostRequest.Start(),
+                        new HostRequest.Stop(),
+                        new HostRequest.Enable(true),
+                        new HostRequest.Destroy(),
+                        new HostRequest.Events(),
+                        new HostRequest.StopResources(),
+                        new HostRequest.Invoke(new Call("status", "[1]")),
+                        new HostRequest.Foreign(new Call("link", "2")),
+                        new HostRequest.Stream(new Call("run", "{}")),
+                        new HostRequest.Introduce(Map.of("n2", "ab", "n3", "cd"), List.of("n3")),
+                        new HostRequest.Join("n", List.of("::1"), 1, 2));
+        for (HostRequest request : requests) {
+            byte[] bytes = HostCodec.encode(request);
+            assertThat(HostCodec.request(bytes)).isEqualTo(request);
             for (int length = 0; length < bytes.length; length++) {
                 byte[] cut = java.util.Arrays.copyOf(bytes, length);
-                assertThatThrownBy(() -> EnrolCodec.request(cut)).isInstanceOf(IOException.class);
+                assertThatThrownBy(() -> HostCodec.request(cut)).isInstanceOf(IOException.class);
             }
             byte[] more = java.util.Arrays.copyOf(bytes, bytes.length + 1);
-            assertThatThrownBy(() -> EnrolCodec.request(more)).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> HostCodec.request(more)).isInstanceOf(IOException.class);
         }
-        for (EnrolReply reply :
+        for (HostReply reply :
                 List.of(
-                        new EnrolReply.Done(),
-                        new EnrolReply.Refused("why"),
-                        new EnrolReply.Result("{}"),
-                        new EnrolReply.Failure(Code.NOT_FOUND, "no set"),
-                        new EnrolReply.Output(-1, "out", "err"))) {
-            assertThat(EnrolCodec.reply(EnrolCodec.encode(reply))).isEqualTo(reply);
+                        new HostReply.Done(),
+                        new HostReply.Refused("why"),
+                        new HostReply.Result("{}"),
+                        new HostReply.Failure(Code.NOT_FOUND, "no set"),
+                        new HostReply.Output(-1, "out", "err"))) {
+            assertThat(HostCodec.reply(HostCodec.encode(reply))).isEqualTo(reply);
         }
     }
 
@@ -465,30 +465,30 @@ class EnrolTest {
         }
     }
 
-    private static EnrolReply status(EnrolRequest request, String host) {
-        return request instanceof EnrolRequest.Status
-                ? new EnrolReply.Status("asked by " + host, "1", "", "", 0, false, true)
-                : new EnrolReply.Refused("not now");
+    private static HostReply status(HostRequest request, String host) {
+        return request instanceof HostRequest.Status
+                ? new HostReply.Status("asked by " + host, "1", "", "", 0, false, true)
+                : new HostReply.Refused("not now");
     }
 
     private String fingerprint(String name) throws IOException {
         return io.aplomb.cluster.pki.HostIdentity.of(directory.resolve(name)).fingerprint();
     }
 
-    private EnrolClient client(String name) throws IOException {
-        return new EnrolClient(name, directory.resolve(name));
+    private HostClient client(String name) throws IOException {
+        return new HostClient(name, directory.resolve(name));
     }
 
-    private EnrolTokens tokens(String name, Map<String, String> environment) {
+    private JoinTokens tokens(String name, Map<String, String> environment) {
         InstantSource clock = () -> now;
-        return new EnrolTokens(
+        return new JoinTokens(
                 directory.resolve(name), directory.resolve("provisioned"), environment, clock);
     }
 
-    private EnrolServer serve(String name, EnrolTokens tokens, EnrolHandler handler)
+    private HostServer serve(String name, JoinTokens tokens, HostRequestHandler handler)
             throws IOException {
-        EnrolServer server =
-                EnrolServer.start(
+        HostServer server =
+                HostServer.start(
                         name,
                         directory.resolve(name),
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
@@ -505,7 +505,7 @@ class EnrolTest {
         private final List<Socket> open = new ArrayList<>();
 
         MachineInTheMiddle(Path state, InetSocketAddress target) throws Exception {
-            var context = EnrolTls.context(io.aplomb.cluster.pki.HostIdentity.of(state));
+            var context = HostTls.context(io.aplomb.cluster.pki.HostIdentity.of(state));
             Thread.ofVirtual()
                     .start(
                             () -> {

@@ -9,30 +9,30 @@ import java.util.Set;
  * Handler for requests from authenticated machines. Each connection calls it on its own virtual
  * thread, so methods may block.
  */
-public interface EnrolHandler {
+public interface HostRequestHandler {
 
     /**
      * Handles a request.
      *
      * @param host the name of the requesting machine
-     * @return the reply, which is {@link EnrolReply.Refused} if the request cannot be fulfilled
+     * @return the reply, which is {@link HostReply.Refused} if the request cannot be fulfilled
      */
-    EnrolReply handle(EnrolRequest request, String host);
+    HostReply handle(HostRequest request, String host);
 
     /**
-     * Admits a machine whose join request was answered with {@link EnrolReply.Done}: requests its
+     * Admits a machine whose join request was answered with {@link HostReply.Done}: requests its
      * key and sends it what it needs to become a node. The channel is closed afterwards.
      *
      * @param machine the channel to the joining machine, which now serves requests
      * @throws IOException if the machine stops responding
      */
-    default void admit(EnrolRequest.Join join, EnrolChannel machine) throws IOException {}
+    default void admit(HostRequest.Join join, HostChannel machine) throws IOException {}
 
     /**
-     * Serves a stream whose request was answered with {@link EnrolReply.Done}. The socket is closed
+     * Serves a stream whose request was answered with {@link HostReply.Done}. The socket is closed
      * afterwards.
      */
-    default void serve(EnrolRequest.Stream stream, Socket socket) throws IOException {}
+    default void serve(HostRequest.Stream stream, Socket socket) throws IOException {}
 
     /** Returns the policy for the machines of other sites. */
     default ForeignMachines foreign() {

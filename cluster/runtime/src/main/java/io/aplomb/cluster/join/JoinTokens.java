@@ -31,12 +31,12 @@ import org.slf4j.LoggerFactory;
  * <p>Outgoing, in order of precedence: the token on the command line, {@code $APLOMB_TOKEN}, the
  * line for the host or for {@code *} in {@code STATE/tokens}, and {@code /etc/aplomb/token}.
  */
-public final class EnrolTokens {
+public final class JoinTokens {
 
     /** File in which a provisioning system places a token shared by all its machines. */
     public static final Path PROVISIONED = Path.of("/etc/aplomb/token");
 
-    private static final Logger LOG = LoggerFactory.getLogger(EnrolTokens.class);
+    private static final Logger LOG = LoggerFactory.getLogger(JoinTokens.class);
 
     private static final String ONE_TIME_FILE = "enrol.token";
     private static final String OUTGOING_FILE = "tokens";
@@ -54,7 +54,7 @@ public final class EnrolTokens {
      * @param provisioned {@link #PROVISIONED}, except in tests
      * @param environment the environment of this process
      */
-    public EnrolTokens(
+    public JoinTokens(
             Path state, Path provisioned, Map<String, String> environment, InstantSource clock) {
         this.state = state;
         this.provisioned = provisioned;
@@ -75,7 +75,7 @@ public final class EnrolTokens {
      * @param lifetime the time until the token expires
      */
     public synchronized String create(Duration lifetime) throws IOException {
-        String token = EnrolToken.generate();
+        String token = JoinToken.generate();
         List<OneTime> all = new ArrayList<>(oneTime());
         if (all.size() >= MAX_TOKENS) {
             throw new IOException(all.size() + " unused tokens already exist: " + oneTimeFile());
@@ -96,7 +96,7 @@ public final class EnrolTokens {
         if (isProvisionedPrivately()) {
             first(provisioned).ifPresent(candidates::add);
         }
-        return candidates.stream().filter(token -> EnrolToken.name(token).equals(name)).findFirst();
+        return candidates.stream().filter(token -> JoinToken.name(token).equals(name)).findFirst();
     }
 
     /** A token that every user can read would make each of them root on the whole cluster. */

@@ -1,7 +1,7 @@
 package io.aplomb.cluster.join;
 
-import io.aplomb.cluster.join.EnrolException.Reason;
-import io.aplomb.cluster.join.EnrolHello.Verdict;
+import io.aplomb.cluster.join.HostAuthException.Reason;
+import io.aplomb.cluster.join.HostHello.Verdict;
 import io.aplomb.cluster.pki.ClusterTls;
 import io.aplomb.cluster.pki.HostIdentity;
 import io.aplomb.cluster.pki.NodeSubject;
@@ -37,9 +37,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Thread-safe.
  */
-public final class EnrolServer implements Closeable {
+public final class HostServer implements Closeable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(EnrolServer.class);
+    private static final Logger LOG = LoggerFactory.getLogger(HostServer.class);
 
     /** Limit on the connections that have authenticated, and on those that have not yet. */
     private static final int MAX_CONNECTIONS = 64;
@@ -58,8 +58,8 @@ public final class EnrolServer implements Closeable {
 
     private final String self;
     private final KnownHosts hosts;
-    private final EnrolTokens tokens;
-    private final EnrolHandler handler;
+    private final JoinTokens tokens;
+    private final HostRequestHandler handler;
     private final SSLSocketFactory tls;
     private final ServerSocket listening;
     private final AttemptLimit limit = new AttemptLimit();
@@ -79,8 +79,8 @@ public final class EnrolServer implements Closeable {
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().daemon().name("enrol-deadlines").factory());
 
-    private EnrolServer(
-            String self, Path state, EnrolTokens tokens, EnrolHandler handler, SSLSocketFactory tls)
+    private HostServer(
+            String self, Path state, JoinTokens tokens, HostRequestHandler handler, SSLSocketFactory tls)
             throws IOException {
         this.self = self;
         this.hosts = new KnownHosts(state);
@@ -97,17 +97,17 @@ public final class EnrolServer implements Closeable {
      * @param at the listen address; port 0 selects a free port
      * @throws IOException if the address cannot be bound or the state directory is unusable
      */
-    public static EnrolServer start(
-            String self, Path state, InetSocketAddress at, EnrolTokens tokens, EnrolHandler handler)
+    public static HostServer start(
+            String self, Path state, InetSocketAddress at, JoinTokens tokens, HostRequestHandler handler)
             throws IOException {
         try {
-            EnrolServer server =
-                    new EnrolServer(
+            HostServer server =
+                    new HostServer(
                             self,
                             state,
                             tokens,
                             handler,
-                            EnrolTls.context(HostIdentity.of(state)).getSocketFactory());
+                            HostTls.context(HostIdentity.of(state)).getSocketFactory());
             server.listening.setReuseAddress(true);
             server.listening.bind(at, BACKLOG);
             Thread.ofVirtual().name("enrol").start(server::accept);
@@ -128,7 +128,7 @@ public final class EnrolServer implements Closeable {
                 Socket socket = listening.accept();
                 unauthenticated
                         .admit(socket, socket.getInetAddress().getHostAddress())
-                        .ifPresent(EnrolServer::closeQuietly);
+                        .ifPresent(HostServer::closeQuietly);
                 Thread.ofVirtual().start(() -> handleConnection(socket));
             } catch (SocketException closed) {
                 LOG.debug("no longer accepting connections: {}", closed.getMessage());
@@ -148,13 +148,13 @@ public final class EnrolServer implements Closeable {
             socket.setTcpNoDelay(true);
             secured.setSSLParameters(ClusterTls.parameters(secured.getSSLParameters()));
             secured.startHandshake();
-            EnrolChannel channel = new EnrolChannel(secured);
-            EnrolHello hello = EnrolHello.decoded(channel.receive(EnrolChannel.PROOF_BYTES));
+            HostChannel channel = new HostChannel(secured);
+            HostHello hello = HostHello.decoded(channel.receive(HostChannel.PROOF_BYTES));
             if (authenticate(channel, hello)) {
                 deadline.cancel(false);
-                String fingerprint = EnrolTls.fingerprint(secured);
+                String fingerprint = HostTls.fingerprint(secured);
                 unauthenticated.remove(socket);
-                authenticated.admit(socket, fingerprint).ifPresent(EnrolServer::closeQuietly);
+                authenticated.admit(socket, fingerprint).ifPresent(HostServer::closeQuietly);
                 channel.serve(
                         new AuthorizingHandler(
                                 handler, hosts, fingerprint, hello.token().isPresent()),
@@ -174,10 +174,10 @@ public final class EnrolServer implements Closeable {
         }
     }
 
-    private boolean authenticate(EnrolChannel channel, EnrolHello hello)
+    private boolean authenticate(HostChannel channel, HostHello hello)
             throws IOException, GeneralSecurityException {
         if (!NodeSubject.isName(hello.host())) {
-            throw new EnrolException(Reason.PROTOCOL, "the peer sent an invalid host name");
+            throw new HostAuthException(Reason.PROTOCOL, "the peer sent an invalid host name");
         }
         Optional<Reason> refusal =
                 hello.token().isPresent()
@@ -208,14 +208,14 @@ public final class EnrolServer implements Closeable {
         return added;
     }
 
-    private Optional<Reason> authenticateByCertificate(EnrolChannel channel) throws IOException {
-        String fingerprint = EnrolTls.fingerprint(channel.socket());
+    private Optional<Reason> authenticateByCertificate(HostChannel channel) throws IOException {
+        String fingerprint = HostTls.fingerprint(channel.socket());
         boolean known = !hosts.names(fingerprint).isEmpty() || handler.foreign().knows(fingerprint);
         return sendVerdict(channel, known ? Optional.empty() : Optional.of(Reason.UNKNOWN));
     }
 
     private Optional<Reason> authenticateByToken(
-            EnrolChannel channel, String host, String tokenName)
+            HostChannel channel, String host, String tokenName)
             throws IOException, GeneralSecurityException {
         // Count the attempt as failed up front, so that concurrent attempts cannot bypass the
         // limit.
@@ -229,21 +229,21 @@ public final class EnrolServer implements Closeable {
         sendVerdict(channel, Optional.empty());
         TokenProof proof =
                 new TokenProof(
-                        TokenProof.Role.SERVER, token.get(), EnrolTls.exported(channel.socket()));
-        byte[] first = channel.receive(EnrolChannel.PROOF_BYTES);
+                        TokenProof.Role.SERVER, token.get(), HostTls.exported(channel.socket()));
+        byte[] first = channel.receive(HostChannel.PROOF_BYTES);
         channel.send(proof.first());
         byte[] second = proof.second(first);
-        byte[] theirs = channel.receive(EnrolChannel.PROOF_BYTES);
+        byte[] theirs = channel.receive(HostChannel.PROOF_BYTES);
         channel.send(second);
         SecretKeySpec key = proof.key(theirs);
-        if (!proof.isConfirmed(key, channel.receive(EnrolChannel.PROOF_BYTES))) {
+        if (!proof.isConfirmed(key, channel.receive(HostChannel.PROOF_BYTES))) {
             return sendVerdict(channel, Optional.of(Reason.WRONG_TOKEN));
         }
         if (!claim(token.get(), tokenName)) {
             return sendVerdict(channel, Optional.of(Reason.WRONG_TOKEN));
         }
         if (!host.equals(ForeignMachines.HOST)) {
-            hosts.add(host, EnrolTls.fingerprint(channel.socket()));
+            hosts.add(host, HostTls.fingerprint(channel.socket()));
         }
         succeeded(remote(channel));
         channel.send(new Verdict(Optional.empty(), self, proof.confirmation(key)).encoded());
@@ -276,13 +276,13 @@ public final class EnrolServer implements Closeable {
         limit.removeLastFailure(address);
     }
 
-    private Optional<Reason> sendVerdict(EnrolChannel channel, Optional<Reason> refusal)
+    private Optional<Reason> sendVerdict(HostChannel channel, Optional<Reason> refusal)
             throws IOException {
         channel.send(new Verdict(refusal, self, new byte[0]).encoded());
         return refusal;
     }
 
-    private static String remote(EnrolChannel channel) {
+    private static String remote(HostChannel channel) {
         return channel.socket().getInetAddress().getHostAddress();
     }
 
@@ -298,7 +298,7 @@ public final class EnrolServer implements Closeable {
     @Override
     public void close() throws IOException {
         listening.close();
-        open.forEach(EnrolServer::closeQuietly);
+        open.forEach(HostServer::closeQuietly);
         deadlines.shutdownNow();
     }
 }

@@ -1,7 +1,7 @@
 package io.aplomb.cluster.join;
 
-import io.aplomb.cluster.join.EnrolException.Reason;
-import io.aplomb.cluster.join.EnrolHello.Verdict;
+import io.aplomb.cluster.join.HostAuthException.Reason;
+import io.aplomb.cluster.join.HostHello.Verdict;
 import io.aplomb.cluster.pki.ClusterTls;
 import io.aplomb.cluster.pki.HostIdentity;
 import io.aplomb.cluster.pki.NodeSubject;
@@ -15,12 +15,12 @@ import javax.crypto.spec.SecretKeySpec;
 import javax.net.ssl.SSLSocket;
 
 /**
- * Client for another machine's {@link EnrolServer}. {@code pcs host auth} authenticates once with a
+ * Client for another machine's {@link HostServer}. {@code pcs host auth} authenticates once with a
  * token; later connections rely on the stored certificate fingerprints.
  *
  * <p>Thread-safe. Calls block.
  */
-public final class EnrolClient {
+public final class HostClient {
 
     /** The default port, the same as that of pcsd. */
     public static final int PORT = 2224;
@@ -39,7 +39,7 @@ public final class EnrolClient {
      * @param self this machine's name
      * @param state this machine's state directory
      */
-    public EnrolClient(String self, Path state) throws IOException {
+    public HostClient(String self, Path state) throws IOException {
         this.self = self;
         this.identity = HostIdentity.of(state);
         this.hosts = new KnownHosts(state);
@@ -48,10 +48,10 @@ public final class EnrolClient {
     /**
      * Connects to a known host.
      *
-     * @throws EnrolException with UNKNOWN if either machine does not know the other, or
+     * @throws HostAuthException with UNKNOWN if either machine does not know the other, or
      *     OTHER_MACHINE if the peer presents a different certificate
      */
-    public EnrolChannel connect(String host, InetSocketAddress at) throws IOException {
+    public HostChannel connect(String host, InetSocketAddress at) throws IOException {
         Optional<String> known = hosts.fingerprint(host);
         if (known.isEmpty()) {
             throw unknown(host);
@@ -59,8 +59,8 @@ public final class EnrolClient {
         return open(
                 at,
                 channel -> {
-                    if (!known.get().equals(EnrolTls.fingerprint(channel.socket()))) {
-                        throw new EnrolException(
+                    if (!known.get().equals(HostTls.fingerprint(channel.socket()))) {
+                        throw new HostAuthException(
                                 Reason.OTHER_MACHINE,
                                 host
                                         + " presents a different certificate than before. If it is"
@@ -79,9 +79,9 @@ public final class EnrolClient {
      * Authenticates this machine and another to each other with a shared token. A known host may be
      * authenticated again.
      *
-     * @throws EnrolException with WRONG_TOKEN or TOO_MANY_ATTEMPTS
+     * @throws HostAuthException with WRONG_TOKEN or TOO_MANY_ATTEMPTS
      */
-    public EnrolChannel authenticate(String host, InetSocketAddress at, String token)
+    public HostChannel authenticate(String host, InetSocketAddress at, String token)
             throws IOException {
         if (token.isEmpty()) {
             throw refusal(Reason.WRONG_TOKEN, host);
@@ -89,25 +89,25 @@ public final class EnrolClient {
         return open(
                 at,
                 channel -> {
-                    sendHello(channel, self, host, Optional.of(EnrolToken.name(token)));
+                    sendHello(channel, self, host, Optional.of(JoinToken.name(token)));
                     channel.identifyPeer(prove(channel, host, token));
-                    hosts.add(host, EnrolTls.fingerprint(channel.socket()));
+                    hosts.add(host, HostTls.fingerprint(channel.socket()));
                 });
     }
 
     /**
      * Connects to a machine of another site.
      *
-     * @throws EnrolException if its certificate has another fingerprint, or it does not know this
+     * @throws HostAuthException if its certificate has another fingerprint, or it does not know this
      *     machine
      */
-    public EnrolChannel connectForeign(String host, InetSocketAddress at, String fingerprint)
+    public HostChannel connectForeign(String host, InetSocketAddress at, String fingerprint)
             throws IOException {
         return open(
                 at,
                 channel -> {
                     if (!fingerprint.equals(channel.fingerprint())) {
-                        throw new EnrolException(
+                        throw new HostAuthException(
                                 Reason.OTHER_MACHINE,
                                 host + " presents a different certificate than before");
                     }
@@ -119,7 +119,7 @@ public final class EnrolClient {
      * Like {@link #authenticate}, for a machine of another site. Neither becomes a known host of
      * the other.
      */
-    public EnrolChannel authenticateForeign(String host, InetSocketAddress at, String token)
+    public HostChannel authenticateForeign(String host, InetSocketAddress at, String token)
             throws IOException {
         if (token.isEmpty()) {
             throw refusal(Reason.WRONG_TOKEN, host);
@@ -131,7 +131,7 @@ public final class EnrolClient {
                             channel,
                             ForeignMachines.HOST,
                             host,
-                            Optional.of(EnrolToken.name(token)));
+                            Optional.of(JoinToken.name(token)));
                     channel.identifyPeer(prove(channel, host, token));
                 });
     }
@@ -141,16 +141,16 @@ public final class EnrolClient {
      *
      * @param member an authenticated channel to the member
      * @param handler handles the member's requests
-     * @return {@link EnrolReply.Refused} with the reason, or {@link EnrolReply.Done} once the
+     * @return {@link HostReply.Refused} with the reason, or {@link HostReply.Done} once the
      *     member has no more requests
      */
-    public EnrolReply join(EnrolChannel member, EnrolRequest.Join request, EnrolHandler handler)
+    public HostReply join(HostChannel member, HostRequest.Join request, HostRequestHandler handler)
             throws IOException {
-        EnrolReply reply = member.call(request, IDLE);
-        if (reply instanceof EnrolReply.Done) {
+        HostReply reply = member.call(request, IDLE);
+        if (reply instanceof HostReply.Done) {
             // The user may have given an address, and requests are authorized by member name.
             if (NodeSubject.isName(member.host())) {
-                hosts.add(member.host(), EnrolTls.fingerprint(member.socket()));
+                hosts.add(member.host(), HostTls.fingerprint(member.socket()));
             }
             member.serve(handler, IDLE);
         }
@@ -159,14 +159,14 @@ public final class EnrolClient {
 
     /** Handshake to perform on a new connection. */
     private interface Handshake {
-        void run(EnrolChannel channel) throws IOException, GeneralSecurityException;
+        void run(HostChannel channel) throws IOException, GeneralSecurityException;
     }
 
-    private EnrolChannel open(InetSocketAddress at, Handshake handshake) throws IOException {
+    private HostChannel open(InetSocketAddress at, Handshake handshake) throws IOException {
         SSLSocket socket = connected(at);
         try {
             socket.startHandshake();
-            EnrolChannel channel = new EnrolChannel(socket);
+            HostChannel channel = new HostChannel(socket);
             handshake.run(channel);
             return channel;
         } catch (IOException failure) {
@@ -181,7 +181,7 @@ public final class EnrolClient {
     private SSLSocket connected(InetSocketAddress at) throws IOException {
         try {
             SSLSocket socket =
-                    (SSLSocket) EnrolTls.context(identity).getSocketFactory().createSocket();
+                    (SSLSocket) HostTls.context(identity).getSocketFactory().createSocket();
             socket.setSSLParameters(ClusterTls.parameters(socket.getSSLParameters()));
             socket.connect(at, CONNECT_MS);
             socket.setTcpNoDelay(true);
@@ -194,25 +194,25 @@ public final class EnrolClient {
 
     /** Sends this machine's name and returns the peer's name. */
     private static String sendHello(
-            EnrolChannel channel, String name, String host, Optional<String> token)
+            HostChannel channel, String name, String host, Optional<String> token)
             throws IOException {
-        channel.send(new EnrolHello(name, token).encoded());
-        Verdict verdict = Verdict.decoded(channel.receive(EnrolChannel.PROOF_BYTES));
+        channel.send(new HostHello(name, token).encoded());
+        Verdict verdict = Verdict.decoded(channel.receive(HostChannel.PROOF_BYTES));
         if (verdict.refusal().isPresent()) {
             throw refusal(verdict.refusal().get(), host);
         }
         return verdict.host();
     }
 
-    private static String prove(EnrolChannel channel, String host, String token)
+    private static String prove(HostChannel channel, String host, String token)
             throws IOException, GeneralSecurityException {
         TokenProof proof =
-                new TokenProof(TokenProof.Role.CLIENT, token, EnrolTls.exported(channel.socket()));
+                new TokenProof(TokenProof.Role.CLIENT, token, HostTls.exported(channel.socket()));
         channel.send(proof.first());
-        channel.send(proof.second(channel.receive(EnrolChannel.PROOF_BYTES)));
-        SecretKeySpec key = proof.key(channel.receive(EnrolChannel.PROOF_BYTES));
+        channel.send(proof.second(channel.receive(HostChannel.PROOF_BYTES)));
+        SecretKeySpec key = proof.key(channel.receive(HostChannel.PROOF_BYTES));
         channel.send(proof.confirmation(key));
-        Verdict verdict = Verdict.decoded(channel.receive(EnrolChannel.PROOF_BYTES));
+        Verdict verdict = Verdict.decoded(channel.receive(HostChannel.PROOF_BYTES));
         if (verdict.refusal().isPresent()) {
             throw refusal(verdict.refusal().get(), host);
         }
@@ -222,8 +222,8 @@ public final class EnrolClient {
         return verdict.host();
     }
 
-    private static EnrolException unknown(String host) {
-        return new EnrolException(
+    private static HostAuthException unknown(String host) {
+        return new HostAuthException(
                 Reason.UNKNOWN,
                 "this machine and "
                         + host
@@ -231,20 +231,20 @@ public final class EnrolClient {
                         + host);
     }
 
-    private static EnrolException refusal(Reason reason, String host) {
+    private static HostAuthException refusal(Reason reason, String host) {
         return switch (reason) {
             case UNKNOWN -> unknown(host);
             case WRONG_TOKEN ->
-                    new EnrolException(
+                    new HostAuthException(
                             reason,
                             "the token was rejected by "
                                     + host
                                     + ": it is wrong, already used or expired; create one on that host with"
                                     + " aplomb cluster token");
             case TOO_MANY_ATTEMPTS ->
-                    new EnrolException(reason, host + ": too many failed attempts; wait a minute");
+                    new HostAuthException(reason, host + ": too many failed attempts; wait a minute");
             case OTHER_MACHINE, PROTOCOL ->
-                    new EnrolException(reason, host + " does not use Aplomb's protocol");
+                    new HostAuthException(reason, host + " does not use Aplomb's protocol");
         };
     }
 }

@@ -15,12 +15,12 @@ import javax.net.ssl.SSLSocket;
  * TLS setup for machines that may not know each other yet. Both present self-signed certificates,
  * and trust is decided after the handshake, by fingerprint or by token.
  */
-final class EnrolTls {
+final class HostTls {
 
     private static final String LABEL = "EXPORTER-aplomb-enrol";
     private static final int EXPORTED_BYTES = 32;
 
-    private EnrolTls() {}
+    private HostTls() {}
 
     static SSLContext context(HostIdentity host) throws GeneralSecurityException {
         return ClusterTls.context(

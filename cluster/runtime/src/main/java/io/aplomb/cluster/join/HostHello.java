@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param token the name of the token that both sides must prove, or empty if the client expects the
  *     server to know it already
  */
-record EnrolHello(String host, Optional<String> token) {
+record HostHello(String host, Optional<String> token) {
 
     private static final int VERSION = 1;
 
@@ -35,19 +35,19 @@ record EnrolHello(String host, Optional<String> token) {
                 });
     }
 
-    static EnrolHello decoded(byte[] bytes) throws IOException {
+    static HostHello decoded(byte[] bytes) throws IOException {
         return HandshakeCodec.read(
                 bytes,
                 in -> {
                     if (in.readUnsignedByte() != VERSION) {
-                        throw new EnrolException(
-                                EnrolException.Reason.PROTOCOL,
+                        throw new HostAuthException(
+                                HostAuthException.Reason.PROTOCOL,
                                 "the peer runs an incompatible version of Aplomb");
                     }
                     String host = HandshakeCodec.text(in);
                     boolean withToken = in.readBoolean();
                     String token = HandshakeCodec.text(in);
-                    return new EnrolHello(host, withToken ? Optional.of(token) : Optional.empty());
+                    return new HostHello(host, withToken ? Optional.of(token) : Optional.empty());
                 });
     }
 
@@ -58,7 +58,7 @@ record EnrolHello(String host, Optional<String> token) {
      * @param host the server's name
      * @param confirmation the server's confirmation of the proof, or empty before the proof
      */
-    record Verdict(Optional<EnrolException.Reason> refusal, String host, byte[] confirmation) {
+    record Verdict(Optional<HostAuthException.Reason> refusal, String host, byte[] confirmation) {
 
         byte[] encoded() {
             return HandshakeCodec.toBytes(
@@ -79,16 +79,16 @@ record EnrolHello(String host, Optional<String> token) {
                     });
         }
 
-        private static Optional<EnrolException.Reason> reason(String name) {
+        private static Optional<HostAuthException.Reason> reason(String name) {
             if (name.isEmpty()) {
                 return Optional.empty();
             }
-            for (EnrolException.Reason reason : EnrolException.Reason.values()) {
+            for (HostAuthException.Reason reason : HostAuthException.Reason.values()) {
                 if (reason.name().equals(name)) {
                     return Optional.of(reason);
                 }
             }
-            return Optional.of(EnrolException.Reason.PROTOCOL);
+            return Optional.of(HostAuthException.Reason.PROTOCOL);
         }
     }
 }

@@ -13,7 +13,7 @@ import javax.net.ssl.SSLSocket;
  * Connection between two mutually authenticated machines. It carries one request at a time. Not
  * thread-safe.
  */
-public final class EnrolChannel implements Closeable {
+public final class HostChannel implements Closeable {
 
     /**
      * Message size limit before authentication, which is enough for the numbers of a token proof.
@@ -33,7 +33,7 @@ public final class EnrolChannel implements Closeable {
     private final DataOutputStream out;
     private String host = "";
 
-    EnrolChannel(SSLSocket socket) throws IOException {
+    HostChannel(SSLSocket socket) throws IOException {
         this.socket = socket;
         this.in = new DataInputStream(socket.getInputStream());
         this.out = new DataOutputStream(socket.getOutputStream());
@@ -46,7 +46,7 @@ public final class EnrolChannel implements Closeable {
 
     /** Returns the fingerprint of the peer's certificate. */
     public String fingerprint() throws IOException {
-        return EnrolTls.fingerprint(socket);
+        return HostTls.fingerprint(socket);
     }
 
     /** Returns the local address of the connection. */
@@ -60,10 +60,10 @@ public final class EnrolChannel implements Closeable {
      * @param timeout the timeout for the reply
      * @throws IOException on timeout or connection failure, after which the channel is unusable
      */
-    public EnrolReply call(EnrolRequest request, Duration timeout) throws IOException {
+    public HostReply call(HostRequest request, Duration timeout) throws IOException {
         socket.setSoTimeout(Math.toIntExact(timeout.toMillis()));
-        send(EnrolCodec.encode(request));
-        return EnrolCodec.reply(receive(MESSAGE_BYTES));
+        send(HostCodec.encode(request));
+        return HostCodec.reply(receive(MESSAGE_BYTES));
     }
 
     /**
@@ -71,27 +71,27 @@ public final class EnrolChannel implements Closeable {
      *
      * @param idle the maximum time between two requests
      */
-    void serve(EnrolHandler handler, Duration idle) throws IOException {
+    void serve(HostRequestHandler handler, Duration idle) throws IOException {
         socket.setSoTimeout(Math.toIntExact(idle.toMillis()));
         while (true) {
-            EnrolRequest request;
+            HostRequest request;
             try {
-                request = EnrolCodec.request(receive(MESSAGE_BYTES));
-            } catch (EnrolCodec.UnknownRequestException unknown) {
+                request = HostCodec.request(receive(MESSAGE_BYTES));
+            } catch (HostCodec.UnknownRequestException unknown) {
                 send(
-                        EnrolCodec.encode(
-                                new EnrolReply.Refused(String.valueOf(unknown.getMessage()))));
+                        HostCodec.encode(
+                                new HostReply.Refused(String.valueOf(unknown.getMessage()))));
                 continue;
             } catch (EOFException end) {
                 return;
             }
-            EnrolReply reply = handler.handle(request, host);
-            send(EnrolCodec.encode(reply));
-            if (request instanceof EnrolRequest.Join join && reply instanceof EnrolReply.Done) {
+            HostReply reply = handler.handle(request, host);
+            send(HostCodec.encode(reply));
+            if (request instanceof HostRequest.Join join && reply instanceof HostReply.Done) {
                 handler.admit(join, this);
                 return;
             }
-            if (request instanceof EnrolRequest.Stream stream && reply instanceof EnrolReply.Done) {
+            if (request instanceof HostRequest.Stream stream && reply instanceof HostReply.Done) {
                 handler.serve(stream, socket);
                 return;
             }
@@ -102,7 +102,7 @@ public final class EnrolChannel implements Closeable {
         host = name;
     }
 
-    /** Returns the connection, for use after an {@link EnrolRequest.Stream} was accepted. */
+    /** Returns the connection, for use after an {@link HostRequest.Stream} was accepted. */
     public SSLSocket socket() {
         return socket;
     }
@@ -126,8 +126,8 @@ public final class EnrolChannel implements Closeable {
             throw new EOFException(CLOSED);
         }
         if (length < 0 || length > maxBytes) {
-            throw new EnrolException(
-                    EnrolException.Reason.PROTOCOL, "invalid message length: " + length + " bytes");
+            throw new HostAuthException(
+                    HostAuthException.Reason.PROTOCOL, "invalid message length: " + length + " bytes");
         }
         byte[] message = in.readNBytes(length); // allocates memory only as data arrives
         if (message.length < length) {
