@@ -8,7 +8,7 @@ import io.aplomb.lab.cli.LabControlProtocol.LabReply;
 import io.aplomb.platform.apply.Cluster;
 import io.aplomb.platform.apply.DaemonCluster;
 import io.aplomb.platform.drill.Injection;
-import io.aplomb.platform.trial.LabControl;
+import io.aplomb.platform.drill.run.LabControl;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -19,7 +19,7 @@ import io.aplomb.platform.drill.Report;
 import io.aplomb.platform.maintenance.Maintenance;
 import io.aplomb.platform.maintenance.MaintenanceCodec;
 import io.aplomb.platform.node.MaintenanceClient;
-import io.aplomb.platform.trial.RequestLoad;
+import io.aplomb.platform.drill.run.RequestLoad;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;

@@ -19,7 +19,7 @@ import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.model.Entry;
 import io.aplomb.platform.node.PlatformService;
 import io.aplomb.platform.plan.Redundancy;
-import io.aplomb.platform.trial.RequestLoad;
+import io.aplomb.platform.drill.run.RequestLoad;
 import io.aplomb.platform.warning.DiskForecast;
 import io.aplomb.platform.warning.Warnings;
 import java.io.IOException;

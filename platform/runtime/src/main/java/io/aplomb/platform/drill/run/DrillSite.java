@@ -1,0 +1,80 @@
+package io.aplomb.platform.drill.run;
+
+import io.aplomb.api.platform.DatabaseStatus;
+import io.aplomb.api.platform.DatabaseStatus.MemberState;
+import io.aplomb.platform.apply.Cluster;
+import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.drill.Page;
+import io.aplomb.platform.model.Platform;
+import io.aplomb.platform.node.MachineClient;
+import io.aplomb.platform.plan.Health;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One site, as a drill reaches it. Thread-safe if its cluster is.
+ *
+ * @param power empty on a real platform
+ */
+record DrillSite(Desired desired, Cluster cluster, Optional<Power> power) {
+    Platform platform() {
+        return desired.platform();
+    }
+
+    String name() {
+        return platform().name();
+    }
+
+    /** Returns the site as a machine other than the given one sees it, if this is a lab. */
+    DrillSite seenWithout(String machine) {
+        return power.flatMap(
+                        lab ->
+                                platform().nodes().stream()
+                                        .filter(each -> !each.equals(machine))
+                                        .findFirst()
+                                        .map(lab::cluster))
+                .map(other -> new DrillSite(desired, other, power))
+                .orElse(this);
+    }
+
+    /** Returns the client of a machine, which in a lab depends on no other machine. */
+    MachineClient machine(String name) {
+        return power.map(lab -> lab.cluster(name).local()).orElseGet(() -> cluster.machine(name));
+    }
+
+    String primary() throws IOException {
+        return Health.database(cluster.snapshot())
+                .filter(DatabaseStatus::hasPrimary)
+                .orElseThrow(() -> new IOException("the database has no primary"))
+                .primary();
+    }
+
+    /** Returns a replica that can take over, by preference one that acknowledges writes. */
+    String replica() throws IOException {
+        return Health.database(cluster.snapshot()).stream()
+                .flatMap(each -> each.members().stream())
+                .filter(each -> each.state() == MemberState.STREAMING)
+                .max(Comparator.comparing(DatabaseStatus.DatabaseMember::voter))
+                .orElseThrow(() -> new IOException("no replica of the database is streaming"))
+                .node();
+    }
+
+    String location(String resource) throws IOException {
+        return Health.location(cluster.snapshot(), resource)
+                .orElseThrow(() -> new IOException(resource + " is not running"));
+    }
+
+    /** Returns the machine at which the drill's clients arrive first. */
+    String entryMachine() throws IOException {
+        return platform().entry().external()
+                ? platform().entry().on().getFirst()
+                : location(Desired.ADDRESS);
+    }
+
+    /** Returns some pages at this site's address; by default the first page of each application. */
+    List<Page> pages(List<String> paths) {
+        return Page.of(desired, paths);
+    }
+}

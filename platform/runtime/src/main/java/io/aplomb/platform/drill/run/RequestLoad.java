@@ -1,0 +1,285 @@
+package io.aplomb.platform.drill.run;
+
+import io.aplomb.host.probe.Endpoint;
+import io.aplomb.host.probe.HttpProbe;
+import io.aplomb.host.security.InsecureTrustManager;
+import io.aplomb.monitoring.timeline.ProbeSeries;
+import io.aplomb.platform.drill.Page;
+import io.aplomb.platform.drill.Report;
+import io.aplomb.platform.model.Entry;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.Socket;
+import java.nio.channels.DatagramChannel;
+import java.security.GeneralSecurityException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManager;
+
+/**
+ * The HTTP clients of one trial. They send up to 20 requests a second within a {@link
+ * RequestLimit}, each on a new connection, and never retry. Thread-safe.
+ *
+ * <p>A connection that is not yet established is no load for the site, so the limit does not count
+ * it. The clients therefore notice at once when an address answers again.
+ */
+public final class RequestLoad implements AutoCloseable {
+    /** As in {@code aplomb probe}: a request that has lost a packet takes longer than this. */
+    static final long SLOW_MS = 900;
+
+    private static final long INTERVAL_MS = 50;
+
+    /** Longer than the balancers hold a request. It also bounds the attempts to connect. */
+    private static final int TIMEOUT_MS = 15_000;
+
+    private static final int SERVER_ERROR = 500;
+
+    /** The wait before a client tries the next address, as in RFC 8305, section 5. */
+    private static final int ATTEMPT_MS = 250;
+
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    private final ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor();
+    private final ProbeSeries series = new ProbeSeries();
+
+    // The following fields are guarded by this.
+    private final RequestLimit limit = new RequestLimit();
+    private final Set<Request> inProgress = new HashSet<>();
+    private List<Page> pages;
+    private long begun;
+    private long dueNs = System.nanoTime();
+    private long sent;
+    private long failed;
+    private long slow;
+    private long longestNs;
+    private long outageNs;
+    private OptionalLong outageSinceNs = OptionalLong.empty();
+    private String firstFailure = "";
+
+    private record Request(Page page, ProbeSeries.Attempt attempt, long startNs) {}
+
+    /** Starts the clients, which request the pages in turn. */
+    public RequestLoad(List<Page> pages) {
+        this.pages = List.copyOf(pages);
+        var _ = timer.scheduleWithFixedDelay(this::send, 0, INTERVAL_MS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Makes the next requests go to other pages. */
+    synchronized void redirect(List<Page> others) {
+        pages = List.copyOf(others);
+    }
+
+    /**
+     * Begins a request if the limit allows it. An outage counts from the time at which the request
+     * was due, so that the limit cannot shorten it.
+     */
+    private synchronized void send() {
+        long nowNs = System.nanoTime();
+        if (limit.admits(nowNs)) {
+            Page page = pages.get((int) (begun++ % pages.size()));
+            Request request = new Request(page, series.begin(dueNs), nowNs);
+            dueNs = nowNs + TimeUnit.MILLISECONDS.toNanos(INTERVAL_MS);
+            inProgress.add(request);
+            clients.execute(() -> perform(request));
+        }
+    }
+
+    private void perform(Request request) {
+        Socket socket;
+        try {
+            socket = connect(request.page());
+        } catch (IOException failure) {
+            ended(request, Optional.of(String.valueOf(failure.getMessage())));
+            return;
+        }
+        OptionalLong admittedNs = admit();
+        if (admittedNs.isPresent()) {
+            Optional<String> failure = exchange(socket, request.page());
+            release(admittedNs.getAsLong());
+            ended(request, failure);
+            return;
+        }
+        try (socket) {
+            withheld(request);
+        } catch (IOException _) {
+            // Nothing was sent on the connection.
+        }
+    }
+
+    /** Returns the time from which the limit counts a request, or empty if it has no room. */
+    private synchronized OptionalLong admit() {
+        long nowNs = System.nanoTime();
+        if (!limit.admits(nowNs)) {
+            return OptionalLong.empty();
+        }
+        limit.begin(nowNs);
+        return OptionalLong.of(nowNs);
+    }
+
+    private synchronized void release(long admittedNs) {
+        limit.end(admittedNs, System.nanoTime());
+    }
+
+    /** Requests a page, and returns the failure. */
+    static Optional<String> fetch(Page page) {
+        try {
+            return exchange(connect(page), page);
+        } catch (IOException failure) {
+            return Optional.of(String.valueOf(failure.getMessage()));
+        }
+    }
+
+    /** Sends the request, and closes the socket. The cookie makes the request bypass a cache. */
+    private static Optional<String> exchange(Socket plain, Page page) {
+        String request =
+                "GET %s HTTP/1.1\r\nHost: %s\r\nCookie: aplomb-drill=1\r\nUser-Agent: aplomb-drill\r\nConnection: close\r\n\r\n"
+                        .formatted(page.url().getRawPath(), page.host());
+        try (plain;
+                Socket socket = isEncrypted(page) ? encrypted(plain, page.host()) : plain) {
+            int status = HttpProbe.fetchBody(socket, request).status();
+            return status < SERVER_ERROR ? Optional.empty() : Optional.of("status " + status);
+        } catch (IOException | GeneralSecurityException failure) {
+            return Optional.of(String.valueOf(failure.getMessage()));
+        }
+    }
+
+    private static boolean isEncrypted(Page page) {
+        return page.url().getScheme().equals("https");
+    }
+
+    private static Socket connect(Page page) throws IOException {
+        int usualPort = isEncrypted(page) ? Entry.HTTPS_PORT : Entry.HTTP_PORT;
+        int port = page.url().getPort() > 0 ? page.url().getPort() : usualPort;
+        String address = page.url().getHost();
+        for (String next : page.others()) {
+            try {
+                Socket socket = endpoint(address, port, ATTEMPT_MS).connect();
+                socket.setSoTimeout(TIMEOUT_MS);
+                return socket;
+            } catch (IOException unreachable) {
+                address = next;
+            }
+        }
+        return endpoint(address, port, TIMEOUT_MS).connect();
+    }
+
+    /**
+     * If this machine has the server's address, the kernel can choose it as the source too. The
+     * connection could then send nothing once the address has moved, so it gets another source.
+     */
+    private static Endpoint endpoint(String address, int port, int timeoutMs) throws IOException {
+        InetAddress server = InetAddress.getByName(address);
+        Optional<InetSocketAddress> source =
+                NetworkInterface.getByInetAddress(server) == null
+                        ? Optional.empty()
+                        : sourceOfNeighbor(server, port);
+        return new Endpoint(new InetSocketAddress(server, port), source.orElse(null), timeoutMs);
+    }
+
+    /**
+     * Returns the source of the route to the address next to this one, or empty if there is no such
+     * route. Connecting a UDP socket sends nothing.
+     */
+    private static Optional<InetSocketAddress> sourceOfNeighbor(InetAddress address, int port) {
+        byte[] neighbor = address.getAddress();
+        neighbor[neighbor.length - 1] ^= 1;
+        try (DatagramChannel channel = DatagramChannel.open()) {
+            channel.connect(new InetSocketAddress(InetAddress.getByAddress(neighbor), port));
+            return Optional.of(new InetSocketAddress(channel.socket().getLocalAddress(), 0));
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Returns a TLS socket that accepts any certificate. The drill measures availability, and sends
+     * nothing confidential.
+     */
+    public static SSLSocket encrypted(Socket plain, String host)
+            throws IOException, GeneralSecurityException {
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(null, new TrustManager[] {new InsecureTrustManager()}, null);
+        return (SSLSocket)
+                context.getSocketFactory().createSocket(plain, host, plain.getPort(), true);
+    }
+
+    /** Ends a request that has connected while another had its turn. It may have been slow. */
+    private synchronized void withheld(Request request) {
+        if (isSlow(request, System.nanoTime())) {
+            ended(request, Optional.empty());
+        } else {
+            inProgress.remove(request);
+            count(series.discard(request.attempt()));
+        }
+    }
+
+    private static boolean isSlow(Request request, long nowNs) {
+        return TimeUnit.NANOSECONDS.toMillis(nowNs - request.startNs()) > SLOW_MS;
+    }
+
+    private synchronized void ended(Request request, Optional<String> failure) {
+        long nowNs = System.nanoTime();
+        boolean isSlow = failure.isEmpty() && isSlow(request, nowNs);
+        inProgress.remove(request);
+        sent++;
+        longestNs = Math.max(longestNs, nowNs - request.startNs());
+        slow += isSlow ? 1 : 0;
+        if (failure.isPresent() && failed++ == 0) {
+            firstFailure = failure.get();
+        }
+        count(series.end(request.attempt(), nowNs, isSlow ? Optional.of("slow") : failure));
+    }
+
+    private void count(List<ProbeSeries.Transition> transitions) {
+        for (ProbeSeries.Transition each : transitions) {
+            switch (each) {
+                case ProbeSeries.Transition.Stopped it ->
+                        outageSinceNs = OptionalLong.of(it.atNs());
+                case ProbeSeries.Transition.Recovered it -> {
+                    outageNs += it.outageNs();
+                    outageSinceNs = OptionalLong.empty();
+                }
+            }
+        }
+    }
+
+    /** Returns whether there is no outage, and no request is waiting for long. */
+    synchronized boolean isServed() {
+        long nowNs = System.nanoTime();
+        return outageSinceNs.isEmpty()
+                && inProgress.stream().noneMatch(each -> isSlow(each, nowNs));
+    }
+
+    /** Ends the clients, and returns their measurements. */
+    public Report.Requests finish() {
+        long endNs = System.nanoTime();
+        close();
+        synchronized (this) {
+            long totalNs = outageNs + Math.max(0, endNs - outageSinceNs.orElse(endNs));
+            return new Report.Requests(
+                    sent,
+                    failed,
+                    slow,
+                    TimeUnit.NANOSECONDS.toMillis(totalNs),
+                    TimeUnit.NANOSECONDS.toMillis(longestNs),
+                    firstFailure);
+        }
+    }
+
+    /** Sends no more requests, and waits for those in progress. */
+    @Override
+    public void close() {
+        timer.close();
+        clients.close();
+    }
+}

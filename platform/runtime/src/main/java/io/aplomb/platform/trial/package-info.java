@@ -1,5 +1,0 @@
-/** The execution of a drill: its failures, its clients and their measurements. */
-@NullMarked
-package io.aplomb.platform.trial;
-
-import org.jspecify.annotations.NullMarked;
