@@ -20,11 +20,11 @@ import io.aplomb.daemon.command.JoinCommand;
 import io.aplomb.daemon.command.MachineCommands;
 import io.aplomb.daemon.command.RotateCommand;
 import io.aplomb.daemon.config.ClusterDocuments;
-import io.aplomb.daemon.console.AplombPlatform;
 import io.aplomb.daemon.machine.DaemonSettings;
 import io.aplomb.daemon.machine.LocalMachine;
 import io.aplomb.daemon.machine.NodeLifecycle;
 import io.aplomb.daemon.machine.RemoteMachineClient;
+import io.aplomb.daemon.platform.AplombPlatform;
 import io.aplomb.daemon.rpc.LocalNodeClient;
 import io.aplomb.daemon.rpc.NodeRpcRouter;
 import io.aplomb.daemon.rpc.PooledTransport;
@@ -89,8 +89,7 @@ final class ClusterDaemon implements AutoCloseable {
         this.saved = new SavedConfiguration(state.path());
 
         JoinTokens tokens =
-                new JoinTokens(
-                        state.path(), settings.provisioned(), settings.environment(), clock);
+                new JoinTokens(state.path(), settings.provisioned(), settings.environment(), clock);
         LocalMachine machine = new LocalMachine(settings, lifecycle);
         RemoteMachineClient others = new RemoteMachineClient(settings.name(), state.path(), tokens);
         MachineCommands commands =
@@ -150,7 +149,8 @@ final class ClusterDaemon implements AutoCloseable {
     }
 
     private static HostServer enrolment(
-            DaemonSettings settings, JoinTokens tokens, HostRequestHandler handler) throws IOException {
+            DaemonSettings settings, JoinTokens tokens, HostRequestHandler handler)
+            throws IOException {
         try {
             return HostServer.start(
                     settings.name(), settings.state().path(), settings.listen(), tokens, handler);

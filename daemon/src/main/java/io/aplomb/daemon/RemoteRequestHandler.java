@@ -2,11 +2,11 @@ package io.aplomb.daemon;
 
 import io.aplomb.base.Check;
 import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.join.ForeignMachines;
 import io.aplomb.cluster.join.HostChannel;
-import io.aplomb.cluster.join.HostRequestHandler;
 import io.aplomb.cluster.join.HostReply;
 import io.aplomb.cluster.join.HostRequest;
-import io.aplomb.cluster.join.ForeignMachines;
+import io.aplomb.cluster.join.HostRequestHandler;
 import io.aplomb.daemon.capability.DaemonService;
 import io.aplomb.daemon.command.MembershipChanges;
 import io.aplomb.daemon.machine.LocalMachine;

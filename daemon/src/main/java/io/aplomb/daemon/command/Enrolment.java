@@ -119,8 +119,7 @@ final class Enrolment {
     }
 
     /** Sends a request to a machine, which may be this one. */
-    HostReply call(String host, List<String> addresses, HostRequest request)
-            throws CommandFailure {
+    HostReply call(String host, List<String> addresses, HostRequest request) throws CommandFailure {
         if (!host.equals(machine.name())) {
             return others.send(host, addresses, request);
         }

@@ -83,8 +83,7 @@ final class NodeControl {
             case ENABLE ->
                     sendToEach(chosen, new HostRequest.Enable(true), "", "Cluster Enabled", call);
             case DISABLE ->
-                    sendToEach(
-                            chosen, new HostRequest.Enable(false), "", "Cluster Disabled", call);
+                    sendToEach(chosen, new HostRequest.Enable(false), "", "Cluster Disabled", call);
             case DESTROY ->
                     sendToEach(
                             chosen.reversed(),

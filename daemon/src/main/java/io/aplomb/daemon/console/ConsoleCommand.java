@@ -1,5 +1,6 @@
 package io.aplomb.daemon.console;
 
+import io.aplomb.daemon.platform.AplombPlatform;
 import io.aplomb.host.process.ListenAddress;
 import io.aplomb.host.process.ProcessSignals;
 import io.aplomb.host.rpc.Json;

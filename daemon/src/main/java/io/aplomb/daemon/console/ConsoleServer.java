@@ -3,6 +3,7 @@ package io.aplomb.daemon.console;
 import io.aplomb.console.Console;
 import io.aplomb.console.ConsoleSettings;
 import io.aplomb.console.access.TokenStore;
+import io.aplomb.daemon.platform.AplombPlatform;
 import io.aplomb.host.process.StateLocation;
 import java.io.Closeable;
 import java.io.IOException;

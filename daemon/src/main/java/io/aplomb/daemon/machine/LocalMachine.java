@@ -6,9 +6,9 @@ import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.controller.Membership;
 import io.aplomb.cluster.controller.MembershipCodec;
 import io.aplomb.cluster.controller.VersionRange;
-import io.aplomb.cluster.join.HostRequestHandler;
 import io.aplomb.cluster.join.HostReply;
 import io.aplomb.cluster.join.HostRequest;
+import io.aplomb.cluster.join.HostRequestHandler;
 import io.aplomb.cluster.join.KnownHosts;
 import io.aplomb.cluster.node.NodeFiles;
 import io.aplomb.cluster.pki.AuthorityRotation;
@@ -129,8 +129,7 @@ public final class LocalMachine implements HostRequestHandler {
                 }
                 case HostRequest.Events _ ->
                         new HostReply.Output(0, EventHistory.lines(environment), "");
-                case HostRequest.StopResources _ ->
-                        ClusterShutdown.stopResources(lifecycle.node());
+                case HostRequest.StopResources _ -> ClusterShutdown.stopResources(lifecycle.node());
                 case HostRequest.Invoke _,
                         HostRequest.Foreign _,
                         HostRequest.Stream _,

@@ -3,9 +3,9 @@ package io.aplomb.daemon.machine;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.StartingDaemon;
 import io.aplomb.cluster.cli.ToolCall;
+import io.aplomb.cluster.join.HostAuthException;
 import io.aplomb.cluster.join.HostChannel;
 import io.aplomb.cluster.join.HostClient;
-import io.aplomb.cluster.join.HostAuthException;
 import io.aplomb.cluster.join.HostReply;
 import io.aplomb.cluster.join.HostRequest;
 import io.aplomb.cluster.join.JoinTokens;
@@ -185,8 +185,7 @@ public final class RemoteMachineClient {
     }
 
     /** Sends a request on a connection and converts a refusal into a failure. */
-    public static HostReply send(HostChannel channel, HostRequest request)
-            throws CommandFailure {
+    public static HostReply send(HostChannel channel, HostRequest request) throws CommandFailure {
         try {
             HostReply reply = channel.call(request, TIMEOUT);
             if (reply instanceof HostReply.Refused refused) {

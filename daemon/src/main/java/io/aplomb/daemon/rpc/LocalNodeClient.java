@@ -1,7 +1,7 @@
 package io.aplomb.daemon.rpc;
 
 import io.aplomb.api.platform.PlatformSnapshot;
-import io.aplomb.daemon.console.NodeClient;
+import io.aplomb.daemon.platform.NodeClient;
 import io.aplomb.host.control.BufferingCaller;
 import io.aplomb.host.rpc.Call;
 import java.io.IOException;

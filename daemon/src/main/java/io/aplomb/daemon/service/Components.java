@@ -6,7 +6,7 @@ import io.aplomb.balancer.service.DataPlane;
 import io.aplomb.base.Check;
 import io.aplomb.daemon.cache.CacheReplication;
 import io.aplomb.daemon.config.ConfigDirectory;
-import io.aplomb.daemon.console.AplombPlatform;
+import io.aplomb.daemon.platform.AplombPlatform;
 import io.aplomb.daemon.watchdog.VrrpSupervisor;
 import io.aplomb.monitoring.node.NodeAttributes;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.aplomb.daemon.service;
 
 import io.aplomb.api.platform.ActionOutcome;
-import io.aplomb.daemon.console.AplombPlatform;
 import io.aplomb.daemon.console.ConsoleOptions;
 import io.aplomb.daemon.console.ConsoleServer;
+import io.aplomb.daemon.platform.AplombPlatform;
 import io.aplomb.host.file.NamedFiles;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.aplomb.daemon.status;
 
 import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
-import io.aplomb.daemon.console.AplombPlatform;
+import io.aplomb.daemon.platform.AplombPlatform;
 import io.aplomb.daemon.service.DaemonStatus;
 import io.aplomb.host.control.ParallelCalls;
 import io.aplomb.host.process.StateDirectory;

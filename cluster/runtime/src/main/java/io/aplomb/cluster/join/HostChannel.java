@@ -78,9 +78,7 @@ public final class HostChannel implements Closeable {
             try {
                 request = HostCodec.request(receive(MESSAGE_BYTES));
             } catch (HostCodec.UnknownRequestException unknown) {
-                send(
-                        HostCodec.encode(
-                                new HostReply.Refused(String.valueOf(unknown.getMessage()))));
+                send(HostCodec.encode(new HostReply.Refused(String.valueOf(unknown.getMessage()))));
                 continue;
             } catch (EOFException end) {
                 return;
@@ -127,7 +125,8 @@ public final class HostChannel implements Closeable {
         }
         if (length < 0 || length > maxBytes) {
             throw new HostAuthException(
-                    HostAuthException.Reason.PROTOCOL, "invalid message length: " + length + " bytes");
+                    HostAuthException.Reason.PROTOCOL,
+                    "invalid message length: " + length + " bytes");
         }
         byte[] message = in.readNBytes(length); // allocates memory only as data arrives
         if (message.length < length) {

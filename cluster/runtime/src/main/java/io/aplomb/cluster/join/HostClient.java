@@ -98,8 +98,8 @@ public final class HostClient {
     /**
      * Connects to a machine of another site.
      *
-     * @throws HostAuthException if its certificate has another fingerprint, or it does not know this
-     *     machine
+     * @throws HostAuthException if its certificate has another fingerprint, or it does not know
+     *     this machine
      */
     public HostChannel connectForeign(String host, InetSocketAddress at, String fingerprint)
             throws IOException {
@@ -141,8 +141,8 @@ public final class HostClient {
      *
      * @param member an authenticated channel to the member
      * @param handler handles the member's requests
-     * @return {@link HostReply.Refused} with the reason, or {@link HostReply.Done} once the
-     *     member has no more requests
+     * @return {@link HostReply.Refused} with the reason, or {@link HostReply.Done} once the member
+     *     has no more requests
      */
     public HostReply join(HostChannel member, HostRequest.Join request, HostRequestHandler handler)
             throws IOException {
@@ -242,7 +242,8 @@ public final class HostClient {
                                     + ": it is wrong, already used or expired; create one on that host with"
                                     + " aplomb cluster token");
             case TOO_MANY_ATTEMPTS ->
-                    new HostAuthException(reason, host + ": too many failed attempts; wait a minute");
+                    new HostAuthException(
+                            reason, host + ": too many failed attempts; wait a minute");
             case OTHER_MACHINE, PROTOCOL ->
                     new HostAuthException(reason, host + " does not use Aplomb's protocol");
         };

@@ -80,7 +80,11 @@ public final class HostServer implements Closeable {
                     Thread.ofPlatform().daemon().name("enrol-deadlines").factory());
 
     private HostServer(
-            String self, Path state, JoinTokens tokens, HostRequestHandler handler, SSLSocketFactory tls)
+            String self,
+            Path state,
+            JoinTokens tokens,
+            HostRequestHandler handler,
+            SSLSocketFactory tls)
             throws IOException {
         this.self = self;
         this.hosts = new KnownHosts(state);
@@ -98,7 +102,11 @@ public final class HostServer implements Closeable {
      * @throws IOException if the address cannot be bound or the state directory is unusable
      */
     public static HostServer start(
-            String self, Path state, InetSocketAddress at, JoinTokens tokens, HostRequestHandler handler)
+            String self,
+            Path state,
+            InetSocketAddress at,
+            JoinTokens tokens,
+            HostRequestHandler handler)
             throws IOException {
         try {
             HostServer server =
@@ -214,8 +222,7 @@ public final class HostServer implements Closeable {
         return sendVerdict(channel, known ? Optional.empty() : Optional.of(Reason.UNKNOWN));
     }
 
-    private Optional<Reason> authenticateByToken(
-            HostChannel channel, String host, String tokenName)
+    private Optional<Reason> authenticateByToken(HostChannel channel, String host, String tokenName)
             throws IOException, GeneralSecurityException {
         // Count the attempt as failed up front, so that concurrent attempts cannot bypass the
         // limit.

@@ -2,8 +2,8 @@ package io.aplomb.lab.cli;
 
 import io.aplomb.console.Console;
 import io.aplomb.console.ConsoleSettings;
-import io.aplomb.daemon.console.AplombPlatform;
-import io.aplomb.daemon.console.LabNodeView;
+import io.aplomb.daemon.platform.AplombPlatform;
+import io.aplomb.daemon.platform.LabNodeView;
 import io.aplomb.lab.Lab;
 import io.aplomb.lab.machine.LabMachine;
 import java.io.Closeable;

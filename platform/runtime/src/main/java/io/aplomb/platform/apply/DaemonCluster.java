@@ -7,7 +7,7 @@ import io.aplomb.cluster.cli.AdminCalls;
 import io.aplomb.cluster.cli.command.ClusterUsage;
 import io.aplomb.cluster.pcs.ShellQuoting;
 import io.aplomb.console.backend.Platform.Document;
-import io.aplomb.daemon.console.AplombPlatform;
+import io.aplomb.daemon.platform.AplombPlatform;
 import io.aplomb.databases.admin.DatabaseAdmin;
 import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.process.StateDirectory;

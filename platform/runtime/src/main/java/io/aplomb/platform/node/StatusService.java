@@ -8,7 +8,7 @@ import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.daemon.capability.DaemonContext;
 import io.aplomb.daemon.capability.DaemonService;
-import io.aplomb.daemon.console.ApplicationQueries;
+import io.aplomb.daemon.platform.ApplicationQueries;
 import io.aplomb.host.metrics.StatusServer;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.platform.compile.MaintenancePages;

@@ -1,4 +1,4 @@
-package io.aplomb.daemon.console;
+package io.aplomb.daemon.platform;
 
 import io.aplomb.host.process.StateDirectory;
 import java.nio.file.Files;

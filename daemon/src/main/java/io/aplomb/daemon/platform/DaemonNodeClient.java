@@ -1,4 +1,4 @@
-package io.aplomb.daemon.console;
+package io.aplomb.daemon.platform;
 
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.host.control.BufferingCaller;

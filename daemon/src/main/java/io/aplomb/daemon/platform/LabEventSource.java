@@ -1,4 +1,4 @@
-package io.aplomb.daemon.console;
+package io.aplomb.daemon.platform;
 
 import java.io.IOException;
 import java.nio.file.Path;
