@@ -77,6 +77,8 @@ class VolumeTest {
                 """
                         .formatted(DISK, MOUNT));
         lab.awaitAlert("files on fs2", "a brick is nearly full");
+        // Gluster refuses to heal until Aplomb has restarted this daemon.
+        lab.sh("fs1", "kill -KILL $(cat /run/gluster/shd/files/files-shd.pid) || true");
         lab.sh("fs2", "rm %s/filler*".formatted(DISK));
 
         lab.volume("heal files");

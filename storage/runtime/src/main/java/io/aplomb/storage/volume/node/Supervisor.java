@@ -6,6 +6,7 @@ import io.aplomb.host.time.SystemClock;
 import io.aplomb.storage.gluster.Gluster;
 import io.aplomb.storage.gluster.Glusterd;
 import io.aplomb.storage.gluster.LocalBrick;
+import io.aplomb.storage.gluster.SelfHealDaemon;
 import io.aplomb.storage.volume.Brick;
 import io.aplomb.storage.volume.BrickReport;
 import io.aplomb.storage.volume.BrickState;
@@ -27,8 +28,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The thread that watches this machine's bricks of one volume. It starts glusterd, restarts dead
- * bricks, examines heals that do not advance, and commits what it finds. It ends with the volume or
- * the node. Thread-safe.
+ * bricks and a dead self-heal daemon, examines heals that do not advance, and commits what it
+ * finds. It ends with the volume or the node. Thread-safe.
  */
 final class Supervisor {
     private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
@@ -44,6 +45,7 @@ final class Supervisor {
 
     // The following fields belong to the thread.
     private final Map<String, BrickWatch> watches = new HashMap<>();
+    private BrickWatch healDaemonWatch = new BrickWatch(SystemClock.nowMs());
     private final Map<String, String> failures = new HashMap<>();
 
     private Supervisor(String name, Supplier<Optional<ClusterNode>> nodes, ServerClient peers) {
@@ -100,6 +102,7 @@ final class Supervisor {
         attempt("read the definition", () -> followDefinition(store, volume));
         if (!volume.definition().started()) {
             watches.clear();
+            healDaemonWatch = new BrickWatch(SystemClock.nowMs());
             return;
         }
         for (Brick brick : volume.bricksOn(self)) {
@@ -114,6 +117,34 @@ final class Supervisor {
                         () -> restart(volume, local, report, restingNodes));
             }
             watchHeals(store.reachable(volume), brick, report, watch);
+        }
+        boolean needsHealDaemon =
+                !resting
+                        && volume.definition().healsItself()
+                        && volume.definition().replicas() > 1
+                        && volume.bricksOn(self).stream()
+                                .anyMatch(brick -> volume.report(brick).isOnline());
+        if (needsHealDaemon) {
+            attempt("restart the self-heal daemon", () -> watchHealDaemon(volume, restingNodes));
+        } else {
+            healDaemonWatch = new BrickWatch(SystemClock.nowMs());
+        }
+    }
+
+    /** Restarts the self-heal daemon after the same delays as a brick. */
+    private void watchHealDaemon(Volume volume, Set<String> resting)
+            throws IOException, InterruptedException {
+        SelfHealDaemon daemon = new SelfHealDaemon(name);
+        BrickState state =
+                healDaemonWatch.observe(
+                        daemon.isRunning() ? BrickState.ONLINE : BrickState.STOPPED,
+                        daemon.isConnected(),
+                        SystemClock.nowMs());
+        if (healDaemonWatch.takeRestart(state, SystemClock.nowMs())) {
+            if (state == BrickState.UNCONNECTED) {
+                daemon.kill();
+            }
+            forceStart(volume, resting, "the self-heal daemon");
         }
     }
 
@@ -189,6 +220,12 @@ final class Supervisor {
         if (report.state() == BrickState.UNCONNECTED) {
             local.kill();
         }
+        forceStart(volume, resting, "the brick " + local.brick().path());
+    }
+
+    /** Has Gluster start every process of the volume that does not run, on all servers. */
+    private void forceStart(Volume volume, Set<String> resting, String process)
+            throws IOException, InterruptedException {
         // This fails if the administrator has stopped the volume.
         Set<String> offline = Gluster.LOCAL.run("volume", "status", name).offlineBricks();
         Volume current = peers.observe(volume, node -> !resting.contains(node));
@@ -198,7 +235,7 @@ final class Supervisor {
                     "Gluster would also start %s, which lacks its disk or is out of service"
                             .formatted(obstacle.get().name()));
         }
-        LOG.info("{}: restarting the brick {}", name, local.brick().path());
+        LOG.info("{}: restarting {}", name, process);
         Gluster.LOCAL.change("start", name, List.of("force"));
     }
 
