@@ -32,7 +32,6 @@
         <module>platform/core</module>
         <module>platform/runtime</module>
         <module>lab/core</module>
-        <module>tests/lab-fixture</module>
         <module>virtual-ip/runtime</module>
         <module>cluster/core</module>
         <module>cluster/runtime</module>
@@ -196,11 +195,6 @@
             <dependency>
                 <groupId>io.aplomb</groupId>
                 <artifactId>aplomb-lab-core</artifactId>
-                <version>${project.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>io.aplomb</groupId>
-                <artifactId>aplomb-lab-fixture</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

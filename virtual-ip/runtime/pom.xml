@@ -48,7 +48,7 @@
         </dependency>
         <dependency>
             <groupId>io.aplomb</groupId>
-            <artifactId>aplomb-lab-fixture</artifactId>
+            <artifactId>aplomb-lab-core</artifactId>
             <scope>test</scope>
         </dependency>
     </dependencies>

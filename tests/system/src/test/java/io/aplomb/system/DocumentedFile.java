@@ -8,13 +8,13 @@ import java.nio.file.Files;
 import java.util.List;
 
 /** Extractor for a file shown in a documentation page, in a block with a line {@code # NAME}. */
-final class DocumentedFile {
+public final class DocumentedFile {
     private static final String FENCE = "```";
 
     private DocumentedFile() {}
 
     /** Returns the text that a reader would copy. */
-    static String text(String page, String name) throws IOException {
+    public static String text(String page, String name) throws IOException {
         List<String> lines = Files.readAllLines(ProjectDirectory.root().resolve(page));
         int named = lines.indexOf("# " + name);
         assertThat(named).as("%s shows %s", page, name).isPositive();

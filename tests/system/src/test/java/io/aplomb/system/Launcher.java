@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /** The ./aplomb launcher, prepared before the first test that needs it. */
-final class Launcher {
+public final class Launcher {
     private static @Nullable Path ready;
 
     private Launcher() {}
@@ -19,7 +19,7 @@ final class Launcher {
      * Returns the script, after updating its jar and training its AOT cache so that it starts
      * quickly.
      */
-    static synchronized Path built() {
+    public static synchronized Path built() {
         Path launcher = ready;
         if (launcher == null) {
             Path root = ProjectDirectory.root();
@@ -38,7 +38,7 @@ final class Launcher {
     }
 
     /** Copies the jar and the driver beside it to a directory, and returns the jar's copy. */
-    static Path copyJar(Path directory) throws IOException {
+    public static Path copyJar(Path directory) throws IOException {
         Path jar = built().resolveSibling("app/target/aplomb.jar");
         String driver = "mariadb-java-client.jar";
         Files.copy(jar.resolveSibling(driver), directory.resolve(driver));
@@ -46,7 +46,7 @@ final class Launcher {
     }
 
     /** Returns the directory of the jar's AOT caches, which need not exist. */
-    static Path caches() {
+    public static Path caches() {
         Path root = ProjectDirectory.root();
         try {
             Process shell =

@@ -17,4 +17,4 @@ import org.junit.jupiter.api.Tag;
 @SystemTest
 @Tag("cluster")
 @RunsConcurrently
-@interface RunsClusters {}
+public @interface RunsClusters {}

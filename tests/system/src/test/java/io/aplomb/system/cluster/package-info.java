@@ -1,7 +1,4 @@
-/**
- * Simulated machines on one host for running whole clusters, and external observers that check the
- * clusters' guarantees.
- */
+/** Tests of clusters of real daemons. */
 @NullMarked
 package io.aplomb.system.cluster;
 

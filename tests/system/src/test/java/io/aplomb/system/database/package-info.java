@@ -1,4 +1,4 @@
-/** A lab of replicated database servers, and a checker of acknowledged writes. */
+/** Tests of replicated database servers, with their lab and a checker of acknowledged writes. */
 @NullMarked
 package io.aplomb.system.database;
 

@@ -1,4 +1,4 @@
-/** The lab and the checker for tests with two sites. */
+/** Tests with two sites, with their lab and checker. */
 @NullMarked
 package io.aplomb.system.site;
 

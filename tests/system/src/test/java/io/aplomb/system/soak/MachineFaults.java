@@ -2,9 +2,9 @@ package io.aplomb.system.soak;
 
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.Signal;
-import io.aplomb.system.cluster.ClusterLab;
-import io.aplomb.system.cluster.ClusterUnderLoad;
-import io.aplomb.system.cluster.StateDisk;
+import io.aplomb.system.cluster.lab.ClusterLab;
+import io.aplomb.system.cluster.lab.ClusterUnderLoad;
+import io.aplomb.system.cluster.lab.StateDisk;
 import io.aplomb.testkit.Polling;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.aplomb.system.soak;
 
 import io.aplomb.lab.machine.LabMachine;
-import io.aplomb.system.cluster.ClusterLab;
+import io.aplomb.system.cluster.lab.ClusterLab;
 import io.aplomb.testkit.Polling;
 import java.time.Duration;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.aplomb.system.soak;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.LabProcess;
 import io.aplomb.lab.machine.Signal;
-import io.aplomb.system.cluster.ClusterUnderLoad;
+import io.aplomb.system.cluster.lab.ClusterUnderLoad;
 import io.aplomb.testkit.Polling;
 import java.util.List;
 

@@ -3,10 +3,10 @@ package io.aplomb.system.soak;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.lab.machine.LabMachine;
-import io.aplomb.system.cluster.ClusterLab;
-import io.aplomb.system.cluster.ClusterUnderLoad;
-import io.aplomb.system.cluster.RestState;
-import io.aplomb.system.cluster.StateDisk;
+import io.aplomb.system.cluster.lab.ClusterLab;
+import io.aplomb.system.cluster.lab.ClusterUnderLoad;
+import io.aplomb.system.cluster.lab.RestState;
+import io.aplomb.system.cluster.lab.StateDisk;
 import io.aplomb.system.soak.SoakReport.Failed;
 import io.aplomb.system.soak.SoakReport.Passed;
 import java.io.IOException;

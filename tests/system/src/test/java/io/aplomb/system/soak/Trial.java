@@ -1,10 +1,10 @@
 package io.aplomb.system.soak;
 
 import io.aplomb.lab.machine.LabMachine;
-import io.aplomb.system.cluster.Activation;
-import io.aplomb.system.cluster.ClusterLab;
-import io.aplomb.system.cluster.ClusterUnderLoad;
-import io.aplomb.system.cluster.RestState;
+import io.aplomb.system.cluster.lab.Activation;
+import io.aplomb.system.cluster.lab.ClusterLab;
+import io.aplomb.system.cluster.lab.ClusterUnderLoad;
+import io.aplomb.system.cluster.lab.RestState;
 import io.aplomb.testkit.Polling;
 import java.io.IOException;
 import java.util.List;

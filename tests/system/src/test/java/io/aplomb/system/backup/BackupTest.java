@@ -1,0 +1,91 @@
+package io.aplomb.system.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.lab.machine.LabMachine;
+import io.aplomb.system.Launcher;
+import io.aplomb.system.RunsClusters;
+import io.aplomb.system.cluster.lab.AdminSocket;
+import io.aplomb.system.cluster.lab.ClusterLab;
+import io.aplomb.testkit.RequiredTool;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests backups on one node. {@link BackupSoak} has the databases and the failures of machines. */
+@RunsClusters
+class BackupTest {
+    private static final Duration LIMIT = Duration.ofMinutes(5);
+
+    @Test
+    void filesAndTheCluster_areRestored_andOnlyWithAConfirmation(@TempDir Path directory)
+            throws Exception {
+        RequiredTool.path("restic");
+        RequiredTool.path("rsync");
+        try (ClusterLab lab =
+                ClusterLab.boot(
+                        directory, Launcher.built(), List.of("one"), List.of("192.168.1."))) {
+            lab.form("single");
+            LabMachine one = lab.machine("one");
+            one.runChecked("sh", "-c", "mkdir /srv/files && echo draft >/srv/files/thesis");
+            assertThat(backup(one, "destination vault /srv/vault")).contains("is ready");
+            assertThat(backup(one, "schedule files one:/srv/files --to vault --every off"))
+                    .contains("is verified: 1 file(s)");
+            assertThat(backup(one, "schedule state cluster --to vault --every off"))
+                    .contains("is verified");
+
+            assertThat(lab.run(one, "doctor").output()).contains("export-key");
+
+            one.runChecked("sh", "-c", "echo mistake >/srv/files/thesis");
+            assertThat(backup(one, "restore files")).contains("would replace the live data");
+            assertThat(backup(one, "restore files --into one:/srv/files")).contains("is not empty");
+            assertThat(one.runChecked("cat", "/srv/files/thesis")).contains("mistake");
+            assertThat(backup(one, "restore files --overwrite one:/srv/files"))
+                    .contains("is restored", "from the backup that began at 20");
+            assertThat(one.runChecked("cat", "/srv/files/thesis")).contains("draft");
+
+            refuseToChangeTheKey(one);
+            repairDamage(one);
+
+            lab.pcs(one, "resource create later ocf:heartbeat:Dummy --disabled");
+            assertThat(backup(one, "restore state --overwrite cluster")).contains("is restored");
+            assertThat(lab.pcs(one, "resource config")).doesNotContain("later");
+        }
+    }
+
+    private static void refuseToChangeTheKey(LabMachine one) throws IOException {
+        AdminSocket admin = AdminSocket.of(one);
+        assertThat(admin.runWithInput("other", "secret", "set", "backup-vault-key").text())
+                .contains("is the key of the backup destination vault");
+        assertThat(admin.ask("secret", "remove", "backup-vault-key").text())
+                .contains("is used by the backup destination vault");
+    }
+
+    /**
+     * The damaged pack has a file that the source still has, and one that only an old backup has.
+     */
+    private static void repairDamage(LabMachine one) throws IOException {
+        one.runChecked(
+                "sh",
+                "-c",
+                "for name in kept gone; do head -c 100k /dev/urandom >/srv/files/$name; done");
+        assertThat(backup(one, "create files")).contains("is verified: 3 file(s)");
+        one.runChecked(
+                "sh",
+                "-c",
+                "rm /srv/files/gone; dd if=/dev/zero of=$(ls -S /srv/vault/data/*/* | head -n 1) bs=1k seek=50 count=100 conv=notrunc");
+        assertThat(backup(one, "create files")).contains("is verified: 2 file(s)");
+        assertThat(backup(one, "list files").lines().skip(1))
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("verified"),
+                        line -> assertThat(line).contains("failed: it depends on damaged data"),
+                        line -> assertThat(line).contains("verified"));
+    }
+
+    private static String backup(LabMachine machine, String arguments) throws IOException {
+        return AdminSocket.of(machine).within(LIMIT).ask(("backup " + arguments).split(" ")).text();
+    }
+}

@@ -1,8 +1,0 @@
-package io.aplomb.system.cluster;
-
-/**
- * One uninterrupted period in which a resource is active on a machine.
- *
- * @param id differs after any restart of the resource
- */
-public record Activation(String machine, String id) {}

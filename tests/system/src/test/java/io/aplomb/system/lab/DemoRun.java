@@ -1,0 +1,69 @@
+package io.aplomb.system.lab;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.system.Launcher;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** One run of {@code aplomb demo --once}, whose temporary files go to a directory. */
+record DemoRun(ProcessBuilder builder, Path directory) {
+    static final int LIMIT_S = 480;
+
+    private static final Pattern PROOF =
+            Pattern.compile("acknowledged=([0-9]+) kept=[0-9]+ lost=0 twice=0");
+
+    static DemoRun asRoot(Path directory) {
+        ProcessBuilder builder =
+                new ProcessBuilder(Launcher.built().toString(), "demo", "--once")
+                        .redirectErrorStream(true);
+        // The demo runs its daemons as a user would.
+
+        builder.environment().put("APLOMB_JAVA_OPTS", "-Djava.io.tmpdir=" + directory);
+        // The embedded programs, which clone without pg_basebackup. Other tests use Debian's.
+        Path embedded =
+                Launcher.built().resolveSibling("examples/progres/target/platform/postgresql/bin");
+        builder.environment().put("PROGRES_POSTGRESQL", embedded.toString());
+        return new DemoRun(builder, directory);
+    }
+
+    /** The demo gets a user namespace with one user, as it does from an ordinary account. */
+    static DemoRun withoutRoot(Path directory) {
+        DemoRun run = asRoot(directory);
+        run.builder().command().addAll(0, List.of("unshare", "--user", "--map-root-user"));
+        return run;
+    }
+
+    /** Returns the output of a run, which must succeed and lose no registration. */
+    String play() throws IOException, InterruptedException {
+        Path log = directory.resolve("demo.log");
+        Process demo = builder.redirectOutput(log.toFile()).start();
+        boolean ended = demo.waitFor(LIMIT_S, SECONDS);
+        demo.destroy();
+        String output = Files.readString(log);
+        System.out.println(output);
+        assertThat(ended).as(output).isTrue();
+        assertThat(demo.exitValue()).as(output).isZero();
+        Matcher proof = PROOF.matcher(output);
+        assertThat(proof.find()).as(output).isTrue();
+        assertThat(Integer.parseInt(proof.group(1))).as("registrations").isGreaterThan(50);
+        return output;
+    }
+
+    /** Returns the number of failed requests in the event whose description has a prefix. */
+    static int failedRequests(String output, String event) {
+        Matcher result =
+                Pattern.compile(
+                                "] "
+                                        + Pattern.quote(event)
+                                        + ".*\\n.* (\\d+) of \\d+ requests failed")
+                        .matcher(output);
+        assertThat(result.find()).as("%s in %s", event, output).isTrue();
+        return Integer.parseInt(result.group(1));
+    }
+}

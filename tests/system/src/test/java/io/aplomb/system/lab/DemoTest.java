@@ -1,0 +1,101 @@
+package io.aplomb.system.lab;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.system.Launcher;
+import io.aplomb.testkit.SystemTest;
+import java.io.BufferedReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the introductory demonstration. */
+@Timeout(600)
+@SystemTest
+class DemoTest {
+    @TempDir private Path directory;
+    @TempDir private Path programs;
+
+    @Test
+    void demo_withoutRootOrPackages_appliesThePlatformFile_andPassesItsDrill() throws Exception {
+        String output = DemoRun.withoutRoot(directory).play();
+
+        assertThat(output)
+                .containsSubsequence(
+                        "left out: shared files on GlusterFS; to get them, ",
+                        "run as root",
+                        "set up the database on tomcat2, tomcat1",
+                        "The platform is up",
+                        "is the console",
+                        "move the primary from",
+                        "move the address from",
+                        "kill progres-tomcat1-8080",
+                        "kill the balancer on",
+                        "kill the primary on",
+                        "cut the power of tomcat2",
+                        "Passed: the platform recovered from 6 event(s), and lost no acknowledged write")
+                .doesNotContain("WRONG");
+        // The other events fail no request only if they are handled in time; see DemoSoak.
+        assertThat(DemoRun.failedRequests(output, "kill progres-tomcat1-8080")).as(output).isZero();
+    }
+
+    @Test
+    void demo_withoutNamespacePrivileges_failsWithTheReasonAndAnAlternative() throws Exception {
+        Files.createSymbolicLink(programs.resolve("unshare"), Path.of("/bin/false"));
+        ProcessBuilder builder = DemoRun.asRoot(directory).builder();
+        builder.environment().put("PATH", programs + ":" + System.getenv("PATH"));
+        Process demo = builder.start();
+        try (BufferedReader output = demo.inputReader()) {
+            assertThat(output.readAllAsString())
+                    .contains(
+                            "may not create network namespaces",
+                            "run as root",
+                            "aplomb lab up tp5");
+        }
+        assertThat(demo.waitFor()).isEqualTo(1);
+    }
+
+    @Test
+    void demo_applicationNotBuilt_failsWithBuildCommand() throws Exception {
+        Process demo =
+                new ProcessBuilder(
+                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                                "-Daplomb.program=" + directory.resolve("aplomb"),
+                                "-jar",
+                                Launcher.built().resolveSibling("app/target/aplomb.jar").toString(),
+                                "demo",
+                                "--once")
+                        .start();
+        try (BufferedReader errors = demo.errorReader()) {
+            assertThat(errors.readAllAsString())
+                    .contains(
+                            "the example application is not built",
+                            "./mvnw -Pjar -pl examples/progres package");
+        }
+        assertThat(demo.waitFor()).isEqualTo(1);
+    }
+
+    @Test
+    void demo_killedWhileItStarts_leavesNothing() throws Exception {
+        Process demo = DemoRun.asRoot(directory).builder().start();
+        List<ProcessHandle> children;
+        try (BufferedReader output = demo.inputReader()) {
+            assertThat(output.lines().anyMatch(line -> line.contains("tomcat2 has booted")))
+                    .isTrue();
+            children = demo.descendants().toList();
+        } finally {
+            demo.destroyForcibly();
+        }
+        assertThat(children).hasSizeGreaterThanOrEqualTo(5);
+        for (ProcessHandle child : children) {
+            child.onExit().get(DemoRun.LIMIT_S, SECONDS);
+        }
+        try (var left = Files.list(directory)) {
+            assertThat(left).as("directories of the demonstration").isEmpty();
+        }
+    }
+}

@@ -1,0 +1,241 @@
+package io.aplomb.system.platform;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.aplomb.cluster.agent.BatchProgram;
+import io.aplomb.cluster.watchdog.StopStep;
+import io.aplomb.cluster.watchdog.TargetProcesses;
+import io.aplomb.host.account.SystemAccount;
+import io.aplomb.linux.ProcessTable;
+import io.aplomb.platform.compile.Artifact;
+import io.aplomb.platform.compile.Build;
+import io.aplomb.platform.compile.Instance;
+import io.aplomb.system.RunsConcurrently;
+import io.aplomb.testkit.Guest;
+import io.aplomb.testkit.Polling;
+import io.aplomb.testkit.RequiredPrivileges;
+import io.aplomb.testkit.RequiredTool;
+import io.aplomb.testkit.SystemTest;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the programs that the key {@code image} compiles to, with Podman and BusyBox. */
+@SystemTest
+@RunsConcurrently
+@Timeout(240)
+class ContainerSoak {
+    /**
+     * Writes the image as an archive, and as the files of a registry. Its files have two owners.
+     */
+    private static final String MAKE_IMAGE =
+            """
+            umask 022
+            mkdir -p root/bin root/www root/etc shared/web releases
+            cp "$0" root/bin/busybox
+            for name in sh cat echo grep httpd id sleep; do ln -s busybox root/bin/$name; done
+            echo page >root/www/index.html
+            chown 33:33 root/www/index.html
+            chown nobody: shared/web
+            podman="podman --root $PWD/store --runroot $PWD/run --storage-driver vfs --events-backend none"
+            tar -C root -c . | $podman import -q --change 'ENV PORT=1' --change 'CMD ["sh", "-c", "exec httpd -f -p $PORT -h /www"]' - web
+            $podman save -q -o web.tar web
+            $podman push -q --format v2s2 --digestfile digest web dir:registry
+            chmod a+r web.tar
+            """;
+
+    @TempDir private Path directory;
+    private LocalApplication application;
+
+    @BeforeEach
+    void makeImage() throws Exception {
+        RequiredPrivileges.root();
+        var _ = RequiredTool.path("podman");
+        Files.setAttribute(directory, "unix:mode", 0755);
+        shell(MAKE_IMAGE);
+        application =
+                new LocalApplication(
+                        directory,
+                        """
+                        image: web.tar, user: nobody, release: 'echo "$DATABASE_PASSWORD" >$FILES/released; exit 3', \
+                        workers: {w: "trap 'echo finished; exit' TERM; sleep 2; echo begun; sleep 600 & wait"}\
+                        """);
+    }
+
+    /** Runs a script whose $0 is BusyBox. */
+    private void shell(String script) throws Exception {
+        Process shell =
+                new ProcessBuilder("sh", "-ec", script, Guest.busybox().toString())
+                        .directory(directory.toFile())
+                        .redirectErrorStream(true)
+                        .start();
+        String output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(shell.waitFor()).as(output).isZero();
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        application.stopAll();
+    }
+
+    @Test
+    void archive_runsWithTheRightsOfTheAccount_andEndsWithItsResource() throws Exception {
+        assertThat(build("build")).doesNotContain("exited");
+        BatchProgram server = application.startServer();
+        assertThat(application.get("/")).endsWith("page\n");
+
+        checkCommands();
+        checkWorker();
+        fence(server);
+        application.startServer().stop();
+        assertThat(application.isListening()).isFalse();
+        checkUnmount();
+    }
+
+    @Test
+    void registry_isAskedForTheDigest_andAnotherManifestIsRefused() throws Exception {
+        HttpServer registry =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        registry.createContext("/v2/", this::serve);
+        registry.start();
+        try {
+            String host = "127.0.0.1:" + registry.getAddress().getPort();
+            Path settings =
+                    Files.writeString(
+                            directory.resolve("registries.conf"),
+                            "[[registry]]\nlocation = '%s'\ninsecure = true\n".formatted(host));
+            Files.setAttribute(settings, "unix:mode", 0644);
+            String keys =
+                    "image: '%s/web:1@%s', command: 'httpd -f -p $PORT -h /', user: nobody, environment: {CONTAINERS_REGISTRIES_CONF: %s}";
+            application =
+                    new LocalApplication(
+                            directory, keys.formatted(host, "sha256:" + "0".repeat(64), settings));
+            assertThat(build("wrong")).contains("does not match", "exited with status");
+
+            application =
+                    new LocalApplication(
+                            directory,
+                            keys.formatted(
+                                    host, Files.readString(directory.resolve("digest")), settings));
+            assertThat(build("right")).doesNotContain("exited");
+        } finally {
+            registry.stop(0);
+        }
+        var _ = application.startServer();
+        assertThat(application.get("/www/")).endsWith("page\n");
+    }
+
+    /** Answers every request for a manifest with the same one. */
+    private void serve(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            String path = exchange.getRequestURI().getPath();
+            String name = path.contains("/blobs/") ? path.replaceFirst(".*:", "") : "manifest.json";
+            byte[] body = Files.readAllBytes(directory.resolve("registry").resolve(name));
+            exchange.getResponseHeaders()
+                    .set("Content-Type", "application/vnd.docker.distribution.manifest.v2+json");
+            exchange.sendResponseHeaders(200, body.length);
+            exchange.getResponseBody().write(body);
+        }
+    }
+
+    /** Copies the archive and runs the build, as {@code apply} does on a machine. */
+    private String build(String name) throws Exception {
+        for (Artifact each : application.desired().artifacts().getOrDefault("n1", Set.of())) {
+            Files.createLink(createParent(each), directory.resolve(each.source()));
+        }
+        Build build = application.desired().builds().getFirst();
+        SystemAccount.named("nobody").createDirectory(createParent(build.result()), "rwx------");
+        return application.run(name, build.task().parameters());
+    }
+
+    private Path createParent(Artifact artifact) throws IOException {
+        Path path = Path.of(application.relocated(artifact.path()));
+        Path parent = Files.createDirectory(path.getParent());
+        Files.setAttribute(parent, "unix:gid", SystemAccount.named("nobody").gid());
+        Files.setAttribute(parent, "unix:mode", 0750);
+        return path;
+    }
+
+    private void checkCommands() throws Exception {
+        assertThat(
+                        application.run(
+                                "release",
+                                application.desired().releases().getFirst().task().parameters()))
+                .isEqualTo("exited with status 3");
+        Path released = directory.resolve("shared/web/released");
+        assertThat(released).hasContent(LocalApplication.SECRET);
+        assertThat(Files.getOwner(released).getName()).isEqualTo("nobody");
+
+        Instance instance = application.desired().instances().getFirst();
+        Map<String, String> parameters = new HashMap<>(instance.definition().parameters());
+        parameters.put(
+                "command",
+                instance.commandFor(
+                        List.of(
+                                "sh",
+                                "-c",
+                                "cat /proc/self/status /proc/self/oom_score_adj; httpd -f -p 8404")));
+        assertThat(application.run("run", parameters))
+                .contains(
+                        "CapBnd:\t0000000000000000",
+                        "NoNewPrivs:\t1",
+                        "\n900\n",
+                        "bind: Operation not permitted");
+    }
+
+    private void checkWorker() throws Exception {
+        BatchProgram worker =
+                application.start(
+                        "worker",
+                        application.desired().background().getFirst().definition().parameters());
+        Polling.await(
+                "the worker",
+                () -> application.log("worker").contains("begun"),
+                () -> application.log("worker"));
+        for (int pid : ProcessTable.pids()) {
+            ProcessTable.find(pid)
+                    .ifPresent(
+                            each ->
+                                    assertThat(String.join(" ", each.commandLine()))
+                                            .doesNotContain(LocalApplication.SECRET));
+        }
+        worker.stop();
+        assertThat(application.log("worker")).contains("finished");
+    }
+
+    private void checkUnmount() throws Exception {
+        shell("mount -t tmpfs tmpfs shared/web");
+        BatchProgram server;
+        try {
+            server = application.startServer();
+        } finally {
+            shell("umount -l shared/web");
+        }
+        Polling.await("the end of the container", () -> !server.isRunning(), () -> "");
+    }
+
+    /** Kills the control group alone, as the watchdog does when the node has lost its lease. */
+    private void fence(BatchProgram server) throws Exception {
+        StopStep.Kill kill =
+                (StopStep.Kill) server.emergencyStopPlan().orElseThrow().stop().getFirst();
+        TargetProcesses.killAtOnce(kill.target());
+        Polling.await(
+                "the end of the container",
+                () -> !application.isListening() && !server.isRunning(),
+                () -> "");
+    }
+}

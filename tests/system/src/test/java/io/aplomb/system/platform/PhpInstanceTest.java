@@ -1,0 +1,146 @@
+package io.aplomb.system.platform;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.cluster.agent.BatchProgram;
+import io.aplomb.system.Launcher;
+import io.aplomb.system.RunsConcurrently;
+import io.aplomb.testkit.Polling;
+import io.aplomb.testkit.RequiredPrivileges;
+import io.aplomb.testkit.SystemTest;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the instance that the key {@code php} compiles to, with a real php-fpm. */
+@SystemTest
+@RunsConcurrently
+@Timeout(180)
+class PhpInstanceTest {
+    private static final String INDEX =
+            """
+            <?php
+            foreach (['SCRIPT_NAME', 'PATH_INFO', 'QUERY_STRING', 'HTTPS', 'SERVER_PORT', 'REMOTE_ADDR'] as $name) {
+                echo $_SERVER[$name] ?? '-', ' ';
+            }
+            echo getenv('DATABASE_PASSWORD');
+            """;
+
+    /** A script whose output differs from its source. */
+    private static final String UPLOAD = "<?php echo 'exe', 'cuted';";
+
+    @TempDir private Path directory;
+    private LocalApplication application;
+    private BatchProgram server;
+
+    @BeforeEach
+    void start() throws Exception {
+        RequiredPrivileges.root();
+        Path root = Files.createDirectory(directory.resolve("public"));
+        Path files = Files.createDirectories(directory.resolve("shared/web"));
+        Files.writeString(root.resolve("index.php"), INDEX);
+        Files.writeString(root.resolve("own.php"), UPLOAD);
+        Files.writeString(root.resolve("fail.php"), "<?php missing();");
+        Files.writeString(root.resolve("kill.php"), "<?php posix_kill(posix_getppid(), 9);");
+        Files.writeString(root.resolve("style.css"), "p {}");
+        Files.writeString(root.resolve(".env"), "hidden");
+        for (String name : List.of("a.php", "index.php", "a.png")) {
+            Files.writeString(files.resolve(name), UPLOAD);
+        }
+        Files.writeString(
+                files.resolve(".user.ini"), "auto_prepend_file = none\nvariables_order = GP");
+        Path deep = Files.createDirectory(files.resolve("deep"));
+        Files.writeString(deep.resolve("a.php"), UPLOAD);
+        // PHP would log its complaint about this setting to a file that the uploader has chosen.
+        Files.writeString(
+                deep.resolve(".user.ini"),
+                "open_basedir = /var/tmp:%s/a.php\nlog_errors = on\nerror_log = %s/planted.php"
+                        .formatted(deep, root));
+        Files.writeString(Files.createDirectory(files.resolve(".git")).resolve("config"), "hidden");
+        Files.writeString(
+                Files.createDirectory(files.resolve(".well-known")).resolve("a"), "shown");
+        Files.createSymbolicLink(root.resolve("linked"), files);
+        Files.createSymbolicLink(directory.resolve("aplomb"), Launcher.built());
+        application =
+                new LocalApplication(
+                        directory,
+                        "php: %s, user: root, static: {/media: '${FILES}'}, environment: {PATH: '%s:%s', JAVA_HOME: '%s'}"
+                                .formatted(
+                                        root,
+                                        directory,
+                                        System.getenv("PATH"),
+                                        System.getProperty("java.home")));
+        server = application.startServer();
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        application.stopAll();
+    }
+
+    @Test
+    void instance_runsItsOwnScriptsOnly_andEndsWithPhpFpm() throws Exception {
+        checkRequests();
+        checkUploads();
+        checkDotFiles();
+
+        assertThat(application.get("/fail.php")).contains(" 500 ");
+        Polling.await(
+                "the error",
+                () -> application.log("server").contains("missing()"),
+                () -> application.log("server"));
+
+        var _ = application.get("/kill.php");
+        Polling.await("the end of the instance", () -> !server.isRunning(), () -> "");
+    }
+
+    private void checkDotFiles() throws Exception {
+        assertThat(application.get("/media/.well-known/a")).endsWith("shown");
+        for (String path : List.of(".user.ini", "%2euser.ini", "deep/.user.ini", ".git/config")) {
+            assertThat(application.get("/media/" + path)).as(path).contains(" 404 ");
+        }
+    }
+
+    private void checkRequests() throws Exception {
+        assertThat(application.get("/a/page?b=c"))
+                .endsWith("/index.php - b=c - 80 127.0.0.1 " + LocalApplication.SECRET);
+        assertThat(
+                        application.get(
+                                "/index.php/a/b",
+                                "X-Forwarded-Proto: https",
+                                "X-Forwarded-For: 192.0.2.7"))
+                .contains("/index.php /a/b  on 443 192.0.2.7 ");
+        assertThat(application.get("/own.php")).endsWith("executed");
+        assertThat(application.get("/style.css")).contains("text/css").endsWith("p {}");
+        assertThat(application.get("/.env")).contains(" 404 ");
+        assertThat(application.get("/absent.php")).contains(" 404 ");
+    }
+
+    private void checkUploads() throws Exception {
+        assertThat(application.get("/media/a.php")).endsWith(UPLOAD);
+        assertThat(application.get("/linked/a.png")).endsWith(UPLOAD);
+        assertThat(application.get("/linked/a.php")).contains(" 403 ");
+        assertThat(application.get("/linked/deep/a.php")).contains(" 403 ");
+        assertThat(directory.resolve("public/planted.php")).doesNotExist();
+        for (String prefix :
+                List.of("/media", "/linked", "//%6dedia", "/x/../linked", "/../shared/web")) {
+            for (String rest :
+                    List.of(
+                            "/",
+                            "/a.php",
+                            "/a.php/b",
+                            "/a.png/b.php",
+                            "/a.png%00.php",
+                            "/a%2ephp")) {
+                assertThat(application.get(prefix + rest))
+                        .as(prefix + rest)
+                        .doesNotContain("executed");
+            }
+        }
+    }
+}

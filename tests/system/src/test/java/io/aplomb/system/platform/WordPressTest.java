@@ -1,0 +1,53 @@
+package io.aplomb.system.platform;
+
+import static io.aplomb.system.platform.ApplicationStory.SITE;
+import static io.aplomb.system.platform.WordPressSite.PAGE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.system.RunsClusters;
+import io.aplomb.system.doctor.DoctorFindings;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** Deploys and updates Debian's WordPress, from the example's file, and replaces a machine. */
+@RunsClusters
+@Isolated("its three machines need both processors")
+@Timeout(1200)
+class WordPressTest {
+    @TempDir private Path directory;
+
+    @Test
+    void wordPress_afterAReplacement_failsNoRequestInASecondAndABrokenRelease() throws Exception {
+        PlatformLab lab = new PlatformLab(directory);
+        WordPressSite site = new WordPressSite(lab, directory);
+        try {
+            site.install();
+            assertThat(
+                            DoctorFindings.problems(
+                                    lab.run("aplomb lab exec node1 aplomb doctor --json").output()))
+                    .isEmpty();
+            String upload = site.upload();
+            replaceSecondMachine(lab);
+            lab.underLoad(
+                    SITE + PAGE,
+                    () -> {
+                        site.releaseAgain();
+                        return site.releaseBroken();
+                    });
+            assertThat(new ApplicationStory(lab).get(upload)).contains("an upload");
+        } finally {
+            lab.printLogsAndRemove();
+        }
+    }
+
+    /** Leaves the new machine as the primary, so that its copy of the database serves the rest. */
+    private static void replaceSecondMachine(PlatformLab lab) throws Exception {
+        lab.reinstall("trial", "node2", "node1");
+        lab.must("aplomb lab exec node1 env -C \"$PWD\" aplomb machine replace node2");
+        lab.must("aplomb lab exec node2 grep -r 'an upload' /srv/files/brick/blog");
+        lab.switchOver("node2");
+    }
+}

@@ -1,0 +1,113 @@
+package io.aplomb.system.storage;
+
+import static io.aplomb.system.storage.VolumeLab.BRICK;
+import static io.aplomb.system.storage.VolumeLab.CREATE;
+import static io.aplomb.system.storage.VolumeLab.DISK;
+import static io.aplomb.system.storage.VolumeLab.MOUNT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.system.Launcher;
+import io.aplomb.system.RunsClusters;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the life of a GlusterFS volume on two servers and a witness, while files are written. */
+@RunsClusters
+class VolumeTest {
+    @Test
+    void volume_createdDamagedAndRemoved_losesNoFile(@TempDir Path directory) throws Exception {
+        try (VolumeLab lab = VolumeLab.boot(directory, Launcher.built())) {
+            badInputChangesNothing(lab);
+            assertThat(lab.volume(CREATE))
+                    .contains("2 copies and an arbiter", "Mounted at /srv/files on: fs1, fs2")
+                    .containsPattern("witness .* arbiter +online")
+                    .doesNotContain("Warning");
+            UnprivilegedUser user = new UnprivilegedUser(lab, "files", BRICK);
+            user.createFiles(MOUNT);
+            user.isRefused();
+            lab.replaceDisk("fs2", "files");
+            assertThat(lab.sh("fs2", "cat %s/secret".formatted(BRICK)))
+                    .contains(UnprivilegedUser.SECRET);
+            fullBrickRaisesAnAlertAndHealsAfterwards(lab);
+            FileChecker files = lab.startWriters();
+            lab.awaitHealthy();
+            standbyProtectsTheMountPointAndTheLastCopy(lab);
+            lab.awaitAlert("files", "a brick is online again");
+            lab.awaitHealthy();
+            files.close();
+            lab.awaitFiles("fs2", BRICK);
+
+            assertThat(lab.tryVolume("remove files --destroy file").text())
+                    .contains("must repeat the name");
+            lab.sh("fs2", "cd %s; sleep 600 </dev/null >/dev/null 2>&1 &".formatted(MOUNT));
+            assertThat(lab.tryVolume("remove files").errors())
+                    .contains("fs2: /srv/files is in use");
+            assertThat(lab.sh("fs1", "grep fuse.glusterfs /proc/mounts")).contains("nosuid,nodev");
+            lab.volume("remove files --force");
+            lab.awaitFiles("fs1", BRICK);
+            lab.sh("fs1", "touch " + MOUNT + "/writable-again");
+        }
+    }
+
+    private static void badInputChangesNothing(VolumeLab lab) throws Exception {
+        lab.sh("fs2", "mkdir %1$s; touch %1$s/precious".formatted(MOUNT));
+        assertThat(lab.tryVolume(CREATE.replace(DISK, "/srv/absent")).text())
+                .contains("fs1: there is no directory /srv/absent", "fs2: /srv/files is not empty");
+        lab.sh("fs1", "mkdir /srv/memory && mount -t tmpfs none /srv/memory");
+        assertThat(lab.tryVolume(CREATE.replace(DISK, "/srv/memory")).text())
+                .contains("fs1: /srv/memory is on tmpfs");
+        lab.sh("fs1", "install -d -o nobody /srv/home");
+        assertThat(lab.tryVolume(CREATE.replace(MOUNT, "/srv/home/files")).text())
+                .contains("fs1: a user other than root can rename or replace /srv/home/files");
+        assertThat(lab.trySh("fs1", "pidof glusterd").exitCode()).isNotZero();
+        lab.sh("fs2", "rm -r " + MOUNT);
+    }
+
+    private static void fullBrickRaisesAnAlertAndHealsAfterwards(VolumeLab lab) throws Exception {
+        lab.sh("fs1", "mkdir %s/full".formatted(MOUNT));
+        // Gluster measures the free space every 5 s, and refuses new files once it has noticed.
+        lab.sh(
+                "fs2",
+                """
+                cd %s; fallocate -l 1G filler || true; for i in $(seq 99); do yes | head -c 1k >filler$i || break; done
+                cd %s/full; for i in $(seq 12); do echo $i >$i; done; ln -s 3 link; mv 1 moved; rm 2
+                """
+                        .formatted(DISK, MOUNT));
+        lab.awaitAlert("files on fs2", "a brick is nearly full");
+        // Gluster refuses to heal until Aplomb has restarted this daemon.
+        lab.sh("fs1", "kill -KILL $(cat /run/gluster/shd/files/files-shd.pid) || true");
+        lab.sh("fs2", "rm %s/filler*".formatted(DISK));
+
+        lab.volume("heal files");
+        String contents = "cd %s/full; stat -c '%%N %%h' *; cat *".formatted(BRICK);
+        assertThat(lab.sh("fs2", contents)).isEqualTo(lab.sh("fs1", contents)).contains("link");
+    }
+
+    private static void standbyProtectsTheMountPointAndTheLastCopy(VolumeLab lab) throws Exception {
+        assertThat(lab.ask("pcs node standby fs2").errors()).isEmpty();
+        lab.await(
+                "fs2 has unmounted",
+                () -> lab.trySh("fs2", "grep fuse.glusterfs /proc/mounts").exitCode() != 0);
+        assertThat(lab.trySh("fs2", "touch " + MOUNT + "/stray").output())
+                .contains("Operation not permitted");
+
+        lab.signalBrick("fs2", "files", "KILL");
+        lab.awaitAlert("files", "a brick is down");
+        lab.awaitWrite("fs1");
+        for (String command : List.of("pcs node standby fs1", "pcs cluster stop")) {
+            assertThat(lab.ask(command).errors())
+                    .contains("Error: fs1 has the only good copy of volume files");
+        }
+        assertThat(lab.volume("status --metrics")).containsPattern("brick_online.*fs2.* 0");
+        lab.await(
+                "aplomb status shows the brick",
+                () ->
+                        lab.cluster()
+                                .run(lab.cluster().machine("fs1"), "status")
+                                .output()
+                                .contains("files: brick fs2:/srv/disk/files/brick is stopped"));
+        lab.ask("pcs node unstandby fs2");
+    }
+}
