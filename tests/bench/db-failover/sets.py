@@ -77,7 +77,7 @@ class Aplomb(ReplicaSet):
         self._run("cluster", "setup", "bench", *nodes, *self.timing, "--start", "--enable", "--wait")
         self._run("property", "set", "stonith-enabled=false")
         self.balancer.do("sh", "-c", 'printf app | "$0" secret set app', self.program, env=self._environment(self.balancer))
-        self._run("db", "setup", "app", "--engine", "postgresql", "--nodes", "n1,n2,n3", "--database", "app",
+        self._run("db", "create", "app", "--engine", "postgresql", "--machines", "n1,n2,n3", "--database", "app",
                   "--password-secret", "app", "--max-failovers", "1000",
                   "--data-directory", f"{self.balancer.disk.parent}/{{node}}/postgresql/data")
 
@@ -95,7 +95,7 @@ class Aplomb(ReplicaSet):
 
     def switch_over(self):
         replica = next(each["node"] for each in self._status()["members"] if each["state"] == "streaming")
-        self._run("db", "switchover", "app", replica)
+        self._run("db", "switchover", "app", "--to", replica)
 
 
 class Patroni(ReplicaSet):

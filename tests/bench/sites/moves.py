@@ -82,7 +82,7 @@ def site_loss():
     for machine in ("app1", "bdd1", "bdd2"):
         lab("kill", machine)
     start = time.time()
-    shown = lab("exec", "dr-app", "aplomb", "site", "failover", "--confirm-off", "mesrs", messages=True)
+    shown = lab("exec", "dr-app", "aplomb", "site", "failover", "--confirm", "off:mesrs", messages=True)
     print(f"{'site loss':11} serves {await_registration(start) - start:5.1f} s after the command (target 30)")
     last = max(end for begin, end, _ in acknowledged if begin < start)
     within = True

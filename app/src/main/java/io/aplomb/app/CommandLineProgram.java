@@ -3,6 +3,8 @@ package io.aplomb.app;
 import static java.util.Map.entry;
 
 import io.aplomb.balancer.service.cli.ProxyUsage;
+import io.aplomb.base.command.Arguments;
+import io.aplomb.base.command.CommandTable;
 import io.aplomb.cluster.cli.client.ClusterRun;
 import io.aplomb.cluster.cli.command.ClusterUsage;
 import io.aplomb.cluster.cli.command.LinksCommand;
@@ -163,6 +165,10 @@ final class CommandLineProgram {
         boolean help = arguments.equals(List.of("--help")) || arguments.equals(List.of("-h"));
         if (command.equals(PROXY) && help) {
             out.println(ProxyUsage.text());
+            return OK;
+        }
+        if (Arguments.asksForHelp(arguments) && CommandTable.has(command)) {
+            out.print(Commands.syntax(command).select(arguments).help());
             return OK;
         }
         if (command.equals(ConfigurationCommand.NAME) && ConfigurationCommand.handles(arguments)) {

@@ -5,7 +5,6 @@ import io.aplomb.balancer.service.cli.ProxyRun;
 import io.aplomb.base.text.TerminalFilter;
 import io.aplomb.cache.service.CacheCommand;
 import io.aplomb.cache.varnishd.VarnishdRun;
-import io.aplomb.cluster.cli.Subcommands;
 import io.aplomb.cluster.cli.client.ClusterRun;
 import io.aplomb.cluster.cli.command.ClusterUsage;
 import io.aplomb.cluster.cli.simulate.SimulateRun;
@@ -13,7 +12,6 @@ import io.aplomb.daemon.DaemonRun;
 import io.aplomb.daemon.config.ConfigurationCommand;
 import io.aplomb.daemon.lvs.ProxyTables;
 import io.aplomb.daemon.status.StatusCommand;
-import io.aplomb.databases.cli.DatabaseTool;
 import io.aplomb.host.process.HeapLimiter;
 import io.aplomb.host.process.ProcessName;
 import io.aplomb.host.process.ProcessSignals;
@@ -21,10 +19,6 @@ import io.aplomb.host.process.ProgramVersion;
 import io.aplomb.host.process.TemporaryDirectory;
 import io.aplomb.monitoring.cli.MonRun;
 import io.aplomb.monitoring.cli.MoncmdRun;
-import io.aplomb.sites.cli.SiteTool;
-import io.aplomb.storage.backup.cli.BackupTool;
-import io.aplomb.storage.mirror.cli.MirrorTool;
-import io.aplomb.storage.volume.cli.VolumeTool;
 import io.aplomb.vip.cli.VrrpRun;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -36,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
 /** Entry point of the {@code aplomb} program. */
@@ -169,35 +162,13 @@ public final class Main {
                         return clusterRun(environment, out, err).run("pcs", all);
                     });
         }
-        addLocalUsage(commands, "db", DatabaseTool::usage, out);
-        addLocalUsage(commands, "volume", VolumeTool::usage, out);
-        addLocalUsage(commands, "site", SiteTool::usage, out);
-        addLocalUsage(commands, "mirror", MirrorTool::usage, out);
-        addLocalUsage(commands, "backup", BackupTool::usage, out);
+
         ToIntFunction<List<String>> pcsStatus =
                 Objects.requireNonNull(commands.get(CommandLineProgram.STATUS));
         commands.put(
                 CommandLineProgram.STATUS,
                 arguments -> new StatusCommand(environment, pcsStatus, out, err).run(arguments));
         return commands;
-    }
-
-    /** Lets a command of the daemon print its usage message without one. */
-    private static void addLocalUsage(
-            Map<String, ToIntFunction<List<String>>> commands,
-            String name,
-            Supplier<String> usage,
-            PrintStream out) {
-        ToIntFunction<List<String>> command = Objects.requireNonNull(commands.get(name));
-        commands.put(
-                name,
-                arguments -> {
-                    if (!Subcommands.asksForUsage(arguments)) {
-                        return command.applyAsInt(arguments);
-                    }
-                    out.print(usage.get());
-                    return 0;
-                });
     }
 
     private static ClusterRun clusterRun(

@@ -384,7 +384,7 @@ class ClusterCommandsTest {
         assertThat(text(out)).contains("Usage: pcs resource...");
         out.reset();
         assertThat(pcs("cluster", "join", "--help")).isZero();
-        assertThat(text(out)).contains("join <");
+        assertThat(text(out)).contains("join MEMBER");
         out.reset();
         assertThat(run("crm_node", "--help")).isZero();
         assertThat(text(out)).startsWith("Usage: crm_node [OPTION]...");

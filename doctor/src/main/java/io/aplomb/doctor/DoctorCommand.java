@@ -23,7 +23,7 @@ public final class DoctorCommand {
 
     private static final String JSON = "--json";
     private static final String FIX = "--fix";
-    private static final String YES = "--yes";
+    private static final String CONFIRM = "--confirm";
     private static final int OK = 0;
     private static final int FAILED = 1;
 
@@ -71,7 +71,8 @@ public final class DoctorCommand {
                         "First shows which settings of this machine 'aplomb system apply'"
                                 + " would correct, asks for confirmation, and applies them. 'aplomb"
                                 + " system undo' reverts them."));
-        command.addOption(CliOptions.flag(YES, "With --fix: do not ask for confirmation."));
+        command.addOption(
+                CliOptions.text(CONFIRM, "fix", "With --fix: do not ask for confirmation."));
         command.addOption(MessageLanguage.option());
         command.addPositional(
                 PositionalParamSpec.builder()
@@ -100,7 +101,7 @@ public final class DoctorCommand {
         if (usageError.isPresent()) {
             return failed(usageError.get());
         }
-        if (fix && !remedy.offer(command.hasMatchedOption(YES))) {
+        if (fix && !remedy.offer(command.matchedOptionValue(CONFIRM, "").equals("fix"))) {
             return FAILED;
         }
         boolean french = MessageLanguage.isFrench(language, environment);

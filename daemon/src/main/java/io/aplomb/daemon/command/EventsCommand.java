@@ -1,6 +1,6 @@
 package io.aplomb.daemon.command;
 
-import io.aplomb.cluster.cli.Arguments;
+import io.aplomb.base.command.CommandTable;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.Tool;
 import io.aplomb.cluster.cli.ToolCall;
@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The command {@code cluster events}, which prints the events recorded by the processes of all
@@ -38,7 +37,7 @@ public final class EventsCommand implements Tool {
 
     @Override
     public int run(ToolCall call) throws CommandFailure {
-        Arguments.of(call.arguments(), Set.of(), Set.of());
+        call.parse(CommandTable.get("cluster events"));
         try {
             call.print(EventHistory.lines(environment));
         } catch (IOException unreadable) {

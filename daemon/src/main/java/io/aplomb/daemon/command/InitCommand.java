@@ -1,6 +1,7 @@
 package io.aplomb.daemon.command;
 
-import io.aplomb.cluster.cli.Arguments;
+import io.aplomb.base.command.Arguments;
+import io.aplomb.base.command.CommandTable;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.Tool;
 import io.aplomb.cluster.cli.ToolCall;
@@ -18,7 +19,6 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The command {@code cluster init}, which creates and starts a cluster of this machine alone, and
@@ -28,8 +28,7 @@ import java.util.Set;
  * standard input, because every local user can read the arguments of a process.
  */
 final class InitCommand implements Tool {
-    private static final String USAGE =
-            "  usage: aplomb cluster init [NAME] [addr=ADDRESS] [--machines N] [--timing PROFILE]";
+    private static final String USAGE = "  see: aplomb cluster init --help";
     private static final String ADDRESS = "addr=";
     private static final String DEFAULT_NAME = "aplomb";
     private static final int MAX_MACHINES = 32;
@@ -52,8 +51,7 @@ final class InitCommand implements Tool {
 
     @Override
     public int run(ToolCall call) throws CommandFailure, InterruptedException {
-        Arguments arguments =
-                Arguments.of(call.arguments(), Set.of(), Set.of("--machines", "--timing"));
+        Arguments arguments = call.parse(CommandTable.get("cluster init"));
         List<String> names = new ArrayList<>();
         List<String> addresses = new ArrayList<>();
         for (String operand : arguments.operands()) {
@@ -66,7 +64,7 @@ final class InitCommand implements Tool {
         if (names.size() > 1 || addresses.size() > 1 || addresses.contains("")) {
             throw CommandFailure.because("specify at most one name and one address", USAGE);
         }
-        int count = machineCount(arguments.value("--machines").orElse("3"));
+        int count = machineCount(arguments.value("--size").orElse("3"));
         String address =
                 addresses.isEmpty() ? ownAddress() : Networks.resolved(addresses).getFirst();
         int _ =
@@ -114,8 +112,7 @@ final class InitCommand implements Tool {
     private static int machineCount(String text) throws CommandFailure {
         if (!text.matches("[1-9][0-9]?") || Integer.parseInt(text) > MAX_MACHINES) {
             throw CommandFailure.because(
-                    "--machines takes a number from 1 to %d, not '%s'"
-                            .formatted(MAX_MACHINES, text),
+                    "--size takes a number from 1 to %d, not '%s'".formatted(MAX_MACHINES, text),
                     USAGE);
         }
         return Integer.parseInt(text);

@@ -1,6 +1,7 @@
 package io.aplomb.daemon.command;
 
-import io.aplomb.cluster.cli.Arguments;
+import io.aplomb.base.command.Arguments;
+import io.aplomb.base.command.CommandTable;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.LiveCluster;
 import io.aplomb.cluster.cli.Tool;
@@ -17,7 +18,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The command {@code cluster join MEMBER [addr=ADDRESS]... [-p TOKEN] [--enable] [--force]}, with
@@ -42,8 +42,7 @@ public final class JoinCommand implements Tool {
 
     @Override
     public int run(ToolCall call) throws CommandFailure, InterruptedException {
-        Arguments arguments =
-                Arguments.of(call.arguments(), Set.of("--enable", "--force"), Set.of("-p"));
+        Arguments arguments = call.parse(CommandTable.get("cluster join"));
         List<String> addresses = new ArrayList<>();
         List<String> members = new ArrayList<>();
         for (String argument : arguments.operands()) {

@@ -1,6 +1,7 @@
 package io.aplomb.daemon.command;
 
-import io.aplomb.cluster.cli.Arguments;
+import io.aplomb.base.command.Arguments;
+import io.aplomb.base.command.CommandTable;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.Tool;
 import io.aplomb.cluster.cli.ToolCall;
@@ -18,7 +19,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** The machine-level {@code cluster} subcommands that pcs does not have. */
 public final class MachineCommands {
@@ -64,7 +64,7 @@ public final class MachineCommands {
     }
 
     private int token(ToolCall call) throws CommandFailure {
-        Arguments.of(call.arguments(), Set.of(), Set.of());
+        call.parse(CommandTable.get("cluster token"));
         try {
             call.print(tokens.create(TOKEN_LIFETIME) + "\n");
         } catch (IOException failed) {
@@ -80,7 +80,7 @@ public final class MachineCommands {
 
     /** Forms a cluster from the surviving nodes after the permanent loss of a majority. */
     private int recover(ToolCall call) throws CommandFailure {
-        Arguments arguments = Arguments.of(call.arguments(), Set.of("--force"), Set.of());
+        Arguments arguments = call.parse(CommandTable.get("cluster recover"));
         if (lifecycle.node().isPresent()) {
             throw CommandFailure.because(
                     "the node is running on this machine",
@@ -100,10 +100,6 @@ public final class MachineCommands {
                                                 CommandFailure.because(
                                                         "'%s' does not belong to this cluster"
                                                                 .formatted(name))));
-            }
-            if (survivors.isEmpty()) {
-                throw CommandFailure.because(
-                        "specify the surviving nodes: aplomb cluster recover NODE... --force");
             }
             if (!arguments.has("--force")) {
                 throw CommandFailure.because(

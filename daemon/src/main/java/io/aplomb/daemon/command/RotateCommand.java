@@ -1,6 +1,6 @@
 package io.aplomb.daemon.command;
 
-import io.aplomb.cluster.cli.Arguments;
+import io.aplomb.base.command.CommandTable;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.LiveCluster;
 import io.aplomb.cluster.cli.Tool;
@@ -23,7 +23,6 @@ import java.security.GeneralSecurityException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * The command {@code cluster rotate}, which replaces the cluster CA, the key and the certificate of
@@ -45,9 +44,7 @@ public final class RotateCommand implements Tool {
 
     @Override
     public int run(ToolCall call) throws CommandFailure, InterruptedException {
-        if (!Arguments.of(call.arguments(), Set.of(), Set.of()).operands().isEmpty()) {
-            throw CommandFailure.because("aplomb cluster rotate takes no arguments");
-        }
+        call.parse(CommandTable.get("cluster rotate"));
         Membership membership = requireAllOnline(call).membership();
         try {
             byte[] next =

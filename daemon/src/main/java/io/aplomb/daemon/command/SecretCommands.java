@@ -1,7 +1,8 @@
 package io.aplomb.daemon.command;
 
 import io.aplomb.base.TextTable;
-import io.aplomb.cluster.cli.Arguments;
+import io.aplomb.base.command.Arguments;
+import io.aplomb.base.command.CommandTable;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.LiveCluster;
 import io.aplomb.cluster.cli.Tool;
@@ -25,7 +26,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** The command {@code aplomb secret}. No subcommand takes a value as an argument or prints one. */
 final class SecretCommands {
@@ -47,11 +47,11 @@ final class SecretCommands {
     }
 
     private int set(ToolCall call) throws CommandFailure, InterruptedException {
-        List<String> arguments = new ArrayList<>(call.arguments());
-        boolean force = arguments.remove("--force");
-        String name = name(arguments);
+        Arguments arguments = call.parse(CommandTable.get("secret set"));
+        boolean storeOnly = arguments.confirms("store-only");
+        String name = name(arguments.operands());
         ClusterNode node = call.cluster().node();
-        Optional<Credential> credential = credential(call, name).filter(_ -> !force);
+        Optional<Credential> credential = credential(call, name).filter(_ -> !storeOnly);
         try {
             new CatalogStore(node).requireNoKey(name);
         } catch (IOException refused) {
@@ -98,7 +98,7 @@ final class SecretCommands {
         lines.add("  " + credential.advice());
         if (credential.kind() == Credential.Kind.OWNER) {
             lines.add(
-                    "  if the user has this password already: aplomb secret set %s --force"
+                    "  if the user has this password already: aplomb secret set %s --confirm store-only"
                             .formatted(name));
         }
         return CommandFailure.because(lines.toArray(String[]::new));
@@ -119,7 +119,7 @@ final class SecretCommands {
     }
 
     private static int list(ToolCall call) throws CommandFailure, InterruptedException {
-        Arguments.of(call.arguments(), Set.of(), Set.of());
+        call.parse(CommandTable.get("secret list"));
         ClusterState now = call.cluster().committedState();
         Catalog catalog = catalog(call);
         List<List<String>> rows = new ArrayList<>();

@@ -219,7 +219,8 @@ public final class ConfigurationCommand {
         ChangeRequest.Options options =
                 new ChangeRequest.Options(
                         command.matchedOptionValue(ConfigurationSpec.SEEN, 0),
-                        command.hasMatchedOption(ConfigurationSpec.FORCE),
+                        command.matchedOptionValue(ConfigurationSpec.CONFIRM, "")
+                                .equals("modified"),
                         watchS * 1000L);
         ChangeRequest request =
                 new ChangeRequest(text, version, selection.targets(), options, user, why);

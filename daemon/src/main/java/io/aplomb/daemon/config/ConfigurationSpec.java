@@ -26,12 +26,12 @@ final class ConfigurationSpec {
     static final String ON = "--on";
     static final String WHY = "--message";
     static final String SEEN = "--seen";
-    static final String FORCE = "--force";
+    static final String CONFIRM = "--confirm";
     static final String WATCH = "--watch";
 
     /** The options of both parts of the command whose value is the next argument. */
     private static final List<String> VALUED =
-            List.of("-m", WHY, SEEN, WATCH, "--output-format", "--state", "-f");
+            List.of("-m", WHY, SEEN, WATCH, CONFIRM, "--output-format", "--state", "-f");
 
     private ConfigurationSpec() {}
 
@@ -173,9 +173,10 @@ final class ConfigurationSpec {
                                 "SECONDS",
                                 "How long each machine must stay healthy (default: 8; 0 checks only the reload)."))
                 .addOption(
-                        OptionSpec.builder(FORCE)
-                                .description("Replace locally modified files, and keep copies.")
-                                .build());
+                        CliOptions.text(
+                                CONFIRM,
+                                "modified",
+                                "Replace locally modified files, and keep copies."));
     }
 
     private static OptionSpec number(String name, String label, String about) {

@@ -138,7 +138,7 @@ final class FileReconciler {
         }
         if (isModified(file, document) && !change.force() && !file.read().equals(text)) {
             throw new IOException(
-                    "%s is %s. Apply that file, discard it with 'config revert', or use --force"
+                    "%s is %s. Apply that file, discard it with 'config revert', or add --confirm modified"
                             .formatted(file.path(), MODIFIED));
         }
     }

@@ -15,7 +15,7 @@ final class ConsoleSpec {
     static final String LISTEN = "--listen";
     static final String CERTIFICATE = "--certificate";
     static final String HOST = "--host";
-    static final String SNAPSHOT_OPTION = "--picture";
+    static final String SNAPSHOT_OPTION = "--snapshot";
 
     static final String TOKEN = "token";
     static final String LIST = "list";

@@ -99,7 +99,7 @@ class ConfigurationCommandTest {
                 .containsExactly("haproxy.cfg on lb2: modified locally");
         assertThat(lb2.file).hasContent("edited");
 
-        String forced = apply("new", "--force");
+        String forced = apply("new", "--confirm", "modified");
 
         assertThat(Path.of(forced.substring(forced.indexOf("saved as ") + 9).strip()))
                 .hasContent("edited");

@@ -1,5 +1,6 @@
 package io.aplomb.cluster.pcs;
 
+import io.aplomb.base.command.CommandTable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -9,7 +10,8 @@ import java.util.List;
 
 /**
  * Usage texts, loaded from {@code usage/COMMAND.txt}. Each line is one command; a line that starts
- * with a space continues the previous one.
+ * with a space continues the previous one. {@code cluster} also has native subcommands, so its
+ * texts come from the {@link CommandTable}.
  */
 final class Usage {
 
@@ -54,6 +56,12 @@ final class Usage {
     }
 
     private static List<String> read(String first) {
+        if (first.equals("cluster")) {
+            return CommandTable.get(first).subcommands().stream()
+                    .flatMap(command -> command.synopses().stream())
+                    .map(synopsis -> synopsis.substring(first.length() + 1))
+                    .toList();
+        }
         try (InputStream in = Usage.class.getResourceAsStream("usage/" + first + ".txt")) {
             return in == null
                     ? List.of()

@@ -2,6 +2,7 @@ package io.aplomb.cluster.cli;
 
 import io.aplomb.api.admin.Outcome;
 import io.aplomb.base.Setting;
+import io.aplomb.base.command.Arguments;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.host.rpc.Json;
 import java.util.LinkedHashMap;
@@ -32,8 +33,7 @@ public interface CommandCall extends Progress {
 
     /** Returns an operand, which is empty if it is optional and was left out. */
     default String operand(int index) {
-        List<String> operands = arguments().operands();
-        return index < operands.size() ? operands.get(index) : "";
+        return arguments().operand(index, "");
     }
 
     /** Returns the value of an option, or fails if it is absent. */
@@ -70,10 +70,7 @@ public interface CommandCall extends Progress {
 
     /** Returns the values of an option, which are separated by commas; none if it is absent. */
     default List<String> list(String option) {
-        return arguments()
-                .value(option)
-                .map(text -> List.of(text.split(",", -1)))
-                .orElse(List.of());
+        return arguments().list(option);
     }
 
     /** Fails on a conflict, and reports a request that had nothing to do. */

@@ -1,6 +1,7 @@
 package io.aplomb.cluster.cli;
 
 import io.aplomb.base.Suggestions;
+import io.aplomb.base.command.UsageException;
 import java.util.Collection;
 import java.util.List;
 
@@ -33,6 +34,11 @@ public final class CommandFailure extends Exception {
                 java.util.stream.Stream.of(reasons)
                         .map(reason -> reason.startsWith("  ") ? reason : "Error: " + reason)
                         .toList());
+    }
+
+    /** Returns the failure for a command line that does not match its syntax. */
+    public static CommandFailure because(UsageException invalid) {
+        return because(String.valueOf(invalid.getMessage()).lines().toArray(String[]::new));
     }
 
     /**

@@ -1,10 +1,12 @@
 package io.aplomb.cluster.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.base.RefusedException;
-import io.aplomb.base.Setting;
-import io.aplomb.base.ValueSyntax;
+import io.aplomb.base.command.Arguments;
+import io.aplomb.base.command.Command;
+import io.aplomb.base.command.CommandTable;
 import io.aplomb.host.control.BufferingCaller;
 import java.io.IOException;
 import java.util.List;
@@ -14,28 +16,29 @@ import org.junit.jupiter.api.Test;
 class SubcommandsTest {
     private record Call(ResourceSetup resources, Arguments arguments) implements CommandCall {}
 
-    private record Example(String name, String defaultValue, ValueSyntax syntax, String description)
-            implements Setting {}
+    private static final Command SYNTAX =
+            CommandTable.parse(
+                    """
+                    tool COMMAND [--json]
+                        Operates things.
 
-    private static final Setting[] SETTINGS = {
-        new Example("MAX_LAG", "10", ValueSyntax.COUNT, "the seconds of lag")
-    };
+                    tool create NAME [--engine ENGINE]
+                        Makes one.
+                        --engine: Its kind.
+
+                    tool refuse
+                        Fails.
+                    """);
 
     private static final Subcommands<Call> TABLE =
-            new Subcommands<Call>("tool")
-                    .add(
-                            "create NAME A[,B...]:DIRECTORY [--engine one]\n[--force] [OPTION...]",
-                            "make one",
-                            SubcommandsTest::echo)
-                    .add("set NAME KEY=VALUE...", "change it", SubcommandsTest::echo)
-                    .or("set --all", "")
+            new Subcommands<Call>(SYNTAX)
+                    .add("create", SubcommandsTest::echo)
                     .add(
                             "refuse",
-                            "fail",
                             _ -> {
                                 throw new RefusedException("not now");
                             })
-                    .settings("Options of create:", SETTINGS, each -> "--" + each.label());
+                    .complete();
 
     private static int echo(Call call) {
         return call.print(
@@ -44,37 +47,34 @@ class SubcommandsTest {
     }
 
     @Test
-    void usage_listsEveryFormAndSetting() throws IOException {
+    void run_helpOption_describesTheSubcommandAndRunsNothing() throws IOException {
+        assertThat(run("refuse -h").code()).isZero();
         assertThat(run("create --help").output())
-                .isEqualTo(
-                        """
-                        Usage: aplomb tool COMMAND ... [--json]
-                          create NAME A[,B...]:DIRECTORY [--engine one]
-                                      [--force] [OPTION...]
-                                                        make one
-                          set NAME KEY=VALUE...         change it
-                          set --all
-                          refuse                        fail
-                        Options of create:
-                          --max-lag                     the seconds of lag (10)
-                        """);
+                .startsWith("Usage: aplomb tool create NAME [--engine ENGINE]\n");
     }
 
     @Test
-    void run_takesTheOptionsOfTheSynopsisAndTheSettings() throws IOException {
-        assertThat(run("create --force x a:/d --engine two --max-lag=3").output())
-                .isEqualTo("[x, a:/d] {--force=, --engine=two, --max-lag=3}");
-        assertThat(run("set x a=1 b=2 --json").output()).isEqualTo("[\"x\",\"a=1\",\"b=2\"]\n");
-        assertThat(run("set --all").code()).isZero();
-        assertThat(run("set x a=1 --max-lag 3").errors()).contains("'--max-lag' is not supported");
+    void run_passesTheParsedArguments() throws IOException {
+        assertThat(run("create --engine two x").output()).isEqualTo("[x] {--engine=two}");
+        assertThat(run("create x --json").output()).isEqualTo("[\"x\"]\n");
     }
 
     @Test
-    void run_wrongNumberOfOperands_showsEveryForm() throws IOException {
-        assertThat(run("create x a:/d more").code()).isOne();
-        assertThat(run("set x").errors())
+    void run_wrongNumberOfOperands_showsTheSynopsis() throws IOException {
+        assertThat(run("create x more"))
                 .isEqualTo(
-                        "Error: expected: aplomb tool set NAME KEY=VALUE...\n  or: aplomb tool set --all\n");
+                        new BufferingCaller.CommandResult(
+                                1,
+                                "",
+                                "Error: too many operands\n  usage: aplomb tool create NAME [--engine ENGINE]\n"));
+    }
+
+    @Test
+    void codeAndTable_mustHaveTheSameSubcommands() {
+        assertThatThrownBy(() -> new Subcommands<Call>(SYNTAX).add("other", _ -> 0))
+                .hasMessageContaining("the table lacks other");
+        assertThatThrownBy(() -> new Subcommands<Call>(SYNTAX).add("create", _ -> 0).complete())
+                .hasMessageContaining("refuse has no code");
     }
 
     @Test

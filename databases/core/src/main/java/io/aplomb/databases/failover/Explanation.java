@@ -69,7 +69,7 @@ public final class Explanation {
                 .ifPresent(
                         other ->
                                 lines.add(
-                                        "Data of version %d is kept. To delete it: aplomb db upgrade %s --confirm"
+                                        "Data of version %d is kept. To delete it: aplomb db upgrade %s --finish --confirm delete"
                                                 .formatted(other.version(), set.name())));
         set.members().stream()
                 .filter(each -> !each.status().problem().isEmpty())
@@ -140,7 +140,7 @@ public final class Explanation {
         lines.addAll(election.obstacles());
         if (!election.isSafe("") && election.mostAdvancedReplica().isPresent()) {
             lines.add(
-                    "To see what a bootstrap would lose: aplomb db failover %s --force"
+                    "To see what a bootstrap would lose: aplomb db failover %s"
                             .formatted(set.name()));
         }
         return lines;
@@ -157,7 +157,7 @@ public final class Explanation {
         lines.addAll(election.obstacles());
         if (election.safeReplica().isEmpty() && election.mostAdvancedReplica().isPresent()) {
             lines.add(
-                    "To see what a promotion would lose: aplomb db failover %s --force"
+                    "To see what a promotion would lose: aplomb db failover %s"
                             .formatted(set.name()));
         }
         return lines;

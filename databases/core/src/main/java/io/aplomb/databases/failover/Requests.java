@@ -78,7 +78,7 @@ final class Requests {
         }
         if (!(set.phase() instanceof Phase.Electing known) || it.epoch() != set.epoch()) {
             throw new RefusedException(
-                    "the set has a primary; to move it: aplomb db switchover %s NODE"
+                    "the set has a primary; to move it: aplomb db switchover %s --to MACHINE"
                             .formatted(set.name()));
         }
         if (set.isGalera()) {

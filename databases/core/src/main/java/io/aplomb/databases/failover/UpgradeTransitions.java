@@ -52,7 +52,7 @@ public final class UpgradeTransitions {
                 set.settings().otherVersion().filter(each -> each.role() != Role.PLANNED);
         if (kept.isPresent()) {
             throw new RefusedException(
-                    "the data of version %d is still kept; to delete it: aplomb db upgrade %s --confirm"
+                    "the data of version %d is still kept; to delete it: aplomb db upgrade %s --finish --confirm delete"
                             .formatted(kept.get().version(), set.name()));
         }
         requireComplete(set);

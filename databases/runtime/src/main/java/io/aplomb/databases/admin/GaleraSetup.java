@@ -41,7 +41,7 @@ final class GaleraSetup {
         Optional<String> named = settings.arbitrator();
         if (named.isPresent() && !others.contains(named.get())) {
             throw CommandFailure.because(
-                    "--arbitrator takes a member of the cluster that is not one of --nodes, or none");
+                    "--arbitrator takes a member of the cluster that is not one of --machines, or none");
         }
         boolean needed = settings.text(Option.ARBITRATOR).isEmpty() && servers.size() % 2 == 0;
         return needed && !others.isEmpty()
@@ -134,7 +134,7 @@ final class GaleraSetup {
                             ? "these servers are in different Galera clusters"
                             : "no server is synced in a Galera cluster on "
                                     + String.join(" and ", outside),
-                    "  to make the others copies of one: aplomb db setup --primary NODE");
+                    "  to make the others copies of one: aplomb db create --primary MACHINE");
         }
     }
 

@@ -319,7 +319,7 @@ public record LocalDatabaseAdmin(ResourceSetup resources, MemberClient peers, Pa
     public SetStore store(String name) throws CommandFailure, InterruptedException {
         List<String> names = names();
         if (!names.contains(name)) {
-            throw CommandFailure.noSuch("replica set", name, names, "create one: aplomb db setup");
+            throw CommandFailure.noSuch("replica set", name, names, "create one: aplomb db create");
         }
         return new SetStore(node(), name);
     }

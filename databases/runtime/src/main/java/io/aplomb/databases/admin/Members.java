@@ -30,7 +30,7 @@ public final class Members {
         if (!call.caller().ask(prompt, false).map(String::strip).equals(Optional.of(name))) {
             throw CommandFailure.because(
                     "%s holds data, so nothing was changed".formatted(name),
-                    "  to replace it by a copy of the primary's, add: --overwrite %s"
+                    "  to replace it by a copy of the primary's, add: --confirm %s"
                             .formatted(name));
         }
     }

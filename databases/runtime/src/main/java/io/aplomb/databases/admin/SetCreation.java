@@ -110,7 +110,7 @@ final class SetCreation {
         List<String> names = spec.nodes();
         admin.resources().requireOnline(names);
         if (names.size() < 2 || Set.copyOf(names).size() != names.size()) {
-            throw CommandFailure.because("--nodes takes two or more different nodes");
+            throw CommandFailure.because("--machines takes two or more different nodes");
         }
         return names;
     }
@@ -118,7 +118,7 @@ final class SetCreation {
     private String primary() throws CommandFailure {
         String primary = spec.primary();
         if (!nodes.contains(primary)) {
-            throw CommandFailure.because("--primary must be one of --nodes");
+            throw CommandFailure.because("--primary must be one of --machines");
         }
         return primary;
     }
@@ -159,7 +159,7 @@ final class SetCreation {
                         throw CommandFailure.because(
                                 "no server is running on %s:%s"
                                         .formatted(each.getKey(), each.getValue().dataDirectory()),
-                                "  start it, or make it a new replica: aplomb db setup");
+                                "  start it, or make it a new replica: aplomb db create");
                 case PRIMARY -> primaries.add(each.getKey());
                 case REPLICA -> {}
             }
@@ -168,7 +168,7 @@ final class SetCreation {
             throw CommandFailure.because(
                     "these servers are not one primary and its replicas (primaries: %s)"
                             .formatted(primaries),
-                    "  to make the others copies of one: aplomb db setup --primary NODE");
+                    "  to make the others copies of one: aplomb db create --primary MACHINE");
         }
         return create(planned(Member.Request.ADOPT, primaries.getFirst()));
     }

@@ -49,7 +49,7 @@ public final class StandbySetup {
         }
         if (nodes.isEmpty()) {
             throw CommandFailure.because(
-                    "--nodes is required: the nodes of this site that get a copy");
+                    "--machines is required: the nodes of this site that get a copy");
         }
         List<Member> members =
                 nodes.stream()

@@ -35,7 +35,7 @@ final class Switchovers {
                 streaming.isEmpty()
                         ? "  no promotable replica is streaming; see: aplomb db status "
                                 + set.name()
-                        : "  aplomb db switchover %s %s"
+                        : "  aplomb db switchover %s --to %s"
                                 .formatted(set.name(), String.join("|", streaming)));
     }
 
@@ -87,8 +87,8 @@ final class Switchovers {
     }
 
     private static String advice(ReplicaSet set, Change.Switchover request) {
-        return "  repeat the command when they have ended; or wait longer with --drain SECONDS, or roll them back with --cut, in: aplomb db switchover %s %s"
-                .formatted(set.name(), request.target().isEmpty() ? "NODE" : request.target());
+        return "  repeat the command when they have ended; or wait longer with --drain SECONDS, or roll them back with --cut, in: aplomb db switchover %s --to %s"
+                .formatted(set.name(), request.target().isEmpty() ? "MACHINE" : request.target());
     }
 
     /** Reports how a switchover has ended, and fails unless the primary has moved as requested. */

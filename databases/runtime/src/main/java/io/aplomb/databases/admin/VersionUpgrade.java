@@ -84,7 +84,7 @@ public record VersionUpgrade(LocalDatabaseAdmin admin, SetStore store, Backups b
             awaitReplicas();
             backups.renew();
             admin.progress(
-                    "The data of version %d is kept. When the applications work, delete it: aplomb db upgrade %s --confirm"
+                    "The data of version %d is kept. When the applications work, delete it: aplomb db upgrade %s --finish --confirm delete"
                             .formatted(former.get().version(), store.set().name()));
         }
     }
@@ -129,7 +129,7 @@ public record VersionUpgrade(LocalDatabaseAdmin admin, SetStore store, Backups b
     private static String[] advice(ReplicaSet set) {
         return new String[] {
             "  repeat the command; --cut rolls back the transactions that do not end",
-            "  to give up, and delete the unfinished copy: aplomb db upgrade %s --confirm"
+            "  to give up, and delete the unfinished copy: aplomb db upgrade %s --finish --confirm delete"
                     .formatted(set.name())
         };
     }
@@ -299,7 +299,7 @@ public record VersionUpgrade(LocalDatabaseAdmin admin, SetStore store, Backups b
             if (!force) {
                 throw CommandFailure.because(
                         "nothing was changed",
-                        "  to accept the loss: aplomb db upgrade %s --rollback --force"
+                        "  to accept the loss: aplomb db upgrade %s --rollback --confirm loss"
                                 .formatted(set.name()));
             }
             store.commit(new Change.RollBack(node));
@@ -312,7 +312,7 @@ public record VersionUpgrade(LocalDatabaseAdmin admin, SetStore store, Backups b
         awaitReplicas();
         backups.renew();
         admin.progress(
-                "The data of the newer version is kept. To delete it: aplomb db upgrade %s --confirm"
+                "The data of the newer version is kept. To delete it: aplomb db upgrade %s --finish --confirm delete"
                         .formatted(set.name()));
     }
 

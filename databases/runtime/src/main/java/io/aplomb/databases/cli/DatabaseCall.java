@@ -1,6 +1,6 @@
 package io.aplomb.databases.cli;
 
-import io.aplomb.cluster.cli.Arguments;
+import io.aplomb.base.command.Arguments;
 import io.aplomb.cluster.cli.CommandCall;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.ResourceSetup;

@@ -1,8 +1,10 @@
 package io.aplomb.databases.cli;
 
 import io.aplomb.api.admin.ReplicaSetSpec;
+import io.aplomb.base.command.Arguments;
+import io.aplomb.base.command.Command;
+import io.aplomb.base.command.CommandTable;
 import io.aplomb.cluster.cli.AdminCalls;
-import io.aplomb.cluster.cli.Arguments;
 import io.aplomb.cluster.cli.CommandCall;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.ResourceSetup;
@@ -15,79 +17,35 @@ import io.aplomb.databases.node.MemberClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The command {@code aplomb db}. Thread-safe. */
 public final class DatabaseTool implements Tool {
+    private static final Command SYNTAX =
+            CommandTable.get("db")
+                    .withSettings(
+                            List.of(Option.values()),
+                            Stream.of(Option.values()).filter(Option::isChangeable).toList());
+
     private static final Subcommands<DatabaseCall> COMMANDS =
-            new Subcommands<DatabaseCall>("db")
-                    .add(
-                            "setup NAME --engine ENGINE --nodes A,B... [--primary A] [--overwrite B:DIRECTORY,...] [--replace] [OPTION...]",
-                            "turn installed servers into a replicated set",
-                            SetupCommands::setup)
-                    .add(
-                            "adopt NAME --engine ENGINE --nodes A,B... [--primary A] [--replace] [OPTION...]",
-                            "take over servers that already replicate",
-                            SetupCommands::adopt)
-                    .add("status [NAME]", "show roles, positions and lag", StatusCommands::status)
-                    .add(
-                            "explain NAME",
-                            "say what would happen in a failure, or what is awaited",
-                            StatusCommands::explain)
-                    .add(
-                            "history NAME",
-                            "list the failovers and other events",
-                            StatusCommands::history)
-                    .add(
-                            "switchover NAME [NODE] [--drain SECONDS] [--cut]",
-                            "move the primary there, after its transactions have ended",
-                            RoleCommands::switchover)
-                    .add(
-                            "failover NAME [NODE] [--force] [--confirm NODE]",
-                            "end an election that is waiting, even with a loss",
-                            RoleCommands::failover)
-                    .add(
-                            "create NAME DATABASE --password-secret SECRET",
-                            "add a database, and a user of that name that owns it",
-                            SetupCommands::create)
-                    .add(
-                            "add NAME NODE [--overwrite NODE:DIRECTORY]",
-                            "add a replica",
-                            SetupCommands::add)
-                    .add("rejoin NAME NODE", "attach a replica now", MemberCommands::rejoin)
-                    .add(
-                            "clone NAME NODE [--overwrite NODE:DIRECTORY]",
-                            "replace a replica's data by a new copy",
-                            MemberCommands::cloneData)
-                    .add(
-                            "restart NAME [NODE]",
-                            "restart the replicas, switch over, restart the former primary",
-                            MemberCommands::restart)
-                    .add(
-                            "upgrade NAME VERSION [--check] [--cut] [--program-directory PATH]",
-                            "upgrade PostgreSQL to a major version; --check upgrades only a copy",
-                            UpgradeCommand::run)
-                    .or(
-                            "upgrade NAME --confirm",
-                            "delete the data of the version that is not in use")
-                    .or(
-                            "upgrade NAME --rollback [--force]",
-                            "return to the former version, without the writes since the upgrade")
-                    .add(
-                            "pause NAME",
-                            "suspend all automatic actions",
-                            call -> SettingCommands.pause(call, true))
-                    .add("resume NAME", "resume them", call -> SettingCommands.pause(call, false))
-                    .add(
-                            "set NAME OPTION=VALUE...",
-                            "change an option that is marked with *",
-                            SettingCommands::set)
-                    .or(
-                            "set NAME NODE [promote=never|yes] [acknowledge=never|yes] [reads=no|yes] [priority=N]",
-                            "change the part that a member may play")
-                    .settings(
-                            "Options of setup and adopt:",
-                            Option.values(),
-                            each -> "--" + each.label() + (each.isChangeable() ? " *" : ""));
+            new Subcommands<DatabaseCall>(SYNTAX)
+                    .add("create", SetupCommands::create)
+                    .add("adopt", SetupCommands::adopt)
+                    .add("status", StatusCommands::status)
+                    .add("explain", StatusCommands::explain)
+                    .add("history", StatusCommands::history)
+                    .add("switchover", RoleCommands::switchover)
+                    .add("failover", RoleCommands::failover)
+                    .add("add-database", SetupCommands::addDatabase)
+                    .add("add", SetupCommands::add)
+                    .add("rejoin", MemberCommands::rejoin)
+                    .add("clone", MemberCommands::cloneData)
+                    .add("restart", MemberCommands::restart)
+                    .add("upgrade", UpgradeCommand::run)
+                    .add("pause", call -> SettingCommands.pause(call, true))
+                    .add("resume", call -> SettingCommands.pause(call, false))
+                    .add("set", SettingCommands::set)
+                    .complete();
 
     private final MemberClient peers;
     private final Tool pcs;
@@ -116,9 +74,9 @@ public final class DatabaseTool implements Tool {
         this.backups = backups;
     }
 
-    /** Returns the usage message. */
-    public static String usage() {
-        return COMMANDS.usage();
+    /** Returns the command with its settings. */
+    public static Command syntax() {
+        return SYNTAX;
     }
 
     @Override

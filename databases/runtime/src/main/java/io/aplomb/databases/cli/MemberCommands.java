@@ -1,6 +1,6 @@
 package io.aplomb.databases.cli;
 
-import io.aplomb.cluster.cli.Arguments;
+import io.aplomb.base.command.Arguments;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.databases.admin.Clones;
 import io.aplomb.databases.admin.Members;
@@ -14,7 +14,6 @@ import java.util.List;
 
 /** The subcommands that act on replicas: rejoin, clone and restart. */
 final class MemberCommands {
-    static final String OVERWRITE = "--overwrite";
 
     private MemberCommands() {}
 
@@ -34,7 +33,7 @@ final class MemberCommands {
         if (!set.primary().equals(node) && set.find(node).isPresent()) {
             Inspection found = call.peers().inspect(node, set);
             if (found.userData() || !found.identity().isEmpty()) {
-                Members.confirmOverwrite(call.tool(), call.list(OVERWRITE), node, found);
+                Members.confirmOverwrite(call.tool(), call.list(Arguments.CONFIRM), node, found);
             }
         }
         Clones.run(call.admin(), store, node);

@@ -1,7 +1,7 @@
 package io.aplomb.databases.cli;
 
 import io.aplomb.base.RefusedException;
-import io.aplomb.cluster.cli.Arguments;
+import io.aplomb.base.command.Arguments;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.databases.admin.DatabaseAdmin;
 import io.aplomb.databases.admin.LocalDatabaseAdmin;
@@ -70,30 +70,27 @@ final class RoleCommands {
                         .filter(name -> !name.isEmpty())
                         .or(Candidates.of(set, phase, nowMs)::mostAdvancedReplica)
                         .filter(phase.frozen()::containsKey);
-        if (!arguments.has("--force") || target.isEmpty()) {
+        if (target.isEmpty()) {
             Explanation.of(set, false, nowMs).forEach(call::progress);
-            throw CommandFailure.because(
-                    target.isEmpty()
-                            ? "no such replica has reported its position"
-                            : "promoting %s could lose acknowledged writes"
-                                    .formatted(target.get()));
+            throw CommandFailure.because("no such replica has reported its position");
         }
         String node = target.get();
         Explanation.loss(set, phase, node).forEach(call::progress);
-        Optional<String> answer = arguments.value("--confirm");
+        Optional<String> answer = arguments.value(Arguments.CONFIRM);
         if (answer.isEmpty()) {
             answer = call.tool().caller().ask("Type %s to promote it: ".formatted(node), false);
         }
         if (!answer.map(String::strip).equals(target)) {
             throw CommandFailure.because(
-                    "nothing was changed",
-                    "  to accept the loss: aplomb db failover %s %s --force --confirm %s"
+                    "promoting %s could lose acknowledged writes, so nothing was changed"
+                            .formatted(node),
+                    "  to accept the loss: aplomb db failover %s --to %s --confirm %s"
                             .formatted(set.name(), node, node));
         }
         return node;
     }
 
     private static String node(Arguments arguments) {
-        return arguments.operands().size() > 1 ? arguments.operands().get(1) : "";
+        return arguments.value("--to", "");
     }
 }

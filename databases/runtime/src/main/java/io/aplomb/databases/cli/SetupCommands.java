@@ -1,6 +1,7 @@
 package io.aplomb.databases.cli;
 
 import io.aplomb.api.admin.ReplicaSetSpec;
+import io.aplomb.base.command.Arguments;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.databases.model.Option;
 import io.aplomb.databases.model.OwnedDatabase;
@@ -13,8 +14,8 @@ final class SetupCommands {
 
     private SetupCommands() {}
 
-    static int setup(DatabaseCall call) throws CommandFailure, IOException, InterruptedException {
-        List<String> overwrite = call.list(MemberCommands.OVERWRITE);
+    static int create(DatabaseCall call) throws CommandFailure, IOException, InterruptedException {
+        List<String> overwrite = call.list(Arguments.CONFIRM);
         call.accept(
                 call.arguments().has(REPLACE)
                         ? call.admin().replace(spec(call), overwrite)
@@ -29,7 +30,7 @@ final class SetupCommands {
 
     private static ReplicaSetSpec spec(DatabaseCall call) throws CommandFailure {
         String engine = call.required("--engine");
-        List<String> nodes = List.of(call.required("--nodes").split(",", -1));
+        List<String> nodes = List.of(call.required("--machines").split(",", -1));
         return new ReplicaSetSpec(
                 call.operand(0),
                 engine,
@@ -39,12 +40,12 @@ final class SetupCommands {
     }
 
     static int add(DatabaseCall call) throws CommandFailure, IOException, InterruptedException {
-        call.admin()
-                .addReplica(call.operand(0), call.operand(1), call.list(MemberCommands.OVERWRITE));
+        call.admin().addReplica(call.operand(0), call.operand(1), call.list(Arguments.CONFIRM));
         return call.finish(call.store(call.operand(0)));
     }
 
-    static int create(DatabaseCall call) throws CommandFailure, IOException, InterruptedException {
+    static int addDatabase(DatabaseCall call)
+            throws CommandFailure, IOException, InterruptedException {
         String secret = call.arguments().value("--password-secret").orElse("");
         call.admin()
                 .createDatabase(

@@ -36,7 +36,7 @@ final class StatusCommands {
         String text = String.join("\n", texts);
         return call.print(
                 all,
-                all.isEmpty() ? "There is no replica set. Create one: aplomb db setup\n" : text);
+                all.isEmpty() ? "There is no replica set. Create one: aplomb db create\n" : text);
     }
 
     private static String warnings(DatabaseCall call, SetStore store) {

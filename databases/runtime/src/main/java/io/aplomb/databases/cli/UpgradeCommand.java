@@ -1,7 +1,7 @@
 package io.aplomb.databases.cli;
 
 import io.aplomb.base.RefusedException;
-import io.aplomb.cluster.cli.Arguments;
+import io.aplomb.base.command.Arguments;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.databases.admin.VersionUpgrade;
 import io.aplomb.databases.model.Option;
@@ -24,22 +24,27 @@ final class UpgradeCommand {
         long forms =
                 Stream.of(
                                 !call.operand(1).isEmpty(),
-                                arguments.has("--confirm"),
+                                arguments.has("--finish"),
                                 arguments.has("--rollback"))
                         .filter(given -> given)
                         .count();
         if (forms != 1 || (arguments.has("--check") && call.operand(1).isEmpty())) {
             throw CommandFailure.because(
-                    "give either the new version, or --confirm, or --rollback",
+                    "give either the new version, or --finish, or --rollback",
                     "  for example: aplomb db upgrade %s 18 --check".formatted(name));
+        }
+        if (arguments.has("--finish") && !arguments.confirms("delete")) {
+            throw CommandFailure.because(
+                    "--finish deletes the data of the version that is not in use, so nothing was changed",
+                    "  to accept that, add: --confirm delete");
         }
         SetStore store = call.store(name);
         VersionUpgrade upgrade =
                 new VersionUpgrade(call.admin(), store, () -> call.backups().renew(call, name));
-        if (arguments.has("--confirm")) {
+        if (arguments.has("--finish")) {
             upgrade.confirm();
         } else if (arguments.has("--rollback")) {
-            upgrade.rollBack(arguments.has("--force"));
+            upgrade.rollBack(arguments.confirms("loss"));
         } else if (arguments.has("--check")) {
             upgrade.check(target(call));
         } else {

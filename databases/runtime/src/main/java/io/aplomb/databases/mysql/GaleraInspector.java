@@ -99,7 +99,7 @@ record GaleraInspector(Instance instance, List<String> errors, List<String> warn
         int servers = environment.set().members().size();
         if (environment.identity().isEmpty() && state.size() > servers) {
             errors.add(
-                    "the cluster has %d members, but --nodes names %d; stop the others, also an arbitrator"
+                    "the cluster has %d members, but --machines names %d; stop the others, also an arbitrator"
                             .formatted(state.size(), servers));
         }
         boolean adopting =

@@ -304,7 +304,7 @@ record MysqlDialect(Installation installation, DataDirectory data) implements Di
             throws IOException {
         if (status(session).isConfigured() && !session.holds("@@gtid_mode = 'ON'")) {
             errors.add(
-                    "this replica has no GTIDs; set gtid_mode = ON on all servers, or replace it by 'aplomb db setup'");
+                    "this replica has no GTIDs; set gtid_mode = ON on all servers, or replace it by 'aplomb db create'");
         }
         if (!installation.binaryLog().startsWith(installation.data())) {
             errors.add(

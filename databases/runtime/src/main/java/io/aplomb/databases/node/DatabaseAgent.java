@@ -59,7 +59,7 @@ public final class DatabaseAgent implements ResourceAgent {
         if (!databases.hasMember(name)) {
             return Failure.of(
                     Failure.Kind.NOT_INSTALLED,
-                    "this node is no member of a set '%s'; see aplomb db setup".formatted(name));
+                    "this node is no member of a set '%s'; see aplomb db create".formatted(name));
         }
         Files.deleteIfExists(promotedMarker(context));
         databases.start(name);

@@ -1,7 +1,7 @@
 <?xml version="1.0"?>
 <resource-agent name="Database" version="1.0">
   <version>1.1</version>
-  <longdesc lang="en">A member of a replicated database. Create it with "aplomb db setup" or "aplomb db adopt". The set elects its
+  <longdesc lang="en">A member of a replicated database. Create it with "aplomb db create" or "aplomb db adopt". The set elects its
 primary by log position, and the promoted role follows the result.</longdesc>
   <shortdesc lang="en">A member of a replicated database</shortdesc>
   <parameters>

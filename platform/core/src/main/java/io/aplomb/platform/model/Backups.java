@@ -5,7 +5,7 @@ import java.util.Optional;
 /**
  * The backups of the database, the shared files and the cluster's state.
  *
- * @param location the destination, as {@code aplomb backup destination} takes it
+ * @param location the destination, as {@code aplomb backup add-destination} takes it
  * @param credentials the secret with which the destination is opened
  * @param every the interval, such as {@code 6h}
  * @param keep the number of newest backups to keep

@@ -38,12 +38,12 @@ public final class CommandLines {
             case Operation.CreateSet it ->
                     line(
                             it.copy()
-                                    ? "site add database %s --nodes %s%s"
+                                    ? "site add database %s --machines %s%s"
                                             .formatted(
                                                     set,
                                                     String.join(",", it.spec().nodes()),
                                                     options(it.item().options()))
-                                    : "db setup %s --nodes %s %s"
+                                    : "db create %s --machines %s %s"
                                             .formatted(
                                                     set,
                                                     String.join(",", it.spec().nodes()),
@@ -60,7 +60,7 @@ public final class CommandLines {
             case Operation.RotateKeys _ -> new ClusterChange.RotateKeys().commands();
             case Operation.CreateDatabase it ->
                     line(
-                            "db create %s %s --password-secret %s"
+                            "db add-database %s %s --password-secret %s"
                                     .formatted(set, it.name(), it.secret()));
             case Operation.ConfigureSet it -> assignments("db set " + set, it.options());
             case Operation.CreateVolume it ->
@@ -70,7 +70,7 @@ public final class CommandLines {
                                             it.spec().name(),
                                             settings(it),
                                             String.join(",", it.mount().nodes()),
-                                            it.spec().rootDisk() ? " --allow-root-disk" : ""));
+                                            it.spec().rootDisk() ? " --confirm root-disk" : ""));
             case Operation.OwnDirectory _,
                     Operation.CreateFile _,
                     Operation.RunRelease _,
@@ -80,14 +80,13 @@ public final class CommandLines {
             case Operation.CreateDestination it -> line(settings(it));
             case Operation.CreateJob it ->
                     line(
-                            "backup schedule %s %s --to %s%s"
+                            "backup create %s %s --to %s%s"
                                     .formatted(
                                             it.spec().name(),
                                             it.spec().source(),
                                             it.spec().destination(),
                                             options(it.scheduled().options())));
-            case Operation.ScheduleJob it ->
-                    line("backup schedule " + it.job() + options(it.options()));
+            case Operation.ScheduleJob it -> assignments("backup set " + it.job(), it.options());
             case Operation.Share it ->
                     it.item().kind() == Item.Kind.RESOURCE
                             ? List.of(
@@ -109,14 +108,14 @@ public final class CommandLines {
             case Operation.CreateSet it ->
                     "--engine " + it.spec().engine() + options(it.spec().options());
             case Operation.CreateVolume it ->
-                    "--nodes %s --disk %s --mount %s"
+                    "--machines %s --disk %s --mount %s"
                             .formatted(
                                     String.join(",", it.spec().nodes()),
                                     it.spec().disk(),
                                     it.mount().directory());
             case Operation.CreateDestination(
                             DestinationSpec(String name, Destination.Access access)) ->
-                    "backup destination %s %s%s"
+                    "backup add-destination %s %s%s"
                             .formatted(
                                     name,
                                     access.location(),

@@ -101,7 +101,7 @@ public final class PasswordRotation {
         background().forEach(each -> others.remove(each.id()));
         if (!others.isEmpty() && !force) {
             throw new IOException(
-                    "nothing was changed, because the secret is also used by %s, outside the platform's applications\n  to go on, add --force, and restart that afterwards"
+                    "nothing was changed, because the secret is also used by %s, outside the platform's applications\n  to go on, add --confirm other-clients, and restart that afterwards"
                             .formatted(String.join(", ", others)));
         }
         for (String application :
@@ -202,7 +202,7 @@ public final class PasswordRotation {
                     """
                     the password has not been changed, because clients at %s still log in as %s, and would be refused
                       an application must take its user from DATABASE_USER or DATABASE_URL
-                      end the other sessions, or add --force"""
+                      end the other sessions, or add --confirm other-clients"""
                             .formatted(String.join(", ", clients), database.user()));
         }
     }

@@ -24,7 +24,7 @@ record AppMaintenance(Cluster cluster, PrintStream out) {
         } else if (!state.equals("off")) {
             throw new IOException("'%s' is not valid; write on or off".formatted(state));
         } else if (command.hasMatchedOption(AppSpec.PAGE)) {
-            throw new IOException("--page has no effect with off; remove it");
+            throw new IOException("--content has no effect with off; remove it");
         } else {
             maintenance.off();
             out.printf("The balancers send requests to %s.%n", application);

@@ -12,7 +12,7 @@ final class AppSpec {
     static final String LINES = "--lines";
     static final String SOURCE = "--source";
     static final String MAINTENANCE = "maintenance";
-    static final String PAGE = "--page";
+    static final String PAGE = "--content";
     static final String FILE = "--file";
     static final String ON = "--on";
 

@@ -249,7 +249,7 @@ public record PlatformCommands(
                                 command,
                                 each.name(),
                                 "With this change, " + each.consequence() + "."),
-                PlatformSpec.values(command, PlatformSpec.OVERWRITE),
+                PlatformSpec.values(command, PlatformSpec.CONFIRM),
                 !command.hasMatchedOption(PlatformSpec.NO_ROLLBACK),
                 isInLab());
     }

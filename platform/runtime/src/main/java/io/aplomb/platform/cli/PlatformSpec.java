@@ -43,7 +43,7 @@ public final class PlatformSpec {
     static final String SCHEMA = "--schema";
     static final String SHOW = "--show";
     static final String FROM = "--from";
-    static final String OVERWRITE = "--overwrite";
+
     static final String NO_ROLLBACK = "--no-rollback";
     static final String ONLY = "--only";
     static final String SKIP = "--skip";
@@ -95,11 +95,6 @@ public final class PlatformSpec {
                                             "NAME",
                                             "Accept the consequence that plan lists under this name."))
                             .addOption(
-                                    list(
-                                            OVERWRITE,
-                                            "NODE:DIRECTORY",
-                                            "Let a new replica replace the data in this directory."))
-                            .addOption(
                                     CliOptions.flag(
                                             NO_ROLLBACK,
                                             "If a step fails, leave everything as it is."))
@@ -122,7 +117,6 @@ public final class PlatformSpec {
                                 "NAME")
                         .addOption(fileOption())
                         .addOption(list(CONFIRM, "NAME", "As for apply."))
-                        .addOption(list(OVERWRITE, "NODE:DIRECTORY", "As for apply."))
                         .addOption(hidden(BUNDLE));
         CommandSpec machine = CommandSpec.create().name("machine");
         machine.usageMessage().description("Replaces the machines of a platform.");

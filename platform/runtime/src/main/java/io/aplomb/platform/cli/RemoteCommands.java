@@ -88,7 +88,7 @@ record RemoteCommands(Map<String, String> environment, PrintStream out, PrintStr
             Ssh coordinator = site.coordinator().ssh();
             List<String> options = new ArrayList<>();
             for (String empty : install(command, site)) {
-                options.add(PlatformSpec.OVERWRITE + "=" + empty);
+                options.add(PlatformSpec.CONFIRM + "=" + empty);
             }
             options.addAll(operands);
             site.introduce(out::println);

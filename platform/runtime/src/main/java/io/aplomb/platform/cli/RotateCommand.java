@@ -1,6 +1,8 @@
 package io.aplomb.platform.cli;
 
-import io.aplomb.cluster.cli.Arguments;
+import io.aplomb.base.command.Arguments;
+import io.aplomb.base.command.CommandTable;
+import io.aplomb.base.command.UsageException;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.controller.SecretReferences;
 import io.aplomb.databases.model.Credential;
@@ -22,32 +24,30 @@ import java.util.stream.Stream;
  * outside the daemon, because it may restart applications as {@code apply} does.
  */
 public record RotateCommand(Map<String, String> environment, PrintStream out, PrintStream err) {
-    private static final String FORCE = "--force";
 
     /** Returns whether the arguments after {@code secret} name this command. */
     public static boolean handles(List<String> arguments) {
         return !arguments.isEmpty()
                 && arguments.getFirst().equals("rotate")
-                && !arguments.contains("--help");
+                && !Arguments.asksForHelp(arguments);
     }
 
     /** Runs the command with the arguments after {@code secret}, and returns its exit code. */
     public int run(List<String> line) {
         try {
-            Arguments arguments =
-                    Arguments.of(line.subList(1, line.size()), Set.of(FORCE), Set.of());
+            Arguments arguments = CommandTable.get("secret").parse(line);
             List<String> names = arguments.operands();
-            if (names.size() != 1 || !SecretReferences.isName(names.getFirst())) {
+            if (!SecretReferences.isName(names.getFirst())) {
                 throw CommandFailure.because("specify one name; see: aplomb secret list");
             }
             PlatformCommands.requireDaemon(environment);
             try (ApplyLock _ = PlatformCommands.lock(environment)) {
-                rotate(names.getFirst(), arguments.has(FORCE));
+                rotate(names.getFirst(), arguments.confirms("other-clients"));
             }
             return 0;
         } catch (CommandFailure failed) {
             failed.lines().forEach(err::println);
-        } catch (IOException failed) {
+        } catch (IOException | UsageException failed) {
             err.println("Error: " + failed.getMessage());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

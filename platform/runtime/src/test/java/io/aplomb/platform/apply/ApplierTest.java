@@ -221,7 +221,7 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
         for (String refused :
                 List.of(
                         "backup remove state",
-                        "backup schedule state cluster --to platform-"
+                        "backup create state cluster --to platform-"
                                 + HexFormat.of().toHexDigits("/other".hashCode()))) {
             cluster.refused = refused;
 
@@ -336,7 +336,7 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
         apply(SMALL);
         String before = cluster.configuration();
         var files = cluster.files();
-        cluster.refused = "backup schedule state";
+        cluster.refused = "backup create state";
 
         assertThatThrownBy(
                         () ->

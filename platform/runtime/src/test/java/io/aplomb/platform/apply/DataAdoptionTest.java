@@ -37,7 +37,7 @@ class DataAdoptionTest {
                 .contains("adopt the existing database", "adopt the existing volume");
 
         assertThat(cluster.log)
-                .noneMatch(each -> each.matches("db (setup|add|remove).*|volume .*"));
+                .noneMatch(each -> each.matches("db (create|add|remove)(?!-database).*|volume .*"));
         platform.confirmed.clear();
         platform.assertConverged(FILE);
     }

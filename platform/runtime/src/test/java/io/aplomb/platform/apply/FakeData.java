@@ -194,7 +194,7 @@ final class FakeData {
                         : Outcome.conflict("the name is in use");
             }
             assertThat(cluster.secrets).contains(spec.options().get("password-secret"));
-            cluster.change("db setup " + spec.name(), () -> sets.put(spec.name(), spec));
+            cluster.change("db create " + spec.name(), () -> sets.put(spec.name(), spec));
             return Outcome.of(true);
         }
 
@@ -222,7 +222,7 @@ final class FakeData {
                 throws CommandFailure, IOException {
             set(name);
             require(cluster.secrets.contains(database.secret()), "there is no secret");
-            cluster.change("db create " + database.name(), () -> {});
+            cluster.change("db add-database " + database.name(), () -> {});
         }
 
         @Override
@@ -457,7 +457,7 @@ final class FakeData {
             if (known == null) {
                 require(destinations.containsKey(spec.destination()), "there is no destination");
                 cluster.change(
-                        "backup schedule %s %s --to %s"
+                        "backup create %s %s --to %s"
                                 .formatted(name, spec.source(), spec.destination()),
                         () -> jobs.put(name, spec));
             } else if (!known.equals(spec.with(known.options()).with(spec.options()))) {
@@ -465,7 +465,7 @@ final class FakeData {
             } else if (backedUp.contains(name)) {
                 return Outcome.of(false);
             }
-            cluster.change("backup create " + name, () -> backedUp.add(name));
+            cluster.change("backup run " + name, () -> backedUp.add(name));
             return Outcome.of(true);
         }
 
@@ -481,7 +481,7 @@ final class FakeData {
         @Override
         public void backUp(String name) throws CommandFailure, IOException {
             require(jobs.containsKey(name), "there is no job");
-            cluster.change("backup create " + name, () -> backedUp.add(name));
+            cluster.change("backup run " + name, () -> backedUp.add(name));
         }
 
         @Override

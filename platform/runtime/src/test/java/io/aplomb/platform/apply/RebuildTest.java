@@ -124,7 +124,7 @@ class RebuildTest {
                 .containsSubsequence(
                         "restore state",
                         "restore database",
-                        "db setup database",
+                        "db create database",
                         "volume mount files",
                         "restore files",
                         "configure haproxy.cfg on n2",
@@ -199,7 +199,7 @@ class RebuildTest {
 
     @Test
     void rebuildWhoseReplicasAreStillCloned_isNotContinuedToAnotherTime() throws Exception {
-        killRebuildAfter("db setup database");
+        killRebuildAfter("db create database");
 
         assertThatThrownBy(() -> applier(FILE).rebuild(backups(BACKUP_MS, "")))
                 .hasMessageContaining("repeat the rebuild without --time");
@@ -263,7 +263,7 @@ class RebuildTest {
         applier(FILE).apply();
         String before = includedDirectory();
         Files.writeString(directory.resolve("web/server"), "two");
-        cluster.refused = "backup create";
+        cluster.refused = "backup run";
 
         assertThatThrownBy(() -> applier(FILE).apply()).hasMessageContaining("stay in place");
         cluster.refused = "nothing";
@@ -271,7 +271,7 @@ class RebuildTest {
 
         assertThat(cluster.log)
                 .containsExactly(
-                        "record", "backup set state", "backup create state", "record", "history");
+                        "record", "backup set state", "backup run state", "record", "history");
         String after = includedDirectory();
         assertThat(after).isNotEqualTo(before);
         assertThat(cluster.releases)

@@ -202,13 +202,13 @@ class RemoteCommandsTest {
         Files.writeString(directory.resolve("192.0.2.12"), "name n2\n" + RUNNING);
         Path page = Files.writeString(directory.resolve("page"), "<p>Soon");
 
-        assertThat(run("app", "maintenance", "web", "on", "--file=" + file, "--page=" + page))
+        assertThat(run("app", "maintenance", "web", "on", "--file=" + file, "--content=" + page))
                 .as(printed())
                 .isZero();
 
         assertThat(directory.resolve("calls"))
                 .content()
                 .startsWith("192.0.2.12 ")
-                .endsWith(" aplomb app maintenance --page - -- web on\n<p>Soon");
+                .endsWith(" aplomb app maintenance --content - -- web on\n<p>Soon");
     }
 }

@@ -1,6 +1,7 @@
 package io.aplomb.sites.cli;
 
 import io.aplomb.base.Suggestions;
+import io.aplomb.base.command.Arguments;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.databases.admin.StandbySetup;
 import io.aplomb.databases.model.Option;
@@ -12,7 +13,6 @@ import java.util.List;
 
 /** The subcommands that add an item to this site, and that remove one. */
 final class ItemCommands {
-    private static final String OVERWRITE = "--overwrite";
 
     private ItemCommands() {}
 
@@ -31,21 +31,22 @@ final class ItemCommands {
         boolean directory = item.kind() == Item.Kind.DIRECTORY;
         if (call.operand(2).isEmpty() == directory) {
             throw CommandFailure.because(
-                    "a directory, and nothing else, is followed by NODE[,NODE...]:DIRECTORY");
+                    "a directory, and nothing else, is followed by MACHINE[,MACHINE...]:DIRECTORY");
         }
         ItemSpec spec =
                 new ItemSpec(
                         item,
                         call.operand(2),
-                        call.list("--nodes"),
+                        call.list("--machines"),
                         call.settings(StandbySetup.OPTIONS.toArray(Option[]::new)));
         call.accept(
                 call.admin()
                         .ensure(
                                 spec,
                                 directory
-                                        ? call.arguments().value(OVERWRITE).stream().toList()
-                                        : call.list(OVERWRITE)));
+                                        ? call.arguments().value(Arguments.CONFIRM).stream()
+                                                .toList()
+                                        : call.list(Arguments.CONFIRM)));
         return 0;
     }
 

@@ -1,6 +1,6 @@
 package io.aplomb.sites.cli;
 
-import io.aplomb.cluster.cli.Arguments;
+import io.aplomb.base.command.Arguments;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.sites.model.Pairing;
 import io.aplomb.sites.model.Takeover;
@@ -36,9 +36,9 @@ final class MoveCommands {
         call.admin()
                 .takeOver(
                         new Takeover.Consent(
-                                arguments.has("--force"),
-                                arguments.value("--confirm-off"),
-                                arguments.has("--allow-incomplete")));
+                                arguments.confirms("loss"),
+                                arguments.confirmed("off:"),
+                                arguments.confirms("incomplete")));
         return call.finish();
     }
 }

@@ -346,7 +346,7 @@ final class Moves {
         if (data.stream().anyMatch(each -> each.lagMs() < 0) && !consent.allowIncomplete()) {
             throw CommandFailure.because(
                     "nothing was changed, because a copy may be unusable",
-                    "  to take over all the same, add: --allow-incomplete");
+                    "  to take over all the same, add: --confirm incomplete");
         }
         return new Takeover(
                 data.stream()
@@ -364,7 +364,9 @@ final class Moves {
             throws CommandFailure {
         if (!consent.force()) {
             throw CommandFailure.because(
-                    "nothing was changed", "  " + advice, "  to accept the loss, add: --force");
+                    "nothing was changed",
+                    "  " + advice,
+                    "  to accept the loss, add: --confirm loss");
         }
     }
 
@@ -373,7 +375,7 @@ final class Moves {
         long waitMs = site.ticket().lease().orElseThrow().takeoverMs();
         requireForce(
                 consent,
-                "the takeover waits %d s for the end of the lease, unless you add: --confirm-off %s"
+                "the takeover waits %d s for the end of the lease, unless you add: --confirm off:%s"
                         .formatted(waitMs / 1000, site.peerName()));
         call.store().commit(Requests::claim);
         call.await(
@@ -405,7 +407,7 @@ final class Moves {
         if (!answer.map(String::strip).equals(Optional.of(peer))) {
             throw CommandFailure.because(
                     "nothing was changed",
-                    "  make sure that %s is off, and then add: --confirm-off %1$s".formatted(peer));
+                    "  make sure that %s is off, and then add: --confirm off:%1$s".formatted(peer));
         }
     }
 }

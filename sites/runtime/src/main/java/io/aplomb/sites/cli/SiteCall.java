@@ -1,7 +1,7 @@
 package io.aplomb.sites.cli;
 
 import io.aplomb.api.platform.SiteStatus;
-import io.aplomb.cluster.cli.Arguments;
+import io.aplomb.base.command.Arguments;
 import io.aplomb.cluster.cli.CommandCall;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.ResourceSetup;

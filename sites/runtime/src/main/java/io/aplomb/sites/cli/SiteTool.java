@@ -1,7 +1,9 @@
 package io.aplomb.sites.cli;
 
+import io.aplomb.base.command.Arguments;
+import io.aplomb.base.command.Command;
+import io.aplomb.base.command.CommandTable;
 import io.aplomb.cluster.cli.AdminCalls;
-import io.aplomb.cluster.cli.Arguments;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.ResourceSetup;
 import io.aplomb.cluster.cli.Subcommands;
@@ -11,65 +13,29 @@ import io.aplomb.cluster.join.HostChannel;
 import io.aplomb.sites.model.SiteOption;
 import io.aplomb.sites.node.SiteAdmin;
 import io.aplomb.sites.node.Sites;
+import java.util.List;
 
 /** The command {@code aplomb site}. Thread-safe. */
 public final class SiteTool implements Tool {
+    private static final Command SYNTAX =
+            CommandTable.get("site").withSettings(List.of(), List.of(SiteOption.values()));
+
     private static final Subcommands<SiteCall> COMMANDS =
-            new Subcommands<SiteCall>("site")
-                    .add(
-                            "link ADDRESS",
-                            "make this cluster the recovery site of the one at ADDRESS",
-                            LinkCommands::link)
-                    .add(
-                            "add database NAME [--nodes A,B] [--overwrite NODE:DIRECTORY] [--data-directory PATH]\n[--program-directory PATH] [--configuration-file PATH]",
-                            "",
-                            ItemCommands::add)
-                    .or("add directory NAME NODE[,NODE...]:DIRECTORY [--overwrite END]", "")
-                    .or(
-                            "add file|secret|resource NAME",
-                            "make it follow the ticket; first at the active site, then at the other")
-                    .add(
-                            "remove KIND NAME",
-                            "undo that at this site; no data is deleted",
-                            ItemCommands::remove)
-                    .add(
-                            "set OPTION=VALUE...",
-                            "change the options of this site",
-                            LinkCommands::set)
-                    .add(
-                            "arbitrator ADDRESS|none [--lease SECONDS] [--automatic]",
-                            "make the ticket a lease from a machine in a third place",
-                            LinkCommands::arbitrator)
-                    .add(
-                            "status [--metrics]",
-                            "show the ticket, each lag and any problem",
-                            StatusCommands::status)
-                    .add("history", "list the events", StatusCommands::history)
-                    .add(
-                            "acknowledge",
-                            "end the report that both sites have accepted writes",
-                            StatusCommands::acknowledge)
-                    .add(
-                            "switchover --to SITE",
-                            "move everything to that site, without loss",
-                            MoveCommands::switchover)
-                    .add(
-                            "failback",
-                            "move everything back to the main site, without loss",
-                            MoveCommands::failback)
-                    .add(
-                            "failover [--force] [--confirm-off SITE] [--allow-incomplete]",
-                            "take over at this site; shows the loss first",
-                            MoveCommands::failover)
-                    .add(
-                            "drill [--keep] [--end]",
-                            "start the application on copies, and report RPO and RTO",
-                            call -> new Drill(call).run())
-                    .add(
-                            "unlink",
-                            "remove all items, and forget the other site",
-                            LinkCommands::unlink)
-                    .settings("Options of set:", SiteOption.values(), SiteOption::label);
+            new Subcommands<SiteCall>(SYNTAX)
+                    .add("link", LinkCommands::link)
+                    .add("add", ItemCommands::add)
+                    .add("remove", ItemCommands::remove)
+                    .add("set", LinkCommands::set)
+                    .add("arbitrator", LinkCommands::arbitrator)
+                    .add("status", StatusCommands::status)
+                    .add("history", StatusCommands::history)
+                    .add("acknowledge", StatusCommands::acknowledge)
+                    .add("switchover", MoveCommands::switchover)
+                    .add("failback", MoveCommands::failback)
+                    .add("failover", MoveCommands::failover)
+                    .add("drill", call -> new Drill(call).run())
+                    .add("unlink", LinkCommands::unlink)
+                    .complete();
 
     private final Enrolment enrolment;
 
@@ -97,9 +63,9 @@ public final class SiteTool implements Tool {
         this.enrolment = enrolment;
     }
 
-    /** Returns the usage message. */
-    public static String usage() {
-        return COMMANDS.usage();
+    /** Returns the command with its settings. */
+    public static Command syntax() {
+        return SYNTAX;
     }
 
     @Override

@@ -30,7 +30,7 @@ public final class SiteStatuses {
             problems.add(
                     site.ticket().lease().isPresent()
                             ? "the lease has expired, so this site writes nothing"
-                            : "this site has been down, and writes nothing until %s answers; if that is off: aplomb site failover --confirm-off %1$s"
+                            : "this site has been down, and writes nothing until %s answers; if that is off: aplomb site failover --confirm off:%1$s"
                                     .formatted(site.peerName()));
         } else if (site.step() == Step.STARTING) {
             member.items(site)

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 /**
  * The backups of one source to one destination. Immutable.
  *
- * @param definition the options of {@code aplomb db setup} that create the source again, if it is a
- *     database
+ * @param definition the options of {@code aplomb db create} that create the source again, if it is
+ *     a database
  * @param backups the retained backups, oldest first
  * @param attempts the outcome of the latest backups
  */

@@ -100,7 +100,7 @@ public final class JobReport {
 
     static String archived(Job job) {
         if (job.settings().imported()) {
-            return "the log is not archived, because the job is imported; if the other cluster is gone for good: aplomb backup schedule "
+            return "the log is not archived, because the job is imported; if the other cluster is gone for good: aplomb backup adopt "
                     + job.name();
         }
         Archive archive = job.archive();

@@ -172,7 +172,7 @@ public final class DrbdDiagnosis {
                                 "no-disk",
                                 false,
                                 "the disk %s has failed or is detached".formatted(copy.label()),
-                                "after replacing it: aplomb volume heal %s --overwrite %s"
+                                "after replacing it: aplomb volume heal %s --new-disk %s"
                                         .formatted(name, copy.label())));
             }
         }

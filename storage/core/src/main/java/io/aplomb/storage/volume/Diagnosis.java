@@ -178,7 +178,7 @@ public final class Diagnosis {
                             "no-disk",
                             false,
                             name + " is waiting for its disk",
-                            "mount the disk; if it is a new one, then run: aplomb volume heal %s --overwrite "
+                            "mount the disk; if it is a new one, then run: aplomb volume heal %s --new-disk "
                                     + volume.node(brick)
                                     + ':'
                                     + brick.path());
@@ -221,7 +221,7 @@ public final class Diagnosis {
                             ? "two copies have no third vote, and diverge if the servers lose contact"
                             : "two copies have no third vote, so the volume is unavailable without "
                                     + volume.node(definition.bricks().getFirst()),
-                    "aplomb volume grow %s --arbiter NODE");
+                    "aplomb volume grow %s --arbiter MACHINE");
         }
         Safety.missingOptions(definition)
                 .keySet()

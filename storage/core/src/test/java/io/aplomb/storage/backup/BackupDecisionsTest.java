@@ -423,10 +423,7 @@ final class BackupDecisionsTest {
         assertThat(imported.withAlerts(Set.of(), START)).isEqualTo(imported);
         Catalog late = imported.withAlerts(SERVED, START);
         assertThat(events(imported, late)).containsExactly(BackupEvent.Kind.ARCHIVE_LATE);
-        assertThat(problems(late))
-                .singleElement()
-                .asString()
-                .endsWith("aplomb backup schedule main");
+        assertThat(problems(late)).singleElement().asString().endsWith("aplomb backup adopt main");
 
         Catalog own =
                 late.withJob("main", it -> it.configured(Map.of(), START))

@@ -29,7 +29,7 @@ class BackupGuideSoak {
                 machine.runChecked("ln", "-sf", aplomb.toString(), "/usr/local/bin/aplomb");
             }
             lab.db(
-                    "setup main --engine postgresql --nodes db1,db2 --database app --password-secret app");
+                    "create main --engine postgresql --machines db1,db2 --database app --password-secret app");
             ConsoleSession.run(lab.cluster(), "docs/guides/backups.md");
             assertThat(lab.cluster().runOrFail(lab.cluster().machine("db3"), "status"))
                     .containsPattern("documents +db2:/srv/documents +vault +20");

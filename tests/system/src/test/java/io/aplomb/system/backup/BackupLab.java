@@ -122,7 +122,7 @@ public final class BackupLab implements AutoCloseable {
                                 .succeeded())
                 .isTrue();
         backup(
-                "destination vault "
+                "add-destination vault "
                         + switch (transport) {
                             case DIRECTORY -> repository().toString();
                             case SFTP ->

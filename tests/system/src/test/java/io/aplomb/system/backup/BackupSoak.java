@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 class BackupSoak {
     private static final String SETUP =
-            "setup main --engine %s --nodes db1,db2 --database app --password-secret app";
+            "create main --engine %s --machines db1,db2 --database app --password-secret app";
 
     @Test
     void postgresql_overSftp_isRestoredOntoNewMachines(@TempDir Path directory) throws Exception {
@@ -49,7 +49,7 @@ class BackupSoak {
         Instant target;
         try (BackupLab lab = BackupLab.boot(directory, "old", engine, transport)) {
             begin(lab, engine);
-            lab.backup("schedule state cluster --to vault --every 30s");
+            lab.backup("create state cluster --to vault --every 30s");
             lab.execute("INSERT INTO marks VALUES (1)");
             lab.machine("db1").powerOff();
             long lostMs = System.currentTimeMillis();
@@ -79,23 +79,23 @@ class BackupSoak {
                                     .runWithInput(lab.key(), "backup", "import-key", "-")
                                     .text())
                     .contains("db:main", "verified");
-            assertThat(lab.tryBackup("restore main --overwrite db:main").text())
+            assertThat(lab.tryBackup("restore main --confirm db:main").text())
                     .contains("needs the secret app");
-            lab.backup("restore state --overwrite cluster");
+            lab.backup("restore state --confirm cluster");
             assertThat(
                             lab.tryBackup(
-                                            "restore main --time 2100-01-01T00:00:00Z --overwrite db:main")
+                                            "restore main --time 2100-01-01T00:00:00Z --confirm db:main")
                                     .text())
                     .contains("the archived log after backup");
-            lab.backup("restore main --time %s --overwrite db:main".formatted(target));
+            lab.backup("restore main --time %s --confirm db:main".formatted(target));
             assertReplicates(lab);
             assertThat(lab.databases().cluster().pcs(lab.machine("db1"), "alert config"))
                     .contains("hook");
-            assertThat(lab.tryBackup("create main").text()).contains("is imported");
+            assertThat(lab.tryBackup("run main").text()).contains("is imported");
             lab.awaitAlert("because the job is imported");
-            lab.backup("schedule main");
+            lab.backup("adopt main");
             lab.awaitAlert("log is archived again");
-            assertThat(lab.backup("create main")).contains("is verified: 1 database(s)");
+            assertThat(lab.backup("run main")).contains("is verified: 1 database(s)");
         }
     }
 
@@ -103,7 +103,7 @@ class BackupSoak {
         lab.databases().db(SETUP.formatted(engine.label()) + String.join("", options));
         lab.execute("CREATE TABLE marks (id int PRIMARY KEY)");
         lab.createDestination();
-        assertThat(lab.backup("schedule main db:main --to vault --archive-every 15s --every 9999d"))
+        assertThat(lab.backup("create main db:main --to vault --archive-every 15s --every 9999d"))
                 .contains("is verified: 1 database(s)");
     }
 
@@ -185,7 +185,7 @@ class BackupSoak {
                 "nft 'add table ip cut; add chain ip cut in { type filter hook input priority 0; }; add rule ip cut in ip saddr %s tcp sport %d drop'"
                         .formatted(lab.machine("db1").address(), port));
         lab.execute("INSERT INTO marks VALUES (2)");
-        lab.backup("create main");
+        lab.backup("run main");
         lab.await(
                 "the cleaning ends",
                 () ->
@@ -196,7 +196,7 @@ class BackupSoak {
         lab.databases().await("the loss is noticed", set -> set.phase() == DatabasePhase.ELECTING);
         lab.await(
                 "db2 is promoted",
-                () -> lab.databases().tryDb("failover main db2 --force --confirm db2").succeeded());
+                () -> lab.databases().tryDb("failover main --to db2 --confirm db2").succeeded());
         lab.execute("INSERT INTO marks VALUES (3)");
         lab.awaitAlert("has writes that a failover has lost");
         lab.await(
@@ -218,7 +218,7 @@ class BackupSoak {
             lab.databases().db(lab.databases().switchover());
             Instant target = markAround(lab);
 
-            lab.backup("restore main --time %s --overwrite db:main".formatted(target));
+            lab.backup("restore main --time %s --confirm db:main".formatted(target));
 
             assertReplicates(lab);
         }
@@ -237,7 +237,7 @@ class BackupSoak {
             lab.databases().db(lab.databases().switchover());
             Instant target = markAround(lab);
 
-            lab.backup("restore main --time %s --overwrite db:main".formatted(target));
+            lab.backup("restore main --time %s --confirm db:main".formatted(target));
 
             assertReplicates(lab);
         }
@@ -247,7 +247,7 @@ class BackupSoak {
     void sites_backUpOnlyWhileActive_andRestoreAfterTheSetIsRemoved(@TempDir Path directory)
             throws Exception {
         RequiredTool.path("restic");
-        String restore = "backup restore main --overwrite db:progres";
+        String restore = "backup restore main --confirm db:progres";
         try (SiteLab lab =
                 SiteLab.boot(
                         Files.createDirectory(directory.resolve("lab")),
@@ -255,14 +255,14 @@ class BackupSoak {
                         "postgresql",
                         "")) {
             lab.awaitHealthy("a1");
-            lab.run("a3", "backup destination vault " + directory.resolve("vault"));
-            lab.run("a3", "backup schedule main db:progres --to vault --archive-every 15s");
+            lab.run("a3", "backup add-destination vault " + directory.resolve("vault"));
+            lab.run("a3", "backup create main db:progres --to vault --archive-every 15s");
             assertThat(lab.attempt("a3", restore).text())
                     .contains("is replicated between two sites");
 
             lab.run("b1", "site switchover --to cerist");
             lab.awaitHealthy("b1");
-            assertThat(lab.attempt("a3", "backup create main").text())
+            assertThat(lab.attempt("a3", "backup run main").text())
                     .contains("has no primary at this site");
             assertThat(lab.attempt("a3", restore).text())
                     .contains("is replicated between two sites");
@@ -286,7 +286,7 @@ class BackupSoak {
             lab.run("a1", "site add database progres");
             lab.run(
                     "b1",
-                    "site add database progres --nodes b1 --data-directory /srv/database/data --overwrite b1:/srv/database/data");
+                    "site add database progres --machines b1 --data-directory /srv/database/data --confirm b1:/srv/database/data");
             lab.awaitHealthy("a1");
         }
     }
@@ -296,7 +296,7 @@ class BackupSoak {
         try (BackupLab lab =
                 BackupLab.boot(directory, "lab", Engine.POSTGRESQL, Transport.DIRECTORY)) {
             begin(lab, Engine.POSTGRESQL, " --max-retained-log 48");
-            lab.backup("schedule main --keep 1 --keep-daily 0 --keep-weekly 0 --archive-every off");
+            lab.backup("set main keep=1 keep-daily=0 keep-weekly=0 archive-every=off");
             failTheDump(lab);
             leaveALock(lab);
             loseTheDestination(lab);
@@ -312,17 +312,17 @@ class BackupSoak {
                 lab,
                 "mv %1$s %1$s.real; printf '#!/bin/sh\\n\"$0.real\" \"$@\"; echo broken >&2; exit 1\\n' > %1$s; chmod 755 %1$s"
                         .formatted(program));
-        assertThat(lab.tryBackup("create main").text())
+        assertThat(lab.tryBackup("run main").text())
                 .contains("the dump has failed with status 1", "broken");
         lab.awaitAlert("a backup has failed");
         onServers(lab, "printf '#!/bin/sh\\n\"$0.real\" \"$@\" | head -c 1024000\\n' > " + program);
-        assertThat(lab.tryBackup("create main").text()).contains("the trial restore of");
-        lab.backup("schedule main --max-age 1s");
+        assertThat(lab.tryBackup("run main").text()).contains("the trial restore of");
+        lab.backup("set main max-age=1s");
         lab.awaitAlert("the last verified backup is too old");
         lab.await("only the snapshot of the failed dump is removed", () -> bases(lab) == 2);
         assertThat(lab.status("main").verified().lastAtMs()).isEqualTo(goodMs);
         onServers(lab, "mv %1$s.real %1$s".formatted(program));
-        lab.backup("schedule main --max-age off");
+        lab.backup("set main max-age=off");
     }
 
     private static void onServers(BackupLab lab, String script) throws IOException {
@@ -348,7 +348,7 @@ class BackupSoak {
         lab.await(
                 "the lock exists",
                 () -> !lab.sh("db3", "ls " + lab.repository().resolve("locks")).isBlank());
-        lab.backup("create main");
+        lab.backup("run main");
         lab.await("the lock is reported", () -> lab.backup("status main").contains("on db2"));
         assertThat(bases(lab)).isEqualTo(3);
         owner.killAll();
@@ -360,7 +360,7 @@ class BackupSoak {
 
     /** The primary discards the log that exceeds its limit, and a new backup follows the gap. */
     private static void loseTheDestination(BackupLab lab) throws Exception {
-        lab.backup("schedule main --archive-every 5s");
+        lab.backup("set main archive-every=5s");
         lab.awaitArchive("main");
         lab.await(
                 "the log has a backup",

@@ -31,10 +31,10 @@ class BackupTest {
             lab.form("single");
             LabMachine one = lab.machine("one");
             one.runChecked("sh", "-c", "mkdir /srv/files && echo draft >/srv/files/thesis");
-            assertThat(backup(one, "destination vault /srv/vault")).contains("is ready");
-            assertThat(backup(one, "schedule files one:/srv/files --to vault --every off"))
+            assertThat(backup(one, "add-destination vault /srv/vault")).contains("is ready");
+            assertThat(backup(one, "create files one:/srv/files --to vault --every off"))
                     .contains("is verified: 1 file(s)");
-            assertThat(backup(one, "schedule state cluster --to vault --every off"))
+            assertThat(backup(one, "create state cluster --to vault --every off"))
                     .contains("is verified");
 
             assertThat(lab.run(one, "doctor").output()).contains("export-key");
@@ -43,7 +43,7 @@ class BackupTest {
             assertThat(backup(one, "restore files")).contains("would replace the live data");
             assertThat(backup(one, "restore files --into one:/srv/files")).contains("is not empty");
             assertThat(one.runChecked("cat", "/srv/files/thesis")).contains("mistake");
-            assertThat(backup(one, "restore files --overwrite one:/srv/files"))
+            assertThat(backup(one, "restore files --confirm one:/srv/files"))
                     .contains("is restored", "from the backup that began at 20");
             assertThat(one.runChecked("cat", "/srv/files/thesis")).contains("draft");
 
@@ -51,7 +51,7 @@ class BackupTest {
             repairDamage(one);
 
             lab.pcs(one, "resource create later ocf:heartbeat:Dummy --disabled");
-            assertThat(backup(one, "restore state --overwrite cluster")).contains("is restored");
+            assertThat(backup(one, "restore state --confirm cluster")).contains("is restored");
             assertThat(lab.pcs(one, "resource config")).doesNotContain("later");
         }
     }
@@ -72,12 +72,12 @@ class BackupTest {
                 "sh",
                 "-c",
                 "for name in kept gone; do head -c 100k /dev/urandom >/srv/files/$name; done");
-        assertThat(backup(one, "create files")).contains("is verified: 3 file(s)");
+        assertThat(backup(one, "run files")).contains("is verified: 3 file(s)");
         one.runChecked(
                 "sh",
                 "-c",
                 "rm /srv/files/gone; dd if=/dev/zero of=$(ls -S /srv/vault/data/*/* | head -n 1) bs=1k seek=50 count=100 conv=notrunc");
-        assertThat(backup(one, "create files")).contains("is verified: 2 file(s)");
+        assertThat(backup(one, "run files")).contains("is verified: 2 file(s)");
         assertThat(backup(one, "list files").lines().skip(1))
                 .satisfiesExactly(
                         line -> assertThat(line).contains("verified"),

@@ -21,20 +21,20 @@ class VolumeBackupSoak {
         try (VolumeLab lab = VolumeLab.boot(directory, Launcher.built())) {
             lab.volume(VolumeLab.CREATE);
             lab.sh("fs1", "mkdir /srv/files/a /srv/empty && echo draft > /srv/files/a/thesis");
-            assertThat(lab.ask("backup destination local /srv/local").text())
+            assertThat(lab.ask("backup add-destination local /srv/local").text())
                     .contains("every node must reach");
-            assertThat(lab.ask("backup destination vault " + directory.resolve("vault")).text())
+            assertThat(lab.ask("backup add-destination vault " + directory.resolve("vault")).text())
                     .contains("is ready");
-            assertThat(lab.ask("backup schedule files volume:files --to vault").text())
+            assertThat(lab.ask("backup create files volume:files --to vault").text())
                     .contains("is verified: 1 file(s)");
             lab.sh("fs2", "rm -r /srv/files/a");
-            assertThat(lab.ask("backup restore files --overwrite volume:files").text())
+            assertThat(lab.ask("backup restore files --confirm volume:files").text())
                     .contains("is restored");
             assertThat(lab.sh("fs1", "cat /srv/files/a/thesis")).contains("draft");
             assertThat(lab.ask("backup restore files --into fs1:/srv/files").text())
                     .contains("is not empty");
             assertThat(
-                            lab.ask("backup schedule empty fs1:/srv/empty --to vault --every off")
+                            lab.ask("backup create empty fs1:/srv/empty --to vault --every off")
                                     .succeeded())
                     .isFalse();
 

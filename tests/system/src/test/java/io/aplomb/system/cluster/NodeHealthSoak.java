@@ -103,7 +103,7 @@ class NodeHealthSoak {
 
     @Test
     void status_showsTheLoadOfEveryDatabaseServer() throws Exception {
-        databases.create("setup", "");
+        databases.create("create", "");
 
         lab.await(
                 "both servers have a rate",

@@ -107,7 +107,7 @@ class SharedAcmeTest {
     private static void form(Lan lan, ServiceMachine first, ServiceMachine second)
             throws Exception {
         String join =
-                first.run("aplomb cluster init addr=192.168.1.11 --machines 2")
+                first.run("aplomb cluster init addr=192.168.1.11 --size 2")
                         .lines()
                         .filter(line -> line.contains("aplomb cluster join"))
                         .findFirst()

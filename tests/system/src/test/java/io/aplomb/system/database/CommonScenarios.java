@@ -89,8 +89,8 @@ public record CommonScenarios(DatabaseLab lab) {
     /** The administrator moves the primary. */
     public void switchover() throws Exception {
         String target = lab.replicas().getFirst().name();
-        lab.db("switchover main " + target);
-        lab.db("switchover main " + target); // a repetition changes nothing
+        lab.db("switchover main --to " + target);
+        lab.db("switchover main --to " + target); // a repetition changes nothing
         assertThat(lab.awaitHealthy().primary()).isEqualTo(target);
     }
 

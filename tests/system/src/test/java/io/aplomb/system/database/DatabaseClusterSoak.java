@@ -84,7 +84,7 @@ class DatabaseClusterSoak {
 
     private void movePrimaryTo(LabMachine target) throws Exception {
         if (lab.primary() != target) {
-            lab.db("switchover main " + target.name());
+            lab.db("switchover main --to " + target.name());
             lab.awaitHealthy();
         }
     }

@@ -101,14 +101,14 @@ public final class DatabaseLab implements AutoCloseable {
     }
 
     /**
-     * Creates the set with {@code db setup} or {@code db adopt}, and starts the writers.
+     * Creates the set with {@code db create} or {@code db adopt}, and starts the writers.
      *
      * @param options further arguments, separated by spaces
      */
     public void create(String command, String options) throws Exception {
         String nodes = servers.stream().map(LabMachine::name).collect(Collectors.joining(","));
         db(
-                "%s main --engine %s --nodes %s --database app --password-secret app %s"
+                "%s main --engine %s --machines %s --database app --password-secret app %s"
                         .formatted(command, engine.label(), nodes, options)
                         .strip());
         execute(primary(), "CREATE TABLE writes (id bigint PRIMARY KEY)");
@@ -139,7 +139,7 @@ public final class DatabaseLab implements AutoCloseable {
 
     /** Returns the arguments that move the primary to a replica that is streaming. */
     public String switchover() throws IOException {
-        return "switchover main "
+        return "switchover main --to "
                 + status().members().stream()
                         .filter(each -> each.state() == MemberState.STREAMING)
                         .findFirst()

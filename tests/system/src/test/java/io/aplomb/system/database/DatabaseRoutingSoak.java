@@ -136,7 +136,7 @@ class DatabaseRoutingSoak {
     void reloads_duringASwitchover_keepTheRoutes() throws Exception {
         LabMachine target = lab.replicas().getFirst();
         FutureTask<String> switchover =
-                new FutureTask<>(() -> lab.db("switchover main " + target.name()));
+                new FutureTask<>(() -> lab.db("switchover main --to " + target.name()));
         Thread.ofPlatform().daemon().start(switchover);
         while (!switchover.isDone()) {
             reload();

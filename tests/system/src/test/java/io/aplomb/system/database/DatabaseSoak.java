@@ -54,13 +54,13 @@ class DatabaseSoak {
 
     /** Creates the set. The limit on flapping would only add a delay to most faults. */
     static void setUp(DatabaseLab lab) throws Exception {
-        lab.create("setup", ("--max-failovers 1000 " + OPTIONS).strip());
+        lab.create("create", ("--max-failovers 1000 " + OPTIONS).strip());
     }
 
     @Test
     void daemonRestart_afterAPowerLoss_causesNoElection() throws Exception {
         try (DatabaseLab lab = DatabaseLab.boot(directory, Launcher.built(), engine(), SERVERS)) {
-            lab.create("setup", OPTIONS);
+            lab.create("create", OPTIONS);
             new CommonScenarios(lab).restartDaemonAfterPowerLoss();
         }
     }

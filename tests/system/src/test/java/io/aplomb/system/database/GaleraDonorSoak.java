@@ -22,13 +22,13 @@ class GaleraDonorSoak {
     @Test
     void clone_takesTheDataFromAReplica(@TempDir Path directory) throws Exception {
         try (DatabaseLab lab = DatabaseLab.boot(directory, Launcher.built(), Engine.GALERA, 3)) {
-            lab.create("setup", "");
+            lab.create("create", "");
             long epoch = lab.awaitHealthy().epoch();
             List<LabMachine> replicas = lab.replicas();
 
             for (LabMachine joiner : replicas) {
                 LabMachine donor = replicas.get(1 - replicas.indexOf(joiner));
-                lab.db("clone main %1$s --overwrite %1$s:/var/lib/mysql".formatted(joiner.name()));
+                lab.db("clone main %1$s --confirm %1$s:/var/lib/mysql".formatted(joiner.name()));
 
                 assertThat(lab.awaitHealthy().epoch()).isEqualTo(epoch);
                 assertThat(lastTransfer(joiner))

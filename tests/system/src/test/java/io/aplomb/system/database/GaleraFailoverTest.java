@@ -37,7 +37,7 @@ class GaleraFailoverTest {
         RequiredTool.path("garbd");
         RequiredTool.path("mariadb-backup");
         try (DatabaseLab lab = DatabaseLab.boot(directory, Launcher.built(), Engine.GALERA, 2)) {
-            lab.create("setup", "");
+            lab.create("create", "");
             lab.cluster()
                     .await(
                             "the arbitrator",

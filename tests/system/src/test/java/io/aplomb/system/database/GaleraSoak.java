@@ -81,7 +81,7 @@ class GaleraSoak {
                 "mariadb-install-db --no-defaults --user=mysql --datadir=$0 --skip-test-db --skip-name-resolve");
         startByHand(first, "--wsrep-new-cluster");
 
-        Result refused = lab.tryDb("adopt main --engine galera --nodes db1,db2 " + OPTIONS);
+        Result refused = lab.tryDb("adopt main --engine galera --machines db1,db2 " + OPTIONS);
         assertThat(refused.succeeded()).isFalse();
         assertThat(refused.text())
                 .contains(
@@ -248,13 +248,13 @@ class GaleraSoak {
                         () -> explanation().contains("The data of " + behind.name()));
         assertThat(explanation()).contains("Waiting for " + writer.name());
         assertThat(lab.tryDb("failover main").succeeded()).isFalse();
-        assertThat(lab.tryDb("failover main --force").text())
+        assertThat(lab.tryDb("failover main").text())
                 .contains(
                         "The position of %s is unknown".formatted(writer.name()),
                         "may be lost",
                         "nothing was changed");
         long forcedNs = System.nanoTime();
-        lab.db("failover main --force --confirm " + behind.name());
+        lab.db("failover main --confirm " + behind.name());
         assertThat(lab.acceptLoss(forcedNs)).isPositive();
         boot(writer);
         lab.awaitHealthy();

@@ -19,7 +19,7 @@ class MariadbFailoverTest {
     void pairAndWitness_loseNoWriteInFailoverOrSwitchover() throws Exception {
         RequiredTool.path("mariadbd");
         try (DatabaseLab lab = DatabaseLab.boot(directory, Launcher.built(), Engine.MARIADB, 2)) {
-            lab.create("setup", "");
+            lab.create("create", "");
             CommonScenarios scenarios = new CommonScenarios(lab);
             scenarios.killPrimaryServer();
             assertThat(lab.status().primary()).isEqualTo("db2");

@@ -40,7 +40,7 @@ public record MysqlLab(DatabaseLab lab) {
                         OPTION_FILE);
             }
             lab.create(
-                    "setup",
+                    "create",
                     "--data-directory %s --configuration-file %s --max-failovers 100 --max-retained-log %d"
                                     .formatted(DATA, OPTION_FILE, RETAINED_MIB)
                             + (VERSION.isEmpty() ? "" : " --program-directory " + PROGRAMS));
@@ -173,7 +173,7 @@ public record MysqlLab(DatabaseLab lab) {
                 "clone",
                 "main",
                 replica.name(),
-                "--overwrite",
+                "--confirm",
                 replica.name() + ":" + DATA);
         Path socket = Path.of(DATA + ".aplomb-clone/data/mysqld.sock");
         Polling.await("the clone begins", 5, () -> replica.hasFile(socket), lab::details);

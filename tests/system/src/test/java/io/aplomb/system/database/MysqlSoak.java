@@ -200,9 +200,9 @@ class MysqlSoak {
         lab.cluster()
                 .await(
                         "a forced failover is offered",
-                        () -> lab.db("explain main").contains("--force"));
+                        () -> lab.db("explain main").contains("aplomb db failover main"));
         assertThat(lab.status().phase()).isEqualTo(DatabasePhase.ELECTING);
-        assertThat(lab.tryDb("failover main --force").errors()).contains("nothing was changed");
+        assertThat(lab.tryDb("failover main").errors()).contains("nothing was changed");
         mysql.hideData(voter, false);
         mysql.boot(primary);
     }
@@ -225,7 +225,7 @@ class MysqlSoak {
         assertThat(lab.status().phase()).isEqualTo(DatabasePhase.ELECTING);
         String target = remote.getFirst().name();
         long forcedNs = System.nanoTime();
-        lab.db("failover main %1$s --force --confirm %1$s".formatted(target));
+        lab.db("failover main --to %1$s --confirm %1$s".formatted(target));
         assertThat(lab.acceptLoss(forcedNs)).isPositive();
         lab.cluster().heal();
         for (LabMachine each : remote) {
@@ -380,7 +380,7 @@ class MysqlSoak {
                                 .contains("does not hold the data of this set"));
         assertThat(lab.tryDb("clone main " + replica.name()).errors())
                 .contains("nothing was changed");
-        lab.db("clone main %1$s --overwrite %1$s:%2$s".formatted(replica.name(), MysqlLab.DATA));
+        lab.db("clone main %1$s --confirm %1$s:%2$s".formatted(replica.name(), MysqlLab.DATA));
     }
 
     @Test

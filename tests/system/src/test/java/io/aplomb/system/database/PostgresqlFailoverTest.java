@@ -25,11 +25,11 @@ class PostgresqlFailoverTest {
         List.of("pg_ctlcluster", "restic").forEach(RequiredTool::path);
         try (DatabaseLab lab =
                 DatabaseLab.boot(directory, Launcher.built(), Engine.POSTGRESQL, 2)) {
-            assertThat(lab.tryDb("setup main --engine postgres --nodes db1,db2").errors())
+            assertThat(lab.tryDb("create main --engine postgres --machines db1,db2").errors())
                     .contains("did you mean 'postgresql'?");
             // A clone does not bring Debian's configuration along, and must start nevertheless.
             lab.servers().getFirst().runChecked("pg_conftool", "set", "max_connections", "120");
-            lab.create("setup", "");
+            lab.create("create", "");
             CommonScenarios scenarios = new CommonScenarios(lab);
 
             scenarios.killPrimaryServer();
@@ -45,14 +45,14 @@ class PostgresqlFailoverTest {
     }
 
     private void restoreToATime(DatabaseLab lab) throws Exception {
-        backup(lab, "destination vault " + directory.resolve("vault"));
-        backup(lab, "schedule main db:main --to vault --every 9999d");
+        backup(lab, "add-destination vault " + directory.resolve("vault"));
+        backup(lab, "create main db:main --to vault --every 9999d");
         lab.execute(lab.primary(), "CREATE TABLE after_the_backup AS SELECT 1");
         Instant beforeMistake = Instant.now().plusMillis(10);
         lab.cluster().await("that time", () -> Instant.now().isAfter(beforeMistake));
         lab.execute(lab.primary(), "DROP TABLE after_the_backup");
 
-        backup(lab, "restore main --time %s --overwrite db:main".formatted(beforeMistake));
+        backup(lab, "restore main --time %s --confirm db:main".formatted(beforeMistake));
 
         lab.awaitWrite();
         lab.execute(lab.primary(), "TABLE after_the_backup");

@@ -290,7 +290,7 @@ class PostgresqlSoak {
                 new FutureTask<>(
                         () ->
                                 lab.tryDb(
-                                        "clone main %1$s --overwrite %1$s:%2$s"
+                                        "clone main %1$s --confirm %1$s:%2$s"
                                                 .formatted(replica.name(), DATA)));
         try (var _ = wrap(replica, "pg_basebackup", "exec $real --max-rate=100k \"$@\"")) {
             Thread.ofPlatform().daemon().start(clone);
@@ -466,14 +466,16 @@ class PostgresqlSoak {
         primary.powerOff();
         lab.cluster().pcs(stale, "node unstandby " + stale.name());
         lab.cluster()
-                .await("a position is known", () -> lab.db("explain main").contains("--force"));
+                .await(
+                        "a position is known",
+                        () -> lab.db("explain main").contains("aplomb db failover main"));
         assertThat(lab.status().phase()).isEqualTo(DatabasePhase.ELECTING);
 
-        Result shown = lab.tryDb("failover main --force");
+        Result shown = lab.tryDb("failover main");
         assertThat(shown.exitCode()).isEqualTo(1);
         assertThat(shown.errors()).contains("s of writes", "nothing was changed");
         long forcedNs = System.nanoTime();
-        lab.db("failover main --force --confirm " + stale.name());
+        lab.db("failover main --confirm " + stale.name());
         assertThat(lab.acceptLoss(forcedNs)).isPositive();
 
         boot(primary);
@@ -498,7 +500,7 @@ class PostgresqlSoak {
 
         assertThat(lab.tryDb("clone main " + replica.name()).errors())
                 .contains("nothing was changed");
-        lab.db("clone main %s --overwrite %s:%s".formatted(replica.name(), replica.name(), DATA));
+        lab.db("clone main %s --confirm %s:%s".formatted(replica.name(), replica.name(), DATA));
     }
 
     @Test

@@ -48,7 +48,7 @@ class PostgresqlUpgradeSoak {
         for (LabMachine each : lab.servers()) {
             each.runChecked("pg_conftool", "set", "work_mem", "5MB");
         }
-        lab.create("setup", "");
+        lab.create("create", "");
         backups.createDestination();
         backups.execute("CREATE TABLE marks (id integer); INSERT INTO marks VALUES (1)");
         for (LabMachine each : lab.cluster().machines()) {
@@ -104,7 +104,7 @@ class PostgresqlUpgradeSoak {
     void backup_isReadFromTheReplica_andNothingIsDeletedFromTheRepository() throws Exception {
         String replica = lab.replicas().getFirst().name();
         String options = "--archive-every 20s";
-        assertThat(backups.backup("schedule data db:main --to vault " + options))
+        assertThat(backups.backup("create data db:main --to vault " + options))
                 .contains(replica + ": ", "is verified");
         backups.execute("INSERT INTO marks VALUES (2)");
         assertThat(backups.backup("restore data --into db3:/srv/latest")).contains("is restored");
@@ -119,12 +119,12 @@ class PostgresqlUpgradeSoak {
         backups.sh("db3", "mkdir /srv/files; head -c 3M /dev/urandom >/srv/files/large");
         long startNs = System.nanoTime();
         backups.backup(
-                "schedule files db3:/srv/files --to vault --every off --keep 1 --keep-daily 0 --keep-weekly 0 --bandwidth 256");
+                "create files db3:/srv/files --to vault --every off --keep 1 --keep-daily 0 --keep-weekly 0 --bandwidth 256");
         assertThat(Duration.ofNanos(System.nanoTime() - startNs))
                 .isGreaterThan(Duration.ofSeconds(20));
-        backups.backup("schedule files --bandwidth off");
-        backups.backup("create files");
-        backups.backup("create files");
+        backups.backup("set files bandwidth=off");
+        backups.backup("run files");
+        backups.backup("run files");
         assertThat(backups.backup("list files").lines()).hasSize(2);
         assertThat(
                         backups.sh(
@@ -196,19 +196,19 @@ class PostgresqlUpgradeSoak {
                 .contains("without the writes since", "nothing was changed");
         assertVersion(18);
 
-        System.out.println(lab.tryDb("upgrade main --rollback --force").text());
+        System.out.println(lab.tryDb("upgrade main --rollback --confirm loss").text());
         assertThat(lab.acceptLoss(System.nanoTime())).isPositive();
         assertVersion(15);
         assertThat(backups.marks(lab.primary())).containsExactly(1, 2);
         assertThat(lab.tryDb(UPGRADE).text()).contains("version 18 is still kept");
-        lab.db("upgrade main --confirm");
+        lab.db("upgrade main --finish --confirm delete");
     }
 
     @Test
     @Order(6)
     void upgrade_restoresReplicasAndBackups_andANewMemberGetsTheNewVersion() throws Exception {
         long startNs = System.nanoTime();
-        assertThat(lab.tryDb(UPGRADE).text()).contains("is verified", "--confirm");
+        assertThat(lab.tryDb(UPGRADE).text()).contains("is verified", "--finish");
         System.out.println("the pause in ms: " + lab.longestOutageMs(startNs));
         assertVersion(18);
         LabMachine primary = lab.primary();
@@ -217,7 +217,7 @@ class PostgresqlUpgradeSoak {
         assertThat(psql(primary, "app", "SHOW " + SessionSql.PROMOTION))
                 .isEqualTo(Long.toString(lab.status().epoch()));
 
-        lab.db("upgrade main --confirm");
+        lab.db("upgrade main --finish --confirm delete");
         for (LabMachine each : lab.servers()) {
             assertThat(each.runChecked("sh", "-c", "ls /var/lib/postgresql/*"))
                     .doesNotContain("version-", "aplomb-upgrade");
@@ -238,8 +238,7 @@ class PostgresqlUpgradeSoak {
         assertThat(backups.backup("restore data %s --into db3:/srv/old".formatted(oldBackup)))
                 .contains("/15/bin/pg_ctl");
         assertThat(
-                        backups.tryBackup(
-                                        "restore data %s --overwrite db:main".formatted(oldBackup))
+                        backups.tryBackup("restore data %s --confirm db:main".formatted(oldBackup))
                                 .text())
                 .contains("the backup is of PostgreSQL 15");
     }

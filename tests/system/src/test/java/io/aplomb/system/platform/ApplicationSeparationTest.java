@@ -82,7 +82,8 @@ class ApplicationSeparationTest {
                                         "lo_create(4711)")))
                 .isEqualTo("4711\n");
         platform.lab()
-                .must("aplomb lab exec n1 aplomb db create database bank --password-secret bank");
+                .must(
+                        "aplomb lab exec n1 aplomb db add-database database bank --password-secret bank");
         assertThat(
                         platform.as(
                                 "payroll",

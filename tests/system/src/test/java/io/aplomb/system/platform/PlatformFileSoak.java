@@ -97,7 +97,7 @@ class PlatformFileSoak {
         assertThat(grown)
                 .contains("add a replica on node3", "start web-node3-8080")
                 .doesNotContain("Warning");
-        lab.must("aplomb lab exec node1 aplomb db switchover database node3");
+        lab.must("aplomb lab exec node1 aplomb db switchover database --to node3");
         assertThat(lab.must("aplomb lab exec client curl -sf http://192.0.2.100/visits"))
                 .isEqualTo("Visits: 2\n");
 

@@ -138,7 +138,7 @@ final class PlatformLab {
     /** Moves the primary to a machine, as soon as that is a replica which can take over. */
     void switchOver(String machine) throws Exception {
         String command =
-                "aplomb lab exec %1$s aplomb db switchover database %1$s".formatted(machine);
+                "aplomb lab exec %1$s aplomb db switchover database --to %1$s".formatted(machine);
         Polling.await(
                 machine + " is the primary",
                 () -> {

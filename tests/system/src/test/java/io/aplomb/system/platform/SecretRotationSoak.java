@@ -98,11 +98,10 @@ class SecretRotationSoak {
         story.up();
         story.get("/visits");
         String backup = NODE + "aplomb backup ";
-        lab.must(backup + "destination vault " + directory.resolve("vault"));
-        lab.must(backup + "schedule data db:database --to vault");
+        lab.must(backup + "add-destination vault " + directory.resolve("vault"));
+        lab.must(backup + "create data db:database --to vault");
         String id =
-                lab.must(backup + "create data")
-                        .replaceAll("(?s).*backup (\\w+) is verified.*", "$1");
+                lab.must(backup + "run data").replaceAll("(?s).*backup (\\w+) is verified.*", "$1");
         String before = password("web");
         requireRefusalOfSet();
 
@@ -122,7 +121,7 @@ class SecretRotationSoak {
         assertThat(lab.must(APPLY)).contains("No changes");
         lab.switchOver("node2");
         rotateBackupKey();
-        lab.must(backup + "restore data " + id + " --overwrite db:database");
+        lab.must(backup + "restore data " + id + " --confirm db:database");
         assertThat(story.curl("--retry 5", "/visits")).contains("Visits: 2");
     }
 

@@ -67,7 +67,7 @@ class SeedPlatformsSoak {
                                 "http://10.5.1.110/", () -> lab.must("aplomb apply --lab " + file)))
                 .contains("add a replica on web3")
                 .doesNotContain("Warning");
-        lab.must("aplomb lab exec rp1 aplomb db switchover database web3");
+        lab.must("aplomb lab exec rp1 aplomb db switchover database --to web3");
         assertThat(lab.must(curl)).contains("<li>Yasmine");
 
         assertThat(lab.drill(file + " --only switchover,address,application,balancer,database"))

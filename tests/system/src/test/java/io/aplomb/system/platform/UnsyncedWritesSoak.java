@@ -131,7 +131,7 @@ class UnsyncedWritesSoak {
         lab.must(
                 """
                 set -e
-                aplomb lab exec node1 aplomb db clone database node2 --overwrite node2:/srv/database/data
+                aplomb lab exec node1 aplomb db clone database node2 --confirm node2:/srv/database/data
                 for each in node2 node1 node3; do aplomb lab kill $each; done
                 aplomb lab start node2
                 aplomb lab exec node2 find /srv/database/data -name '*.frm' -empty >empty.txt

@@ -60,7 +60,7 @@ class SiteGuideTest {
         assertThat(sites.status("srv1").step()).isEqualTo(SiteStep.STANDBY);
         lab.machine("dr-app").runChecked("sh", "-c", "echo late >/srv/documents/late");
 
-        sites.run("srv1", "site failover --confirm-off cerist");
+        sites.run("srv1", "site failover --confirm off:cerist");
         lab.heal();
 
         sites.await(

@@ -41,7 +41,7 @@ public final class SiteLab implements AutoCloseable {
     /**
      * Boots and links the sites.
      *
-     * @param options the paths of the engine, as options of {@code db setup}; empty for the usual
+     * @param options the paths of the engine, as options of {@code db create}; empty for the usual
      *     ones
      */
     public static SiteLab boot(Path directory, Path aplomb, String engine, String options)
@@ -60,7 +60,7 @@ public final class SiteLab implements AutoCloseable {
             createDatabase(lab, engine, "a1,a2", options);
             sites.run("b1", "site link a1");
             sites.addItems("a3", "");
-            sites.addItems("b1", "--nodes b1 --data-directory /srv/database/data " + options);
+            sites.addItems("b1", "--machines b1 --data-directory /srv/database/data " + options);
             return sites;
         } catch (Exception | AssertionError failure) {
             lab.close();
@@ -81,7 +81,7 @@ public final class SiteLab implements AutoCloseable {
         new SiteLab(lab, engine)
                 .run(
                         first.name(),
-                        "db setup progres --engine %s --nodes %s --database progres --password-secret progres --data-directory /srv/database/data %s"
+                        "db create progres --engine %s --machines %s --database progres --password-secret progres --data-directory /srv/database/data %s"
                                 .formatted(engine, nodes, options));
     }
 

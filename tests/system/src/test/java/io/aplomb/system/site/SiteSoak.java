@@ -66,7 +66,7 @@ class SiteSoak {
     /** Storage scenario 16. */
     @Test
     void plannedMoves_loseNothing_whateverInterruptsThem() throws Exception {
-        lab.run("a1", "db switchover progres a2");
+        lab.run("a1", "db switchover progres --to a2");
         lab.awaitHealthy("a1");
         assertThat(lab.run("b1", "site drill")).contains("passed");
         lab.awaitHealthy("a1");
@@ -102,7 +102,7 @@ class SiteSoak {
         String primary =
                 Json.read(lab.attempt("a1", "db status progres --json").output(), SetStatus.class)
                         .primary();
-        lab.repeat("a1", "db switchover progres " + (primary.equals("a1") ? "a2" : "a1"));
+        lab.repeat("a1", "db switchover progres --to " + (primary.equals("a1") ? "a2" : "a1"));
         long sinceNs = System.nanoTime();
         lab.await(
                 "b1",
@@ -153,10 +153,10 @@ class SiteSoak {
         lab.await("b1", "43 s of silence", it -> it.silentMs() >= 43_000);
         writes.awaitWrites(true);
         assertThat(writes.all()).allMatch(Write::atMainSite);
-        assertThat(lab.attempt("b1", "site failover").text()).contains("--confirm-off mesrs");
+        assertThat(lab.attempt("b1", "site failover").text()).contains("--confirm off:mesrs");
 
         long commandNs = System.nanoTime();
-        String shown = lab.run("b1", "site failover --confirm-off mesrs");
+        String shown = lab.run("b1", "site failover --confirm off:mesrs");
         writes.awaitWrites(false);
         assertLossWithinShownLag(shown, commandNs);
 
@@ -223,7 +223,7 @@ class SiteSoak {
             refuseToCopyOverABackupKey();
 
             lab.cutMainSiteFrom("b1");
-            lab.run("b1", "site failover --confirm-off mesrs");
+            lab.run("b1", "site failover --confirm off:mesrs");
             long silentMs = lab.status("b1").silentMs();
             lab.await("b1", "10 s of two writers", it -> it.silentMs() >= silentMs + 10_000);
             for (LabMachine each : main) {
@@ -254,7 +254,7 @@ class SiteSoak {
     private void refuseToCopyOverABackupKey() throws Exception {
         RequiredTool.path("restic");
         for (String node : List.of("a1", "b1")) {
-            lab.run(node, "backup destination vault " + directory.resolve("vault-" + node));
+            lab.run(node, "backup add-destination vault " + directory.resolve("vault-" + node));
         }
         String key = lab.run("b1", "backup export-key vault");
         lab.run("a1", "site add secret backup-vault-key");
@@ -311,9 +311,9 @@ class SiteSoak {
         lab.await(
                 "a1",
                 "the advice",
-                it -> it.problems().toString().contains("--confirm-off cerist"));
+                it -> it.problems().toString().contains("--confirm off:cerist"));
 
-        lab.run("a1", "site failover --confirm-off cerist");
+        lab.run("a1", "site failover --confirm off:cerist");
         writes.awaitWrites(true);
 
         lab.cluster().restartDaemon(lab.cluster().machine("a1"), Signal.KILL);
@@ -358,7 +358,7 @@ class SiteSoak {
         for (LabMachine each : main) {
             each.powerOff();
         }
-        lab.run("b1", "site failover --confirm-off mesrs");
+        lab.run("b1", "site failover --confirm off:mesrs");
         long returnNs = System.nanoTime();
         for (LabMachine each : main) {
             lab.cluster().bootAgain(each);
@@ -459,12 +459,12 @@ class SiteSoak {
         lab.run("b1", "site drill --keep");
         assertThat(lab.run("b1", "pcs status")).containsPattern("trial.*Started");
         lab.awaitHealthy("a1");
-        assertThat(lab.attempt("b1", "site failover").text()).contains("add: --force");
+        assertThat(lab.attempt("b1", "site failover").text()).contains("add: --confirm loss");
         lab.run("b1", "pcs resource disable documents-clone --wait");
-        assertThat(lab.attempt("b1", "site failover --force").text())
-                .contains("add: --allow-incomplete");
+        assertThat(lab.attempt("b1", "site failover --confirm loss").text())
+                .contains("add: --confirm incomplete");
 
-        lab.run("b1", "site failover --force --allow-incomplete");
+        lab.run("b1", "site failover --confirm loss,incomplete");
 
         assertThat(standby.runChecked("cat", "/srv/entry")).contains("cerist 2 192.0.2.1");
         assertThat(lab.run("b1", "pcs status")).containsPattern("trial.*Stopped");

@@ -39,7 +39,7 @@ public final class DrbdLab implements AutoCloseable {
 
     /** The command that creates the volume {@code data}, and exports it. */
     public static final String CREATE =
-            "volume create data --engine drbd --nodes node1,node2 --disk /dev/sdb1 --link 192.168.1.10,192.168.1.11"
+            "volume create data --engine drbd --machines node1,node2 --disk /dev/sdb1 --link 192.168.1.10,192.168.1.11"
                     + " --mount %s --address %s --clients 192.168.0.0/24,10.0.3.2,127.0.0.1"
                             .formatted(MOUNT, ADDRESS);
 

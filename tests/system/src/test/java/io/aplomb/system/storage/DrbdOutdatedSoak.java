@@ -40,8 +40,8 @@ class DrbdOutdatedSoak {
             String resolve = "volume resolve data --keep node2";
             assertThat(lab.ask(resolve).errors())
                     .containsPattern("outdated since \\d{4}-")
-                    .contains("add --force");
-            lab.run(resolve + " --force");
+                    .contains("add --confirm loss");
+            lab.run(resolve + " --confirm loss");
 
             lab.assertNothingLost(files, "node2");
             lab.sh("node2", "cd %s; [ ! -e alone ]; echo hello >greeting".formatted(MOUNT));
@@ -65,7 +65,7 @@ class DrbdOutdatedSoak {
         assertThat(lab.ask(CREATE).errors()).contains("node2:/dev/sdb1 (48.0 MiB) holds data");
         assertThat(lab.sh("node2", "head -c 8 /dev/sdb1")).isEqualTo("precious");
 
-        lab.run(CREATE + " --overwrite node2:/dev/sdb1");
+        lab.run(CREATE + " --confirm node2:/dev/sdb1");
 
         assertThat(lab.awaitHealthy()).isEqualTo("node1");
     }

@@ -205,7 +205,7 @@ class DrbdSoak {
         lab.cluster().heal();
         lab.awaitProblem("split-brain");
         lab.awaitWrite(files, secondary);
-        lab.run("volume resolve data --keep %s --force".formatted(secondary));
+        lab.run("volume resolve data --keep %s --confirm loss".formatted(secondary));
         assertThat(lab.awaitHealthy()).isEqualTo(secondary);
     }
 
@@ -213,7 +213,7 @@ class DrbdSoak {
     @Order(7)
     void volumeDestroyed_examplesOfTheGuideWork() throws Exception {
         losesNoFile();
-        lab.run("volume remove data --destroy data");
+        lab.run("volume destroy data --confirm data");
         String resource =
                 Files.readString(ProjectDirectory.root().resolve(GUIDE))
                         .split("```(text)?", -1)[1]
@@ -236,10 +236,14 @@ class DrbdSoak {
         lab.awaitWrite(files, secondary);
         lab.awaitPrimary(secondary);
         assertThat(
-                        lab.ask("volume heal data --overwrite %s:/dev/sdb1".formatted(secondary))
+                        lab.ask(
+                                        "volume heal data --new-disk %1$s:/dev/sdb1 --confirm %1$s:/dev/sdb1"
+                                                .formatted(secondary))
                                 .errors())
                 .contains("nothing was changed");
-        lab.run("volume heal data --overwrite %s:/dev/sdb1".formatted(primary));
+        lab.run(
+                "volume heal data --new-disk %1$s:/dev/sdb1 --confirm %1$s:/dev/sdb1"
+                        .formatted(primary));
     }
 
     @Test
@@ -286,14 +290,14 @@ class DrbdSoak {
         String resolve = "volume resolve data --keep " + secondary;
         assertThat(lab.ask(resolve).errors())
                 .containsPattern("outdated since \\d{4}-")
-                .contains("add --force");
-        lab.run(resolve + " --force");
+                .contains("add --confirm loss");
+        lab.run(resolve + " --confirm loss");
         lab.sh(secondary, "cd %s; [ ! -e alone ]; touch forced; sync .".formatted(MOUNT));
 
         lab.powerOn(primary);
         lab.awaitProblem("split-brain");
         lab.awaitAlert("copies of files have diverged");
-        assertThat(lab.run(resolve + " --force")).contains("healthy");
+        assertThat(lab.run(resolve + " --confirm loss")).contains("healthy");
     }
 
     /** This is last because the guests forget the new size of the partition. */

@@ -132,7 +132,7 @@ class MirrorSoak {
     @Test
     void badInput_changesNothing() throws Exception {
         sh(b, "echo own > $D/own");
-        assertThat(refused("create NAME a:/srv/NAME b:/srv/NAME")).contains("--overwrite b:/srv/");
+        assertThat(refused("create NAME a:/srv/NAME b:/srv/NAME")).contains("--confirm b:/srv/");
         assertThat(refused("create NAME a:/srv/NAME b:/srv/none")).contains("not a directory");
         assertThat(refused("create NAME a:/srv/NAME bb:/srv/NAME")).contains("'b'");
         assertThat(refused("create NAME a:/srv/NAME b:/srv/NAME --interval x")).contains("number");
@@ -140,7 +140,7 @@ class MirrorSoak {
         assertThat(refused("create NAME a:/srv/NAME.user/d b:/srv/NAME")).contains("can rename");
         assertThat(sh(a, "ls -A $D") + sh(b, "ls -A $D")).isEqualTo("sub\nown\n");
 
-        create(" --overwrite b:/srv/NAME");
+        create(" --confirm b:/srv/NAME");
 
         assertThat(contents(b)).isEqualTo(contents(a));
         assertThat(sh(b, "cat $D/.aplomb-mirror/diverged/1/*/own")).isEqualTo("own\n");
@@ -173,7 +173,7 @@ class MirrorSoak {
         assertThat(refused("resume NAME")).contains("held");
         assertThat(sh(b, "ls $D/sub | wc -l")).isEqualTo("30\n");
 
-        mirror("resume NAME --allow-deletions 31");
+        mirror("resume NAME --confirm deletions:31");
 
         assertThat(sh(b, "ls $D; cat $D/.aplomb-mirror/kept/*/first/sub/7")).isEqualTo("7\n");
     }
@@ -184,7 +184,7 @@ class MirrorSoak {
         lab.isolate(a);
         awaitStatus("is offline");
         sh(a, "echo late > $D/late; echo old > $D/sub/1");
-        mirror("failover NAME --to b --force");
+        mirror("failover NAME --to b --confirm loss");
         sh(b, "echo new > $D/sub/1; echo new > $D/new");
         String expected = contents(b);
 

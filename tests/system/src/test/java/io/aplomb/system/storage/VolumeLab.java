@@ -39,7 +39,8 @@ public final class VolumeLab implements AutoCloseable {
 
     /** The command that creates the volume {@code files}, and mounts it on both servers. */
     public static final String CREATE =
-            "create files --nodes fs1,fs2 --disk %s --mount %s --on fs1,fs2".formatted(DISK, MOUNT);
+            "create files --machines fs1,fs2 --disk %s --mount %s --on fs1,fs2"
+                    .formatted(DISK, MOUNT);
 
     private static final Duration WAIT_LIMIT = Duration.ofSeconds(180);
     private static final Duration COMMAND_LIMIT = Duration.ofMinutes(5);
@@ -79,7 +80,7 @@ public final class VolumeLab implements AutoCloseable {
             lab.await(
                     "the witness is online",
                     () ->
-                            !lab.tryVolume("create x --nodes fs1,fs2 --disk /absent")
+                            !lab.tryVolume("create x --machines fs1,fs2 --disk /absent")
                                     .text()
                                     .contains("offline"));
             return lab;

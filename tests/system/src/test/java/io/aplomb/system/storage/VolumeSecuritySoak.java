@@ -70,7 +70,7 @@ class VolumeSecuritySoak {
     }
 
     private static void secure(VolumeLab lab) throws Exception {
-        assertThat(lab.tryVolume("create other --nodes fs1,fs2 --disk " + DISK).errors())
+        assertThat(lab.tryVolume("create other --machines fs1,fs2 --disk " + DISK).errors())
                 .contains("first run: aplomb volume secure");
         lab.sh("fs2", "mkdir /srv/own; mount -t glusterfs fs1:/files /srv/own");
         assertThat(lab.tryVolume("secure").errors()).contains("/srv/own; unmount it first");

@@ -125,7 +125,7 @@ class VolumeSoak {
         assertThat(lab.volume("grow glustervol1 --arbiter witness"))
                 .contains("2 copies and an arbiter")
                 .doesNotContain("Warning");
-        lab.volume("remove glustervol1 --destroy glustervol1");
+        lab.volume("destroy glustervol1 --confirm glustervol1");
         lab.sh("fs2", "[ ! -e /srv/disk/brick ]; [ -e /srv/disk/brick.kept ]");
     }
 

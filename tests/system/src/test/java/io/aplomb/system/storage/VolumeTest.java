@@ -39,13 +39,13 @@ class VolumeTest {
             files.close();
             lab.awaitFiles("fs2", BRICK);
 
-            assertThat(lab.tryVolume("remove files --destroy file").text())
-                    .contains("must repeat the name");
+            assertThat(lab.tryVolume("destroy files --confirm file").text())
+                    .contains("add: --confirm files");
             lab.sh("fs2", "cd %s; sleep 600 </dev/null >/dev/null 2>&1 &".formatted(MOUNT));
             assertThat(lab.tryVolume("remove files").errors())
                     .contains("fs2: /srv/files is in use");
             assertThat(lab.sh("fs1", "grep fuse.glusterfs /proc/mounts")).contains("nosuid,nodev");
-            lab.volume("remove files --force");
+            lab.volume("remove files --confirm in-use");
             lab.awaitFiles("fs1", BRICK);
             lab.sh("fs1", "touch " + MOUNT + "/writable-again");
         }

@@ -1,5 +1,6 @@
 package io.aplomb.cluster.cli.command;
 
+import io.aplomb.base.command.CommandTable;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.Tool;
 import io.aplomb.cluster.cli.ToolCall;
@@ -29,18 +30,6 @@ public final class ClusterPrograms {
                     "crmadmin",
                     "cibadmin");
 
-    private static final String SECRET_USAGE =
-            """
-            Usage: aplomb secret set NAME      store a value, from a prompt or standard input
-                   aplomb secret rotate NAME   give a generated secret a new value, wherever it is used
-                   aplomb secret list          list the names, and what refers to them
-                   aplomb secret remove NAME   remove a secret that nothing refers to
-
-            Write {secret:NAME} in a parameter of a resource, a fence device or an alert.
-            With --force, set stores a database password that the account has already, and
-            rotate changes one although other clients than the applications use it.
-            """;
-
     private final Map<String, Tool> tools;
 
     private ClusterPrograms(Map<String, Tool> tools) {
@@ -65,15 +54,7 @@ public final class ClusterPrograms {
         tools.put("pcs", pcs);
         tools.put("secret", call -> secret(pcs, call));
         tools.put("crm_mon", new MonitorTool(clock, top));
-        tools.put(
-                "top",
-                call -> {
-                    if (call.arguments().contains("--help")) {
-                        call.print("Usage: aplomb top\n" + ClusterUsage.description("top") + '\n');
-                        return 0;
-                    }
-                    return top.run(call);
-                });
+        tools.put("top", top);
         ResourceTool resources = new ResourceTool(clock);
         tools.put("crm_verify", new VerifyTool(clock));
         tools.put("crm_node", NodeTool::run);
@@ -97,14 +78,7 @@ public final class ClusterPrograms {
     private static int secret(PcsTool pcs, ToolCall call)
             throws CommandFailure, InterruptedException {
         List<String> arguments = new ArrayList<>(call.arguments());
-        if (arguments.contains("--help")) {
-            call.print(SECRET_USAGE);
-            return 0;
-        }
-        if (arguments.isEmpty()
-                || !Set.of("set", "list", "remove").contains(arguments.getFirst())) {
-            throw new CommandFailure(1, SECRET_USAGE.lines().toList());
-        }
+        call.parse(CommandTable.get("secret"));
         arguments.addFirst("secret");
         return pcs.run(new ToolCall(call.caller(), arguments, call.cluster()));
     }

@@ -1,9 +1,9 @@
 package io.aplomb.cluster.cli.command;
 
 import io.aplomb.base.Diagnostics;
+import io.aplomb.base.command.Arguments;
 import io.aplomb.cluster.cib.CibReader;
 import io.aplomb.cluster.cib.CibWriter;
-import io.aplomb.cluster.cli.Arguments;
 import io.aplomb.cluster.cli.ClusterAccess;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.ElementJson;
@@ -63,7 +63,7 @@ final class ConfigurationCommandRunner {
     }
 
     private int history(ToolCall call) throws CommandFailure, InterruptedException {
-        Arguments arguments = Arguments.of(call.arguments(), Set.of(), Set.of("--output-format"));
+        Arguments arguments = call.parse(Set.of(), Set.of("--output-format"));
         List<ConfigurationVersion> newestFirst =
                 call.cluster().committedState().history().reversed();
         if (arguments.value("--output-format").orElse("text").equals("json")) {
@@ -146,7 +146,7 @@ final class ConfigurationCommandRunner {
     }
 
     private int diff(ToolCall call) throws CommandFailure, InterruptedException {
-        Arguments arguments = Arguments.of(call.arguments(), Set.of(), Set.of());
+        Arguments arguments = call.parse(Set.of(), Set.of());
         List<String> operands = arguments.operands();
         ClusterState state = call.cluster().committedState();
         ConfigurationVersion before = find(state, operands.isEmpty() ? "1" : operands.getFirst());
@@ -169,8 +169,7 @@ final class ConfigurationCommandRunner {
     }
 
     private int apply(ToolCall call) throws CommandFailure, InterruptedException {
-        Arguments arguments =
-                Arguments.of(call.arguments(), Set.of("--dry-run", "--wait"), Set.of());
+        Arguments arguments = call.parse(Set.of("--dry-run", "--wait"), Set.of());
         if (arguments.operands().size() != 1) {
             throw CommandFailure.because("specify one CIB file, or - for standard input");
         }
@@ -185,8 +184,7 @@ final class ConfigurationCommandRunner {
     }
 
     private int rollback(ToolCall call) throws CommandFailure, InterruptedException {
-        Arguments arguments =
-                Arguments.of(call.arguments(), Set.of("--dry-run", "--wait"), Set.of());
+        Arguments arguments = call.parse(Set.of("--dry-run", "--wait"), Set.of());
         String name = arguments.operands().isEmpty() ? "1" : arguments.operands().getFirst();
         // Use one state for both, so that the previous version is relative to the one being
         // replaced.
@@ -210,7 +208,7 @@ final class ConfigurationCommandRunner {
             Element configuration,
             String comment)
             throws CommandFailure, InterruptedException {
-        OptionalLong wait = arguments.waitSeconds();
+        OptionalLong wait = waitSeconds(arguments);
         Element nodes =
                 mergeNodes(
                         current.childOrEmpty("configuration").childOrEmpty("nodes"),
@@ -282,5 +280,22 @@ final class ConfigurationCommandRunner {
         return Scheduler.decide(
                         cib, OffsetDateTime.ofInstant(clock.instant(), ZoneId.systemDefault()))
                 .summary();
+    }
+
+    /**
+     * Returns the timeout of {@code --wait}: 0 if it has no value, or empty if the option is
+     * absent.
+     */
+    private static OptionalLong waitSeconds(Arguments arguments) throws CommandFailure {
+        if (!arguments.has("--wait")) {
+            return OptionalLong.empty();
+        }
+        String value = arguments.value("--wait", "");
+        try {
+            return OptionalLong.of(value.isEmpty() ? 0 : Long.parseUnsignedLong(value));
+        } catch (NumberFormatException _) {
+            throw CommandFailure.because(
+                    "%s is not a valid number of seconds to wait".formatted(value));
+        }
     }
 }

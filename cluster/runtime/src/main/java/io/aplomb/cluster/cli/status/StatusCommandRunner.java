@@ -1,7 +1,7 @@
 package io.aplomb.cluster.cli.status;
 
+import io.aplomb.base.command.Arguments;
 import io.aplomb.cluster.cib.CibWriter;
-import io.aplomb.cluster.cli.Arguments;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.ElementJson;
 import io.aplomb.cluster.cli.Tool;
@@ -299,10 +299,8 @@ public final class StatusCommandRunner {
 
     private int resourceStatus(ToolCall call) throws CommandFailure, InterruptedException {
         Arguments arguments =
-                Arguments.of(
-                        call.arguments(),
-                        Set.of("--hide-inactive", "--full", "--groups"),
-                        Set.of("--output-format"));
+                call.parse(
+                        Set.of("--hide-inactive", "--full", "--groups"), Set.of("--output-format"));
         print(
                 new ClusterRequest.Show(
                         ClusterRequest.Subject.RESOURCES,

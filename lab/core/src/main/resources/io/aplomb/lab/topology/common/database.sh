@@ -41,7 +41,7 @@ again aplomb cluster setup databases $(with_addresses $members) --start --enable
 again aplomb property set stonith-enabled=false
 # A new cluster keeps secrets and databases once every node has been online.
 again sh -c 'printf app | aplomb secret set app'
-aplomb db setup app --engine "$engine" --nodes "$nodes" --data-directory /srv/database/data --database app --password-secret app
+aplomb db create app --engine "$engine" --machines "$nodes" --data-directory /srv/database/data --database app --password-secret app
 if [ -n "$address" ]; then
   aplomb resource create app-address aplomb:IPaddr2 "ip=$address" cidr_netmask=24 --disabled
   aplomb constraint colocation add app-address with promoted app-clone

@@ -49,7 +49,7 @@ entry() {
 case $1 in
   mesrs)
     cluster mesrs app1 addr=192.0.2.11 bdd1 addr=192.0.2.12 bdd2 addr=192.0.2.13
-    aplomb db setup progres --engine postgresql --nodes bdd1,bdd2 --database progres --password-secret progres --data-directory /srv/database/data
+    aplomb db create progres --engine postgresql --machines bdd1,bdd2 --database progres --password-secret progres --data-directory /srv/database/data
     mkdir -p /srv/documents
     tomcat portal 8080 bdd1,bdd2 /srv/documents
     aplomb resource enable portal
@@ -66,14 +66,14 @@ case $1 in
     ;;
   cerist)
     cluster cerist dr-app addr=198.51.100.11 dr-bdd addr=198.51.100.12 dr-nfs addr=198.51.100.13
-    aplomb volume create files --nodes dr-nfs,dr-bdd,dr-app --disk /srv --allow-root-disk --mount /srv/documents --on dr-app
+    aplomb volume create files --machines dr-nfs,dr-bdd,dr-app --disk /srv --confirm root-disk --mount /srv/documents --on dr-app
     again test -e "$SHARED_DISK/mesrs-formed"
     aplomb site link 192.0.2.11
     touch "$SHARED_DISK/linked"
     tomcat portal 8080 dr-bdd /srv/documents
     tomcat drill 8090 dr-bdd:15432 /srv/documents.aplomb-drill
     again test -e "$SHARED_DISK/offered"
-    aplomb site add database progres --nodes dr-bdd --data-directory /srv/database/data
+    aplomb site add database progres --machines dr-bdd --data-directory /srv/database/data
     aplomb site add directory documents dr-app:/srv/documents
     aplomb constraint order start files-clone 'then' documents-clone
     aplomb site add resource portal

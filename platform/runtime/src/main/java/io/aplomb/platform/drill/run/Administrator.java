@@ -132,7 +132,7 @@ final class Administrator {
                 task.machine(),
                 switch (task.kind()) {
                     case APPLY -> List.of("apply", "--bundle", bundle(source, lab).toString());
-                    case BACKUP -> List.of("backup", "create", task.subject());
+                    case BACKUP -> List.of("backup", "run", task.subject());
                     case REPLACEMENT ->
                             List.of(
                                     "machine",
@@ -140,7 +140,8 @@ final class Administrator {
                                     task.subject(),
                                     "--bundle",
                                     bundle(source, lab).toString());
-                    case SWITCHOVER -> List.of("db", "switchover", Database.SET, task.subject());
+                    case SWITCHOVER ->
+                            List.of("db", "switchover", Database.SET, "--to", task.subject());
                 });
     }
 

@@ -153,7 +153,7 @@ class FirstYearSoak {
     @Test
     @Order(1)
     void deadPrimary_isReplacedAtAnotherAddress_andDoesNothingWhenItComesBack() throws Exception {
-        lab.must(lab.on("node1", "aplomb db switchover database node2"));
+        lab.must(lab.on("node1", "aplomb db switchover database --to node2"));
         lab.underLoad("the loss of node2", "node1", () -> destroy("node2", "node1"));
         lab.must("aplomb lab start spare");
         lab.prepare("spare", "node2");
@@ -336,7 +336,7 @@ class FirstYearSoak {
                 "the removal of the primary",
                 "node1",
                 () -> {
-                    lab.must(lab.on("node1", "aplomb db switchover database node4"));
+                    lab.must(lab.on("node1", "aplomb db switchover database --to node4"));
                     Files.writeString(directory.resolve("platform.yaml"), before);
                     lab.must(lab.on("node3", "rm -r /var/lib/aplomb/arbiters/files"));
                     String remove = "aplomb apply --confirm machine:node4";

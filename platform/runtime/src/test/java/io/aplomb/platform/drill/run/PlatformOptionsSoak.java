@@ -117,7 +117,7 @@ class PlatformOptionsSoak {
         lab.must(
                 lab.on(
                         "node1",
-                        "aplomb backup restore database --overwrite db:database --time " + time));
+                        "aplomb backup restore database --confirm db:database --time " + time));
 
         assertThat(sql("SELECT n + 1 FROM marks")).contains("42");
     }

@@ -56,7 +56,7 @@ final class RebuildChapter {
                 "a backup",
                 "node1",
                 () -> {
-                    lab.must(lab.on("node1", "aplomb backup create files"));
+                    lab.must(lab.on("node1", "aplomb backup run files"));
                     earliestRow = lastRow(lab.on("node1", query()));
                     target = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
                     Polling.await("the next second", () -> Instant.now().isAfter(target), () -> "");
@@ -91,7 +91,7 @@ final class RebuildChapter {
     }
 
     private void loseAndRebuild() throws Exception {
-        lab.must(lab.on("node1", "aplomb backup create files"));
+        lab.must(lab.on("node1", "aplomb backup run files"));
         awaitArchive(Instant.now());
         lab.must(
                 MACHINES.stream()

@@ -40,8 +40,8 @@ class RebuildSoak {
 
     private static final String COMMANDS =
             """
-            aplomb db setup database --engine %s --nodes node1,node2
-            aplomb volume create files --nodes node1,node2 --disk /srv --allow-root-disk --mount /srv/documents --on node1,node2
+            aplomb db create database --engine %s --machines node1,node2
+            aplomb volume create files --machines node1,node2 --disk /srv --confirm root-disk --mount /srv/documents --on node1,node2
             """
                     .formatted(FirstYearSoak.ENGINE);
 

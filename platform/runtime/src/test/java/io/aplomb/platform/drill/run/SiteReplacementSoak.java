@@ -97,7 +97,7 @@ class SiteReplacementSoak {
     private void loseMainSite() throws Exception {
         lab.must("for each in node1 node2 node3; do aplomb lab kill $each & done; wait");
         // The command refuses while the other site's last report is recent.
-        String failover = lab.on("annex1", "aplomb site failover --force");
+        String failover = lab.on("annex1", "aplomb site failover --confirm loss");
         Polling.await(
                 "the takeover",
                 Duration.ofMinutes(3),

@@ -1,6 +1,6 @@
 package io.aplomb.storage.backup.cli;
 
-import io.aplomb.cluster.cli.Arguments;
+import io.aplomb.base.command.Arguments;
 import io.aplomb.cluster.cli.CommandCall;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.ResourceSetup;
@@ -46,7 +46,7 @@ record BackupCall(
                                         "job",
                                         name,
                                         catalog().jobs().stream().map(Job::name).toList(),
-                                        "schedule"));
+                                        "create"));
     }
 
     /** Returns the job that the first operand names, or all jobs if there is none. */
@@ -65,7 +65,7 @@ record BackupCall(
                                         catalog().destinations().stream()
                                                 .map(Destination::name)
                                                 .toList(),
-                                        "destination"));
+                                        "add-destination"));
     }
 
     private static CommandFailure missing(

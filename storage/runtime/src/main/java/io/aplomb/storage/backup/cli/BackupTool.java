@@ -1,8 +1,10 @@
 package io.aplomb.storage.backup.cli;
 
 import io.aplomb.api.admin.ReplicaSetSpec;
+import io.aplomb.base.command.Arguments;
+import io.aplomb.base.command.Command;
+import io.aplomb.base.command.CommandTable;
 import io.aplomb.cluster.cli.AdminCalls;
-import io.aplomb.cluster.cli.Arguments;
 import io.aplomb.cluster.cli.CommandCall;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.ResourceSetup;
@@ -17,54 +19,31 @@ import io.aplomb.storage.backup.node.BackupAdmin;
 import io.aplomb.storage.backup.node.Backups;
 import io.aplomb.storage.backup.node.Request;
 import java.io.IOException;
+import java.util.List;
 
 /** The command {@code aplomb backup}. Thread-safe. */
 public final class BackupTool implements Tool {
+    private static final Command SYNTAX =
+            CommandTable.get("backup")
+                    .withSettings(List.of(JobOption.values()), List.of(JobOption.values()));
+
     private static final Subcommands<BackupCall> COMMANDS =
-            new Subcommands<BackupCall>("backup")
-                    .add(
-                            "destination NAME LOCATION [--credentials SECRET] [--known-hosts FILE]",
-                            "create a repository in /DIRECTORY, sftp:USER@HOST[:PORT]:/DIRECTORY, s3:URL or rest:URL",
-                            DestinationCommands::create)
-                    .add(
-                            "export-key [DESTINATION]",
-                            "print what is needed to restore without this cluster",
-                            DestinationCommands::exportKey)
-                    .add(
-                            "import-key FILE [--location LOCATION]",
-                            "read the backups of another cluster",
-                            DestinationCommands::importKey)
-                    .add(
-                            "schedule JOB [SOURCE] [--to DESTINATION] [OPTION...]",
-                            "back up cluster, db:SET, volume:NAME or NODE[,NODE...]:DIRECTORY regularly",
-                            JobCommands::schedule)
-                    .add("create JOB", "make and verify a backup now", JobCommands::create)
-                    .add(
-                            "status [JOB] [--metrics]",
-                            "show the last verified backup, the work in progress and any problem",
-                            ReportCommands::status)
-                    .add("list [JOB]", "list the backups", ReportCommands::list)
-                    .add("verify JOB [BACKUP]", "repeat a trial restore", JobCommands::verify)
-                    .add(
-                            "restore JOB [BACKUP] [--time TIME] --into NODE:DIRECTORY",
-                            "restore into a new directory",
-                            call -> new RestoreCommand(call).run())
-                    .or(
-                            "restore JOB [BACKUP] [--time TIME] --overwrite SOURCE [--nodes A,B...]",
-                            "restore over the source")
-                    .add("cancel JOB", "end the work in progress", JobCommands::cancel)
-                    .add(
-                            "remove JOB",
-                            "forget a job; nothing is deleted from the repository",
-                            JobCommands::remove)
-                    .add(
-                            "remove-destination NAME",
-                            "forget a destination; its repository stays",
-                            DestinationCommands::remove)
-                    .settings(
-                            "Options of schedule:",
-                            JobOption.values(),
-                            each -> "--" + each.label());
+            new Subcommands<BackupCall>(SYNTAX)
+                    .add("add-destination", DestinationCommands::create)
+                    .add("remove-destination", DestinationCommands::remove)
+                    .add("export-key", DestinationCommands::exportKey)
+                    .add("import-key", DestinationCommands::importKey)
+                    .add("create", JobCommands::create)
+                    .add("adopt", JobCommands::adopt)
+                    .add("set", JobCommands::set)
+                    .add("run", JobCommands::run)
+                    .add("status", ReportCommands::status)
+                    .add("list", ReportCommands::list)
+                    .add("verify", JobCommands::verify)
+                    .add("restore", call -> new RestoreCommand(call).run())
+                    .add("cancel", JobCommands::cancel)
+                    .add("remove", JobCommands::remove)
+                    .complete();
 
     private final Backups backups;
     private final Tool pcs;
@@ -90,9 +69,9 @@ public final class BackupTool implements Tool {
         this.sets = sets;
     }
 
-    /** Returns the usage message. */
-    public static String usage() {
-        return COMMANDS.usage();
+    /** Returns the command with its settings. */
+    public static Command syntax() {
+        return SYNTAX;
     }
 
     @Override

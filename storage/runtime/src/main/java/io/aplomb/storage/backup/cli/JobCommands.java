@@ -15,41 +15,45 @@ import java.util.Map;
 final class JobCommands {
     private JobCommands() {}
 
-    /** Creates or changes a job. A new one makes its first backup at once, to show any problem. */
-    static int schedule(BackupCall call) throws CommandFailure, IOException, InterruptedException {
-        Map<String, String> options = call.settings(JobOption.values());
-        LocalBackupAdmin admin = new LocalBackupAdmin(call);
-        if (!call.operand(1).isEmpty()) {
-            JobSpec spec =
-                    new JobSpec(
-                            call.operand(0),
-                            call.operand(1),
-                            call.arguments().value("--to").orElse(""),
-                            options);
-            return call.finish(AdminCalls.withoutConflict(admin.ensureJob(spec)).message());
-        }
+    /** Creates a job, which makes its first backup at once, to show any problem. */
+    static int create(BackupCall call) throws CommandFailure, IOException, InterruptedException {
+        JobSpec spec =
+                new JobSpec(
+                        call.operand(0),
+                        call.operand(1),
+                        call.arguments().value("--to", ""),
+                        call.settings(JobOption.values()));
+        return call.finish(
+                AdminCalls.withoutConflict(new LocalBackupAdmin(call).ensureJob(spec)).message());
+    }
+
+    static int adopt(BackupCall call) throws CommandFailure, IOException, InterruptedException {
+        return configure(call, Map.of());
+    }
+
+    static int set(BackupCall call) throws CommandFailure, IOException, InterruptedException {
+        return configure(call, call.assignments(1));
+    }
+
+    private static int configure(BackupCall call, Map<String, String> options)
+            throws CommandFailure, IOException, InterruptedException {
         String name = call.job().name();
-        if (call.arguments().has("--to")) {
-            throw CommandFailure.because(
-                    "the destination of a job cannot be changed; create another job");
-        }
-        admin.configure(name, options);
+        new LocalBackupAdmin(call).configure(name, options);
         if (call.job().settings().imported()) {
             call.progress(
-                    "The job is imported, and makes no backups. If the other cluster is gone for good: aplomb backup schedule "
+                    "The job is imported, and makes no backups. If the other cluster is gone for good: aplomb backup adopt "
                             + name);
         }
         return ReportCommands.status(call);
     }
 
-    static int create(BackupCall call) throws CommandFailure, IOException {
+    static int run(BackupCall call) throws CommandFailure, IOException {
         Job job = call.job();
         if (job.settings().imported()) {
             throw CommandFailure.because(
                     "the job '%s' is imported, so this cluster only reads its backups"
                             .formatted(job.name()),
-                    "  if the other cluster is gone for good: aplomb backup schedule "
-                            + job.name());
+                    "  if the other cluster is gone for good: aplomb backup adopt " + job.name());
         }
         return call.finish(
                 call.perform(call.copier(job), Request.backup(job.name(), Long.MAX_VALUE)));

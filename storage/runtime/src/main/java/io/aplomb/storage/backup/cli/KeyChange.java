@@ -40,7 +40,7 @@ record KeyChange(BackupCall call, Destination destination) {
     }
 
     private void check() throws CommandFailure {
-        String advice = "  create another destination: aplomb backup destination NAME LOCATION";
+        String advice = "  create another destination: aplomb backup add-destination NAME LOCATION";
         if (destination.isAppendOnly()) {
             throw CommandFailure.because(
                     "the previous key cannot be removed from an append-only repository", advice);

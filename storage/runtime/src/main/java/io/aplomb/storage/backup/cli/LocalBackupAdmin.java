@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * The {@link BackupAdmin} inside the daemon. Not thread-safe.
@@ -213,6 +214,12 @@ record LocalBackupAdmin(BackupCall call) implements BackupAdmin {
 
     private static void requireValid(Map<String, String> options, String source)
             throws CommandFailure {
+        List<String> labels = Stream.of(JobOption.values()).map(JobOption::label).toList();
+        for (String name : options.keySet()) {
+            if (!labels.contains(name)) {
+                throw CommandFailure.noSuch("option", name, labels, "");
+            }
+        }
         for (JobOption each : List.of(JobOption.INCLUDE, JobOption.INCLUDE_FILE)) {
             if (options.containsKey(each.label()) && !source.equals(new Source.Cluster().label())) {
                 throw CommandFailure.because(
@@ -234,7 +241,7 @@ record LocalBackupAdmin(BackupCall call) implements BackupAdmin {
                         .orElseThrow(
                                 () ->
                                         CommandFailure.because(
-                                                "a source is cluster, db:SET, volume:NAME or NODE[,NODE...]:DIRECTORY"));
+                                                "a source is cluster, db:SET, volume:NAME or MACHINE[,MACHINE...]:DIRECTORY"));
         if (source instanceof Source.Directory directory) {
             for (String node : directory.nodes()) {
                 if (call.local().node().state().membership().find(node).isEmpty()) {

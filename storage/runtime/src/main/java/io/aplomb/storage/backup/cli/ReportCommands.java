@@ -89,7 +89,7 @@ final class ReportCommands {
         call.tool()
                 .print(
                         blocks.isEmpty()
-                                ? "There is no job. Create one: aplomb backup schedule\n"
+                                ? "There is no job. Create one: aplomb backup create\n"
                                 : String.join("\n", blocks));
         return 0;
     }

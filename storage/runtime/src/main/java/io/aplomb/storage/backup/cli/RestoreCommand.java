@@ -2,6 +2,7 @@ package io.aplomb.storage.backup.cli;
 
 import io.aplomb.api.admin.ReplicaSetSpec;
 import io.aplomb.api.event.EventKind;
+import io.aplomb.base.command.Arguments;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.ResourceSetup;
 import io.aplomb.host.backup.DatabaseCatalog;
@@ -17,7 +18,7 @@ import java.util.Optional;
 
 /** The subcommand {@code restore}. Not thread-safe. */
 final class RestoreCommand {
-    private static final String NODES = "--nodes";
+    private static final String NODES = "--machines";
     private static final String PASSWORD_SECRET = "password-secret";
 
     private final BackupCall call;
@@ -48,29 +49,29 @@ final class RestoreCommand {
     int run() throws CommandFailure, IOException, InterruptedException {
         Optional<String> into = call.arguments().value("--into");
         if (into.isPresent()) {
-            if (call.arguments().has("--overwrite") || call.arguments().has(NODES)) {
-                throw CommandFailure.because("--into excludes --overwrite and --nodes");
+            if (call.arguments().has(Arguments.CONFIRM) || call.arguments().has(NODES)) {
+                throw CommandFailure.because("--into excludes --confirm and --machines");
             }
             if (!(Source.parse(into.get()).orElse(null) instanceof Source.Directory target)
                     || target.nodes().size() != 1) {
-                throw CommandFailure.because("--into takes NODE:DIRECTORY");
+                throw CommandFailure.because("--into takes MACHINE:DIRECTORY");
             }
             return call.finish(restore(target.nodes().getFirst(), target.path()));
         }
         if (!call.arguments()
-                .value("--overwrite")
+                .value(Arguments.CONFIRM)
                 .flatMap(Source::parse)
                 .equals(Optional.of(source))) {
             throw CommandFailure.because(
                     "this restore would replace the live data of " + source.label(),
-                    "  to go on, add: --overwrite " + source.label(),
-                    "  to restore beside it, add: --into NODE:DIRECTORY");
+                    "  to go on, add: --confirm " + source.label(),
+                    "  to restore beside it, add: --into MACHINE:DIRECTORY");
         }
         if (source instanceof Source.Database(String set)) {
             return call.finish(replaceDatabase(set));
         }
         if (call.arguments().has(NODES)) {
-            throw CommandFailure.because("--nodes applies only to a database");
+            throw CommandFailure.because("--machines applies only to a database");
         }
         return call.finish(restore(call.reader(source), ""));
     }
@@ -145,12 +146,12 @@ final class RestoreCommand {
         replaceData(nodes, primary);
         // After an interruption, the administrator can finish the restore with this command.
         call.progress(
-                "running: aplomb db setup %s --replace --primary=%s %s"
+                "running: aplomb db create %s --replace --primary=%s %s"
                         .formatted(set, primary, String.join(" ", spec.definition())));
         call.sets().restore(call, spec.on(nodes, primary));
         if (job.settings().imported()) {
             call.progress(
-                    "The job is imported, so %s is not being backed up. If the other cluster is gone for good: aplomb backup schedule %s"
+                    "The job is imported, so %s is not being backed up. If the other cluster is gone for good: aplomb backup adopt %s"
                             .formatted(set, job.name()));
         }
         return result;
@@ -178,7 +179,7 @@ final class RestoreCommand {
         if (!nodes.isEmpty()
                 && new VolumeResources(call.local().node().state()).hasId(set + "-clone")) {
             throw CommandFailure.because(
-                    "--nodes applies only if the resource does not exist; to delete it: aplomb resource delete %s-clone"
+                    "--machines applies only if the resource does not exist; to delete it: aplomb resource delete %s-clone"
                             .formatted(set));
         }
         if (job.definition().isEmpty()) {

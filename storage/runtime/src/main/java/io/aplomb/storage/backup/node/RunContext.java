@@ -77,7 +77,7 @@ record RunContext(NodeContext local, Task task, Run run, Destination destination
         Path parent = Path.of(settings.text(JobOption.SCRATCH_DIRECTORY));
         if (!GuardedDirectory.isProtected(parent)) {
             throw new IOException(
-                    "another user controls %s; choose a directory of root's: aplomb backup schedule %s --scratch-directory DIRECTORY"
+                    "another user controls %s; choose a directory of root's: aplomb backup set %s scratch-directory=DIRECTORY"
                             .formatted(parent, job.name()));
         }
         String prefix =

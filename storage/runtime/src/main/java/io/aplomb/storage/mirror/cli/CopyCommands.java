@@ -1,6 +1,7 @@
 package io.aplomb.storage.mirror.cli;
 
 import io.aplomb.base.Suggestions;
+import io.aplomb.base.command.Arguments;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.storage.mirror.End;
 import io.aplomb.storage.mirror.Mark;
@@ -17,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 
 /** The subcommands that act on a running mirror. */
 final class CopyCommands {
+    private static final String DELETIONS = "deletions:";
 
     private static final int SWITCHOVER_TIMEOUT_S = 60;
 
@@ -46,7 +48,14 @@ final class CopyCommands {
     static int resume(MirrorCall call) throws CommandFailure, IOException, InterruptedException {
         MirrorStore store = call.store();
         long startNs = System.nanoTime();
-        store.commit(new MirrorChange.Resume(call.number("--allow-deletions", 0)));
+        String confirmed = call.arguments().value(Arguments.CONFIRM, DELETIONS + 0);
+        if (!confirmed.matches(DELETIONS + "\\d{1,9}")) {
+            throw CommandFailure.because(
+                    "--confirm takes a number of files, such as deletions:250, not '%s'"
+                            .formatted(confirmed));
+        }
+        store.commit(
+                new MirrorChange.Resume(Long.parseLong(confirmed.substring(DELETIONS.length()))));
         call.await(store, () -> isHeld(store) || hasRunSince(call, store, startNs));
         call.finish(store);
         return isHeld(store) ? 1 : 0;
@@ -139,7 +148,7 @@ final class CopyCommands {
             return finishUnchanged(call, store, mirror);
         }
         String loss = loss(call, view);
-        if (!call.arguments().has("--force")) {
+        if (!call.arguments().confirms("loss")) {
             boolean sourceUp =
                     mirror.source().nodes().stream().anyMatch(view.sessions()::containsKey);
             throw CommandFailure.because(
@@ -148,7 +157,7 @@ final class CopyCommands {
                             ? "  the source is online; if it is intact, this loses nothing: aplomb mirror switchover %s --to %s"
                                     .formatted(store.name(), node)
                             : "  when the source returns, the files that only it has are set aside",
-                    "  to go on, add: --force");
+                    "  to go on, add: --confirm loss");
         }
         call.progress(loss);
         store.commit(new MirrorChange.Failover(mirror.epoch()));

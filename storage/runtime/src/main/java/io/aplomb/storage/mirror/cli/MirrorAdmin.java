@@ -2,7 +2,7 @@ package io.aplomb.storage.mirror.cli;
 
 import io.aplomb.api.admin.Outcome;
 import io.aplomb.base.Suggestions;
-import io.aplomb.cluster.cli.Arguments;
+import io.aplomb.base.command.Arguments;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.ResourceSetup;
 import io.aplomb.storage.mirror.End;
@@ -184,7 +184,7 @@ public final class MirrorAdmin {
                 .orElseThrow(
                         () ->
                                 CommandFailure.because(
-                                        "'%s' is not of the form NODE[,NODE...]:DIRECTORY"
+                                        "'%s' is not of the form MACHINE[,MACHINE...]:DIRECTORY"
                                                 .formatted(text),
                                         "  the directory is an absolute path other than /, without '..', '%' or '\\'"));
     }
@@ -252,7 +252,7 @@ public final class MirrorAdmin {
             throw CommandFailure.because(
                     "%s is not empty; it would become read-only, and the files that differ from the source would be set aside"
                             .formatted(target.label()),
-                    "  to go on, add: --overwrite " + target.label());
+                    "  to go on, add: --confirm " + target.label());
         }
     }
 

@@ -1,5 +1,7 @@
 package io.aplomb.storage.mirror.cli;
 
+import io.aplomb.base.command.Command;
+import io.aplomb.base.command.CommandTable;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.ResourceSetup;
 import io.aplomb.cluster.cli.Subcommands;
@@ -7,50 +9,28 @@ import io.aplomb.cluster.cli.Tool;
 import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.storage.mirror.MirrorOption;
 import io.aplomb.storage.mirror.node.MirrorClient;
+import java.util.List;
 
 /** The command {@code aplomb mirror}. Thread-safe. */
 public final class MirrorTool implements Tool {
+    private static final Command SYNTAX =
+            CommandTable.get("mirror")
+                    .withSettings(List.of(MirrorOption.values()), List.of(MirrorOption.values()));
+
     private static final Subcommands<MirrorCall> COMMANDS =
-            new Subcommands<MirrorCall>("mirror")
-                    .add(
-                            "create NAME SOURCE TARGET [--overwrite TARGET] [OPTION...]",
-                            "copy a directory continuously; each is NODE[,NODE...]:DIRECTORY",
-                            SetupCommands::create)
-                    .add(
-                            "status [NAME] [--metrics]",
-                            "show the direction, the lag and any problem",
-                            ReportCommands::status)
-                    .add("history NAME", "list the events", ReportCommands::history)
-                    .add(
-                            "kept NAME [TEXT]",
-                            "list the files that were deleted, overwritten or set aside",
-                            ReportCommands::kept)
-                    .add(
-                            "verify NAME",
-                            "compare all contents now, and repair the copy",
-                            CopyCommands::verify)
-                    .add(
-                            "resume NAME [--allow-deletions N]",
-                            "go on after a mass deletion",
-                            CopyCommands::resume)
-                    .add(
-                            "switchover NAME --to NODE [--timeout SECONDS]",
-                            "make the source read-only, copy the rest, reverse the direction",
-                            CopyCommands::switchover)
-                    .add(
-                            "failover NAME --to NODE [--force]",
-                            "reverse the direction without the source; shows the loss first",
-                            CopyCommands::failover)
-                    .add(
-                            "mark NAME END [--overwrite END]",
-                            "accept a directory whose disk was replaced",
-                            SetupCommands::mark)
-                    .add("set NAME OPTION=VALUE...", "change an option", SetupCommands::set)
-                    .add("remove NAME", "stop copying; no file is deleted", SetupCommands::remove)
-                    .settings(
-                            "Options of create:",
-                            MirrorOption.values(),
-                            each -> "--" + each.label());
+            new Subcommands<MirrorCall>(SYNTAX)
+                    .add("create", SetupCommands::create)
+                    .add("status", ReportCommands::status)
+                    .add("history", ReportCommands::history)
+                    .add("kept", ReportCommands::kept)
+                    .add("verify", CopyCommands::verify)
+                    .add("resume", CopyCommands::resume)
+                    .add("switchover", CopyCommands::switchover)
+                    .add("failover", CopyCommands::failover)
+                    .add("mark", SetupCommands::mark)
+                    .add("set", SetupCommands::set)
+                    .add("remove", SetupCommands::remove)
+                    .complete();
 
     private final MirrorClient peers;
     private final Tool pcs;
@@ -65,9 +45,9 @@ public final class MirrorTool implements Tool {
         this.pcs = pcs;
     }
 
-    /** Returns the usage message. */
-    public static String usage() {
-        return COMMANDS.usage();
+    /** Returns the command with its settings. */
+    public static Command syntax() {
+        return SYNTAX;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.aplomb.storage.mirror.cli;
 
+import io.aplomb.base.command.Arguments;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.storage.mirror.Mirror;
 import io.aplomb.storage.mirror.MirrorOption;
@@ -16,7 +17,7 @@ final class SetupCommands {
     }
 
     private static List<String> overwrite(MirrorCall call) {
-        return call.arguments().value("--overwrite").stream().toList();
+        return call.arguments().value(Arguments.CONFIRM).stream().toList();
     }
 
     static int create(MirrorCall call) throws CommandFailure, IOException, InterruptedException {

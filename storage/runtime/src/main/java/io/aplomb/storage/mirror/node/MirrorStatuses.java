@@ -63,7 +63,7 @@ public final class MirrorStatuses {
         List<String> problems = new ArrayList<>();
         if (mirror.phase() instanceof MirrorPhase.Held(long deletions)) {
             problems.add(
-                    "%d files have disappeared from the source; restore them, or pass --allow-deletions, to: aplomb mirror resume %s"
+                    "%d files have disappeared from the source; restore them, or add --confirm deletions:%1$d, and run: aplomb mirror resume %2$s"
                             .formatted(deletions, mirror.name()));
         }
         if (mirror.lagging()) {

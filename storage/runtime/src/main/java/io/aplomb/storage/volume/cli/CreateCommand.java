@@ -44,9 +44,9 @@ final class CreateCommand {
         VolumeSpec spec =
                 new VolumeSpec(
                         call.operand(0),
-                        List.of(call.required("--nodes").split(",", -1)),
+                        List.of(call.required("--machines").split(",", -1)),
                         call.required("--disk"),
-                        call.arguments().has(NewBricks.ALLOW_ROOT_DISK),
+                        call.arguments().confirms(NewBricks.ROOT_DISK),
                         call.arguments().value(NewBricks.ARBITER),
                         call.arguments().has(NO_ARBITER),
                         ClientResources.Mount.of(call, call.operand(0))

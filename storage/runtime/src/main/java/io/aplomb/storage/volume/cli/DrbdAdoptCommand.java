@@ -130,7 +130,7 @@ final class DrbdAdoptCommand {
                         () ->
                                 CommandFailure.because(
                                         "it is not known which copy is current",
-                                        "  run 'drbdadm up %s' on both nodes, so that they compare their copies, or name it: --keep NODE"
+                                        "  run 'drbdadm up %s' on both nodes, so that they compare their copies, or name it: --keep MACHINE"
                                                 .formatted(name)));
     }
 }

@@ -1,5 +1,6 @@
 package io.aplomb.storage.volume.cli;
 
+import io.aplomb.base.command.Arguments;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.storage.drbd.DrbdVolume;
 import io.aplomb.storage.drbd.config.ResourceFile;
@@ -22,7 +23,6 @@ import java.util.stream.IntStream;
  * both are suitable.
  */
 final class DrbdCreateCommand {
-    static final String OVERWRITE = "--overwrite";
 
     private static final String LINK = "--link";
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(60);
@@ -42,7 +42,7 @@ final class DrbdCreateCommand {
 
     static int run(VolumeCall call) throws CommandFailure, IOException, InterruptedException {
         String name = CreateCommand.validName(call.operand(0));
-        List<String> nodes = call.nodes(call.required("--nodes"));
+        List<String> nodes = call.nodes(call.required("--machines"));
         if (nodes.size() != 2) {
             throw CommandFailure.because("DRBD mirrors a disk between two nodes");
         }
@@ -61,7 +61,7 @@ final class DrbdCreateCommand {
                     .format(volume.device(), !resources.directory().isEmpty());
         } catch (CommandFailure | IOException failed) {
             call.progress(
-                    "To start again: aplomb volume remove %1$s --destroy %1$s".formatted(name));
+                    "To start again: aplomb volume destroy %1$s --confirm %1$s".formatted(name));
             throw failed;
         }
         resources.create(call, volume);
@@ -135,8 +135,7 @@ final class DrbdCreateCommand {
 
     private static void checkDisks(VolumeCall call, String name, List<DrbdVolume.Copy> copies)
             throws CommandFailure, IOException {
-        List<String> confirmed =
-                List.of(call.arguments().value(OVERWRITE).orElse("").split(",", -1));
+        List<String> confirmed = call.list(Arguments.CONFIRM);
         List<String> errors = new ArrayList<>();
         List<String> labels = new ArrayList<>();
         for (DrbdVolume.Copy copy : copies) {
@@ -156,7 +155,7 @@ final class DrbdCreateCommand {
         if (!errors.isEmpty()) {
             errors.add(
                     "  nothing was changed; to destroy that data, add %s %s"
-                            .formatted(OVERWRITE, String.join(",", labels)));
+                            .formatted(Arguments.CONFIRM, String.join(",", labels)));
         }
         ClientResources.refuse(errors);
     }

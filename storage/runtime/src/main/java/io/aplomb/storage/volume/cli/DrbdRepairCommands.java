@@ -20,8 +20,6 @@ import java.util.Optional;
 final class DrbdRepairCommands {
     static final String KEEP = "--keep";
 
-    private static final String FORCE = "--force";
-
     /** The command only follows a resynchronization, which goes on without it. */
     private static final Duration RESYNC_LIMIT = Duration.ofDays(1);
 
@@ -31,8 +29,8 @@ final class DrbdRepairCommands {
         String name = call.operand(0);
         DrbdVolume volume = DrbdResources.volume(call, name);
         List<String> nodes = call.nodes(String.join(",", volume.nodes()));
-        if (call.arguments().has(DrbdCreateCommand.OVERWRITE)) {
-            overwrite(call, volume, call.required(DrbdCreateCommand.OVERWRITE));
+        if (call.arguments().has(HealCommands.NEW_DISK)) {
+            overwrite(call, volume, call.required(HealCommands.NEW_DISK));
         } else if (volume.isSplit()) {
             throw CommandFailure.because(
                     "both copies were changed", "  choose one: aplomb volume resolve " + name);
@@ -67,6 +65,11 @@ final class DrbdRepairCommands {
                                                                 volume.copies().stream()
                                                                         .map(DrbdVolume.Copy::label)
                                                                         .toList())));
+        if (!call.arguments().confirms(label)) {
+            throw CommandFailure.because(
+                    "the data on %s would be replaced, so nothing was changed".formatted(label),
+                    "  to accept that, add: --confirm " + label);
+        }
         DrbdClient target = call.drbd(copy.node(), name);
         // drbdadm writes the metadata to the disk that the file names.
         if (!ResourceFile.path(name).equals(target.read().usedDisks().get(label))) {
@@ -149,9 +152,10 @@ final class DrbdRepairCommands {
                             .formatted(node),
                     "  see: aplomb volume status " + name);
         }
-        if (!call.arguments().has(FORCE)) {
+        if (!call.arguments().confirms("loss")) {
             throw CommandFailure.because(
-                    loss(volume, node), "  nothing was changed; to accept that, add " + FORCE);
+                    loss(volume, node),
+                    "  nothing was changed; to accept that, add --confirm loss");
         }
         call.progress("Warning: " + loss(volume, node));
         call.drbd()

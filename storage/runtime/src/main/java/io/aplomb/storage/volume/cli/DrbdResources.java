@@ -27,7 +27,6 @@ import java.util.stream.Stream;
 record DrbdResources(String name, String directory, String clients, String address) {
     private static final String CLIENTS = "--clients";
     private static final String ADDRESS = "--address";
-    private static final String DESTROY = "--destroy";
 
     /** Returns the options that {@link #of} reads, with some others. */
     static DrbdResources of(VolumeCall call, String name) throws CommandFailure {
@@ -194,17 +193,12 @@ record DrbdResources(String name, String directory, String clients, String addre
     }
 
     /**
-     * Runs the subcommand {@code remove}. The disks keep their data unless {@code --destroy}
-     * repeats the name.
+     * Runs the subcommands {@code remove} and {@code destroy}. Only the latter changes the disks.
      */
     static int remove(VolumeCall call) throws CommandFailure, IOException, InterruptedException {
         String name = call.operand(0);
         DrbdVolume volume = volume(call, name);
-        boolean destroy = call.arguments().has(DESTROY);
-        if (destroy && !call.required(DESTROY).equals(name)) {
-            throw CommandFailure.because(
-                    "%s must repeat the name '%s'; nothing was changed".formatted(DESTROY, name));
-        }
+        boolean destroy = RemoveCommand.isConfirmedDestroy(call);
         List<String> nodes = call.nodes(String.join(",", volume.nodes()));
         Optional<String> directory = call.configured().parameter(name, DrbdAgent.TYPE, "directory");
         deleteResources(call, name);

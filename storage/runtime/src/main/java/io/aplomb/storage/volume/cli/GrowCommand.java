@@ -1,6 +1,6 @@
 package io.aplomb.storage.volume.cli;
 
-import io.aplomb.cluster.cli.Arguments;
+import io.aplomb.base.command.Arguments;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.host.time.Poll;
 import io.aplomb.storage.volume.Brick;
@@ -41,7 +41,7 @@ final class GrowCommand {
         String name = call.operand(0);
         GrowCommand command = new GrowCommand(call, call.whole(name));
         Arguments arguments = call.arguments();
-        if (arguments.has("--disk") || arguments.has("--nodes")) {
+        if (arguments.has("--disk") || arguments.has("--machines")) {
             command.addSet();
             command.rebalance();
         } else if (arguments.has(NewBricks.ARBITER)) {
@@ -61,13 +61,15 @@ final class GrowCommand {
         List<Brick> last = definition.sets().getLast();
         List<String> nodes =
                 call.nodes(
-                        call.arguments().value("--nodes").orElse(String.join(",", copies(last))));
+                        call.arguments()
+                                .value("--machines")
+                                .orElse(String.join(",", copies(last))));
         if (nodes.size() != copies(last).size()) {
             throw CommandFailure.because(
-                    "--nodes takes %d nodes for this volume".formatted(copies(last).size()));
+                    "--machines takes %d nodes for this volume".formatted(copies(last).size()));
         }
         bricks.addCopies(
-                nodes, call.required("--disk"), call.arguments().has(NewBricks.ALLOW_ROOT_DISK));
+                nodes, call.required("--disk"), call.arguments().confirms(NewBricks.ROOT_DISK));
         if (definition.hasArbiter()) {
             String usual = volume.node(last.getLast()) + ':' + NewBricks.disk(name, last.getLast());
             bricks.addArbiter(

@@ -26,7 +26,7 @@ final class HealCommands {
     private static final Duration START_LIMIT = Duration.ofSeconds(30);
     private static final Duration HEAL_LIMIT = Duration.ofDays(7);
     private static final int CHECKSUM_DIGITS = 16;
-    private static final String OVERWRITE = "--overwrite";
+    static final String NEW_DISK = "--new-disk";
 
     private HealCommands() {}
 
@@ -39,8 +39,8 @@ final class HealCommands {
 
     static int heal(VolumeCall call) throws CommandFailure, IOException, InterruptedException {
         String name = call.operand(0);
-        if (call.arguments().has(OVERWRITE)) {
-            reset(call, call.observe(name), call.required(OVERWRITE));
+        if (call.arguments().has(NEW_DISK)) {
+            reset(call, call.observe(name), call.required(NEW_DISK));
         } else {
             start(call, name);
         }
@@ -83,7 +83,7 @@ final class HealCommands {
                 call,
                 volume,
                 bricks.get(labels.indexOf(label)),
-                call.arguments().has(NewBricks.ALLOW_ROOT_DISK));
+                call.arguments().confirms(NewBricks.ROOT_DISK));
     }
 
     static void reset(VolumeCall call, Volume volume, Brick brick, boolean rootDisk)
@@ -171,7 +171,7 @@ final class HealCommands {
                 all.isEmpty()
                         ? "No file is in split brain.\n"
                         : table(all)
-                                + "Choose a copy: aplomb volume resolve %s PATH --keep NODE\n"
+                                + "Choose a copy: aplomb volume resolve %s PATH --keep MACHINE\n"
                                         .formatted(volume.name()));
     }
 

@@ -108,7 +108,7 @@ record LocalVolumeAdmin(VolumeCall call) implements VolumeAdmin {
         boolean declined = spec.noArbiter();
         if (nodes.size() < 2 || nodes.size() > 3) {
             throw CommandFailure.because(
-                    "--nodes takes two or three nodes; add more with aplomb volume grow");
+                    "--machines takes two or three nodes; add more with aplomb volume grow");
         }
         if (named.isPresent() && (declined || nodes.size() == 3)) {
             throw CommandFailure.because(
@@ -127,7 +127,7 @@ record LocalVolumeAdmin(VolumeCall call) implements VolumeAdmin {
                                         CommandFailure.because(
                                                 "two copies need a third vote, and the cluster has no witness",
                                                 "  add one: aplomb quorum witness add HOST",
-                                                "  or name a third node: --arbiter NODE",
+                                                "  or name a third node: --arbiter MACHINE",
                                                 "  or accept that the volume is unavailable without %s: --no-arbiter"
                                                         .formatted(nodes.getFirst()))));
     }

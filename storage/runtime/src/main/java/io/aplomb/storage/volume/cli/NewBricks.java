@@ -18,7 +18,9 @@ import java.util.stream.Stream;
 
 /** The bricks that a command adds, and the preparation of their servers. Not thread-safe. */
 final class NewBricks {
-    static final String ALLOW_ROOT_DISK = "--allow-root-disk";
+    /** The consequence that a brick may be on the root file system. */
+    static final String ROOT_DISK = "root-disk";
+
     static final String ARBITER = "--arbiter";
 
     private static final String ARBITER_DIRECTORY = "/var/lib/aplomb/arbiters";

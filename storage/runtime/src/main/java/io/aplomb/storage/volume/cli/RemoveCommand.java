@@ -10,9 +10,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** The subcommand {@code remove}. Files are deleted only if {@code --destroy} repeats the name. */
+/** The subcommands {@code remove} and {@code destroy}. */
 final class RemoveCommand {
-    private static final String DESTROY = "--destroy";
 
     private RemoveCommand() {}
 
@@ -21,11 +20,11 @@ final class RemoveCommand {
     static int run(VolumeCall call) throws CommandFailure, IOException, InterruptedException {
         String name = call.operand(0);
         Volume volume = call.volume(name);
-        boolean destroy = call.arguments().has(DESTROY);
+        boolean destroy = isConfirmedDestroy(call);
         if (destroy) {
             checkDestroy(call, volume);
         }
-        unmount(call, name, call.arguments().has("--force"));
+        unmount(call, name, call.arguments().confirms("in-use"));
 
         if (destroy) {
             destroy(call, volume);
@@ -39,12 +38,19 @@ final class RemoveCommand {
                                 .formatted(name));
     }
 
-    private static void checkDestroy(VolumeCall call, Volume volume) throws CommandFailure {
-        if (!call.required(DESTROY).equals(volume.name())) {
+    /** Returns whether the subcommand is {@code destroy}, and fails if that is not confirmed. */
+    static boolean isConfirmedDestroy(VolumeCall call) throws CommandFailure {
+        boolean destroy = call.arguments().name().equals("destroy");
+        String name = call.operand(0);
+        if (destroy && !call.arguments().confirms(name)) {
             throw CommandFailure.because(
-                    "%s must repeat the name '%s'; nothing was changed"
-                            .formatted(DESTROY, volume.name()));
+                    "this would delete all files of %s, so nothing was changed".formatted(name),
+                    "  to accept that, add: --confirm " + name);
         }
+        return destroy;
+    }
+
+    private static void checkDestroy(VolumeCall call, Volume volume) throws CommandFailure {
         for (String node : volume.nodes()) {
             call.member(node);
         }
@@ -78,7 +84,8 @@ final class RemoveCommand {
                     call.peers().checkUnused(node, directory.get());
                 } catch (IOException used) {
                     throw CommandFailure.because(
-                            String.valueOf(used.getMessage()), "  stop them, or use --force");
+                            String.valueOf(used.getMessage()),
+                            "  stop them, or add: --confirm in-use");
                 }
             }
         }

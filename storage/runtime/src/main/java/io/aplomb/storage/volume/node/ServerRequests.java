@@ -164,7 +164,7 @@ record ServerRequests(
                 && Files.getAttribute(disk, "unix:dev")
                         .equals(Files.getAttribute(Path.of("/"), "unix:dev"))) {
             return Optional.of(
-                    "%s is on the root file system; mount the disk there, or add --allow-root-disk"
+                    "%s is on the root file system; mount the disk there, or add --confirm root-disk"
                             .formatted(disk));
         }
         String type = Files.isDirectory(disk) ? Files.getFileStore(disk).type() : "";
