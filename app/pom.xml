@@ -178,45 +178,4 @@
             </plugin>
         </plugins>
     </build>
-
-    <profiles>
-        <profile>
-            <!-- Inactive under the launcher, which creates the start-up cache itself. -->
-            <id>start-up-cache</id>
-            <activation>
-                <os>
-                    <family>unix</family>
-                </os>
-                <property>
-                    <name>!aplomb.jar</name>
-                </property>
-            </activation>
-            <build>
-                <plugins>
-                    <plugin>
-                        <groupId>org.codehaus.mojo</groupId>
-                        <artifactId>exec-maven-plugin</artifactId>
-                        <executions>
-                            <execution>
-                                <id>train</id>
-                                <phase>package</phase>
-                                <goals>
-                                    <goal>exec</goal>
-                                </goals>
-                                <configuration>
-                                    <skip>${aplomb.jar.skip}</skip>
-                                    <executable>sh</executable>
-                                    <arguments>
-                                        <argument>${project.basedir}/../build-tools/train-cache.sh</argument>
-                                        <argument>${java.home}</argument>
-                                        <argument>${project.build.directory}/${aplomb.jar}</argument>
-                                    </arguments>
-                                </configuration>
-                            </execution>
-                        </executions>
-                    </plugin>
-                </plugins>
-            </build>
-        </profile>
-    </profiles>
 </project>

@@ -37,12 +37,7 @@ build_jar() {
   log=$target/build.log
   check_tree "$1" || return 1
   mkdir -p "$target"
-  if command -v flock >/dev/null 2>&1; then
-    # If two launchers start at once, the second waits and then finds the jar built.
-    (umask 077 && : >>"$target/build.lock") # whoever can read it can hold the lock
-    exec 9>"$target/build.lock"
-    flock 9
-  fi
+  lock "$target/build.lock" # if two launchers start at once, the second waits and then finds the jar built
   example_module=${4:-}
   [ -z "$example_module" ] || example_is_old "$1" || example_module=
   if ! jar_is_old "$1" "$3"; then
@@ -60,8 +55,26 @@ build_jar() {
   [ -z "$example_module" ] || touch "$1/$example_module/target/progres.war"
   touch "$target/$making" # the packager sets a fixed timestamp
   mv -f "$target/$making" "$3"
-  train_caches "$1" "$2" "$3" 9>&-
   finish_progress
+  # The caches only shorten later starts, so the command does not wait for them.
+  (exec </dev/null >/dev/null 2>&1 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&- && train_caches "$1" "$2" "$3") &
+}
+
+# await_caches HOME JAVA_HOME JAR: creates the start-up caches, or waits for their creation, if this user may do that.
+await_caches() {
+  [ ! -d "$(cache_directory "$3")" ] && [ -w "${3%/*}" ] && check_tree "$1" 2>/dev/null || return 0
+  printf 'aplomb: creating the start-up caches, first time only ... ' >&2
+  started=$(date +%s)
+  train_caches "$1" "$2" "$3"
+  printf '%s s\n' "$(($(date +%s) - started))" >&2
+}
+
+# lock FILE: waits for a lock, which lasts until the shell exits.
+lock() {
+  command -v flock >/dev/null 2>&1 || return 0
+  (umask 077 && : >>"$1") # whoever can read it can hold the lock
+  exec 9>"$1"
+  flock 9
 }
 
 # example_is_old HOME: succeeds if the demo's application is not built or one of its sources is newer.
@@ -104,28 +117,33 @@ progress() { # REASON [TIME]
   printf 'aplomb: building, %s ... %s' "$1" "${2:-}" >&2
 }
 
-# train_caches HOME JAVA_HOME JAR: creates the start-up caches (JEP 483, JEP 514) beside the jar, and removes those of earlier
-# jars. The logs are in the directory "training". A cache that cannot be created is omitted.
-train_caches() {
+# train_caches HOME JAVA_HOME JAR: creates the start-up caches (JEP 483, JEP 514) beside the jar, unless they exist, and removes
+# those of earlier jars. The logs are in the directory "training". A cache that cannot be created is omitted.
+train_caches() (
+  lock "${3%/*}/training.lock"
+  caches=$(cache_directory "$3")
+  [ ! -d "$caches" ] || return 0
   training=${3%/*}/training
   rm -rf "$training" "${3%/*}"/startup-* "${3%/*}"/*.aot
   mkdir -p "$training/caches"
-  sh "$1/build-tools/train-daemon-cache.sh" "$2" "$3" "$training/caches" >"$training/daemon.log" 2>&1 </dev/null &
+  sh "$1/build-tools/train-daemon-cache.sh" "$2" "$3" "$training/caches" >"$training/daemon.log" 2>&1 </dev/null 9>&- &
   daemon_training=$!
   train_proxy_cache "$1" "$2" "$3"
   wait "$daemon_training" || true
   for recording in "$training"/caches/*.config; do # remains if the JVM was killed while it wrote the cache
     rm -f "$recording" "${recording%.config}"
   done
-  mv "$training/caches" "$(cache_directory "$3")"
-}
+  # Another build may have replaced the jar meanwhile.
+  [ "$(cache_directory "$3")" != "$caches" ] || mv "$training/caches" "$caches"
+)
 
 # train_proxy_cache HOME JAVA_HOME JAR: runs the proxy on training.cfg until it has logged the result of its own requests.
 train_proxy_cache() {
+  training=${3%/*}/training
   # shellcheck disable=SC2086,SC2154 # lists of options, from launch.sh
   (cd "$training" && APLOMB_EVENTS=events APLOMB_RUN=run exec "$2/bin/java" $jvm_options $proxy_collector \
     "-XX:AOTCacheOutput=$training/caches/proxy.aot" -jar "$3" \
-    proxy -W -S unix@master -f "$1/build-tools/training.cfg" -p pid) >"$training/log" 2>&1 </dev/null &
+    proxy -W -S unix@master -f "$1/build-tools/training.cfg" -p pid) >"$training/log" 2>&1 </dev/null 9>&- &
   run=$!
   seconds=0
   while kill -0 "$run" 2>/dev/null && [ "$seconds" -lt 120 ]; do # allows for a busy machine

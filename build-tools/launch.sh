@@ -60,9 +60,13 @@ launch() {
     *:proxy | *:cache) jvm_options="$jvm_options $proxy_collector" ;;
     *) jvm_options="$jvm_options $usual_collector" ;;
   esac
-  case ${1:-} in proxy | cache) jvm_options="$jvm_options $proxy_options" ;; esac
-  cache=$caches/proxy.aot # also suits the short commands
-  [ "${1:-}" != daemon ] || jvm_options="$jvm_options $daemon_options" cache=$caches/daemon.aot
+  cache=$caches/proxy.aot # also suits the other commands, if they have no cache of their own
+  case ${1:-} in
+    proxy | cache) jvm_options="$jvm_options $proxy_options" ;;
+    daemon) jvm_options="$jvm_options $daemon_options" cache=$caches/daemon.aot ;;
+    vrrp | mon) ;;
+    *) [ ! -f "$caches/command.aot" ] || cache=$caches/command.aot ;;
+  esac
   # `proxy -m MEGABYTES`: JVM limits can only be set at start-up. Half goes to the heap, half to direct buffers.
   if [ "${1:-}" = proxy ]; then
     before=

@@ -1,5 +1,9 @@
-# shellcheck shell=sh
-# train-cache.sh JAVA_HOME JAR: creates the start-up caches for a jar that Maven built directly (see app/pom.xml).
-. "${0%/*}/launch.sh"
-. "${0%/*}/build-jar.sh"
-train_caches "$(cd "${0%/*}/.." && pwd)" "$1" "$2"
+#!/bin/sh
+# Creates the start-up caches of app/target/aplomb.jar, unless they exist. The launcher does this after its own builds.
+home=$(cd "${0%/*}/.." && pwd -P)
+. "$home/build-tools/find-jdk.sh"
+. "$home/build-tools/launch.sh"
+. "$home/build-tools/build-jar.sh"
+java_home=$(find_jdk 25) && check_tree "$home" || exit 1
+[ -f "$home/app/target/aplomb.jar" ] || { echo "$0: there is no jar; run ./mvnw verify" >&2; exit 1; }
+train_caches "$home" "$java_home" "$home/app/target/aplomb.jar"

@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# train-daemon-cache.sh JAVA_HOME JAR DIRECTORY: creates the start-up caches of the daemon and its watchdog in a
+# train-daemon-cache.sh JAVA_HOME JAR DIRECTORY: creates the start-up caches of the daemon, its watchdog and the commands in a
 # directory, from a daemon that forms a cluster, and starts a resource and a load balancer. The cluster has a second node
 # where the kernel has veth devices. The paths must be absolute. Requires network and PID namespaces.
 set -eu
@@ -49,6 +49,7 @@ timeout --foreground -s KILL 180 unshare $([ "$(id -u)" = 0 ] || echo --map-root
   (aplomb config list)
   (aplomb status)
   (aplomb status --json)
+  "$jdk/bin/java" $jvm_options $usual_collector "-XX:AOTCacheOutput=$output/command.aot" -cp "$jar" io.aplomb.app.CommandTraining
   kill "$daemon"
   wait "$daemon" || true # the JVM writes the cache when it exits
   test -s "$output/daemon.aot"

@@ -38,7 +38,7 @@ install_jar_and_caches() {
     echo "assemble.sh: the start-up cache is not usable; see $target/training" >&2
     exit 1
   }
-  for cache in proxy daemon watchdog; do
+  for cache in proxy daemon watchdog command; do
     [ -f "$(cache_directory "$home/aplomb.jar")/$cache.aot" ] ||
       echo "assemble.sh: warning: the $cache has no start-up cache; see $target/training" >&2
   done

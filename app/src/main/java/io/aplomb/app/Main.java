@@ -50,6 +50,10 @@ public final class Main {
 
     /** Runs the command given by the arguments and exits with its exit code. */
     public static void main(String[] arguments) {
+        System.exit(execute(arguments));
+    }
+
+    static int execute(String[] arguments) {
         TemporaryDirectory.secure();
         if (arguments.length > 0 && arguments[0].equals(CommandLineProgram.PROXY)) {
             ProcessSignals.useDefaultSigint();
@@ -62,7 +66,7 @@ public final class Main {
         int command = CommandLineProgram.commandIndex(arguments);
         boolean exact = command >= 0 && UNFILTERED.contains(arguments[command]);
         PrintStream out = exact ? System.out : filtered(FileDescriptor.out, System.out);
-        System.exit(run(arguments, System.getenv(), out, filtered(FileDescriptor.err, System.err)));
+        return run(arguments, System.getenv(), out, filtered(FileDescriptor.err, System.err));
     }
 
     /**

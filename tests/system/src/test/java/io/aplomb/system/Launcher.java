@@ -25,13 +25,7 @@ public final class Launcher {
             Path root = ProjectDirectory.root();
             launcher = root.resolve("aplomb");
             succeed(launcher.toString(), "--version");
-            if (!Files.isDirectory(caches())) {
-                succeed(
-                        "sh",
-                        root.resolve("build-tools/train-cache.sh").toString(),
-                        System.getProperty("java.home"),
-                        root.resolve("app/target/aplomb.jar").toString());
-            }
+            succeed(root.resolve("build-tools/train-cache.sh").toString());
             ready = launcher;
         }
         return launcher;
