@@ -14,8 +14,13 @@ concurrency:
 
 jobs:
   test:
+    name: ${{ matrix.part }}
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [lint, unit, system, cluster]
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 60
     # The tests are written for Debian's packages, and need root, namespaces and loop devices.
     container:
       image: debian:bookworm
@@ -29,9 +34,9 @@ jobs:
           java-version: 25
       # The tests refuse to run a program as root from a directory that another user owns.
       - run: chown -R root:root /__w /__t
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.part }}
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: test-reports
+          name: test-reports-${{ matrix.part }}
           path: '**/target/surefire-reports'
