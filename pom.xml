@@ -56,11 +56,13 @@
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
 
-        <warnings.fatal>-Werror</warnings.fatal>
         <aplomb.jar.skip>false</aplomb.jar.skip>
         <aplomb.systemTests>false</aplomb.systemTests>
+        <!-- Whether test classes run at the same time, and how many for each processor. Many tests mostly wait. -->
+        <test.classes.mode>concurrent</test.classes.mode>
+        <test.threads.factor>2</test.threads.factor>
         <!-- Most test JVMs end before the optimizing compiler pays off. Modules with long simulations override this. -->
-        <test.jvm.options>-XX:TieredStopAtLevel=1</test.jvm.options>
+        <test.jvm.options>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms512m</test.jvm.options>
         <!-- The profile "coverage" sets this. -->
         <coverage.agent/>
         <!-- For the profile "mutation": the classes to mutate, and the tests to run on them. -->
@@ -576,93 +578,16 @@
                         <enabled>true</enabled>
                     </upToDateChecking>
                 </configuration>
-                <executions>
-                    <execution>
-                        <id>format</id>
-                        <phase>verify</phase>
-                        <goals>
-                            <goal>check</goal>
-                        </goals>
-                    </execution>
-                </executions>
             </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-compiler-plugin</artifactId>
                 <version>${maven-compiler-plugin.version}</version>
                 <configuration>
-                    <showWarnings>true</showWarnings>
                     <parameters>true</parameters>
-                    <!-- Through javax.tools, javac ignores -XDprocloader (build-tools/ReusedPluginLoader.java). -->
-                    <forceLegacyJavacApi>true</forceLegacyJavacApi>
-                    <compilerArgs>
-                        <arg>-Xlint:all,-processing,-serial,-this-escape,-restricted,-classfile,-requires-automatic,-path</arg>
-                        <arg>${warnings.fatal}</arg>
-                        <arg>-XDcompilePolicy=simple</arg>
-                        <arg>-XDprocloader=ReusedPluginLoader</arg>
-                        <arg>--should-stop=ifError=FLOW</arg>
-                        <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                        <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:MissingSummary:OFF -Xep:EqualsGetClass:OFF -Xep:InlineMeSuggester:OFF -Xep:StringSplitter:OFF -Xep:StringConcatToTextBlock:OFF -Xep:ArrayRecordComponent:OFF -Xep:InvalidParam:OFF -Xep:EnumOrdinal:OFF -Xep:AvoidCommonTypeNames:OFF -Xep:ReferenceEquality:OFF -Xep:ImmutableEnumChecker:OFF</arg>
-                    </compilerArgs>
-                    <annotationProcessorPaths>
-                        <path>
-                            <groupId>com.google.errorprone</groupId>
-                            <artifactId>error_prone_core</artifactId>
-                            <version>${errorprone.version}</version>
-                        </path>
-                        <path>
-                            <groupId>com.uber.nullaway</groupId>
-                            <artifactId>nullaway</artifactId>
-                            <version>${nullaway.version}</version>
-                        </path>
-                    </annotationProcessorPaths>
+                    <proc>none</proc>
+                    <showWarnings>false</showWarnings>
                 </configuration>
-                <executions>
-                    <execution>
-                        <!-- Tests get Error Prone's errors and NullAway, but not the style warnings. -->
-                        <id>default-testCompile</id>
-                        <configuration>
-                            <compilerArgs combine.self="override">
-                                <arg>-Xlint:all,-processing,-serial,-this-escape,-restricted,-classfile,-requires-automatic,-path</arg>
-                                <arg>${warnings.fatal}</arg>
-                                <arg>-XDcompilePolicy=simple</arg>
-                                <arg>-XDprocloader=ReusedPluginLoader</arg>
-                                <arg>--should-stop=ifError=FLOW</arg>
-                                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                                <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:MissingSummary:OFF -Xep:EqualsGetClass:OFF -Xep:InlineMeSuggester:OFF -Xep:StringSplitter:OFF -Xep:StringConcatToTextBlock:OFF -Xep:ArrayRecordComponent:OFF -Xep:InvalidParam:OFF -Xep:EnumOrdinal:OFF -Xep:AvoidCommonTypeNames:OFF -Xep:ReferenceEquality:OFF -Xep:ImmutableEnumChecker:OFF</arg>
-                            </compilerArgs>
-                        </configuration>
-                    </execution>
-                </executions>
-            </plugin>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-checkstyle-plugin</artifactId>
-                <version>${maven-checkstyle-plugin.version}</version>
-                <dependencies>
-                    <dependency>
-                        <groupId>com.puppycrawl.tools</groupId>
-                        <artifactId>checkstyle</artifactId>
-                        <version>${checkstyle.version}</version>
-                    </dependency>
-                </dependencies>
-                <configuration>
-                    <configLocation>${maven.multiModuleProjectDirectory}/build-tools/sizes.checkstyle.xml</configLocation>
-                    <!-- Leaves out generated sources. -->
-                    <sourceDirectories>${project.build.sourceDirectory}</sourceDirectories>
-                    <includeTestSourceDirectory>true</includeTestSourceDirectory>
-                    <consoleOutput>true</consoleOutput>
-                    <violationSeverity>warning</violationSeverity>
-                </configuration>
-                <executions>
-                    <execution>
-                        <id>sizes</id>
-                        <phase>verify</phase>
-                        <goals>
-                            <goal>check</goal>
-                        </goals>
-                    </execution>
-                </executions>
             </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
@@ -673,6 +598,7 @@
                     <systemPropertyVariables>
                         <aplomb.systemTests>${aplomb.systemTests}</aplomb.systemTests>
                         <aplomb.skipFile>${maven.multiModuleProjectDirectory}/target/skipped-tests/${project.artifactId}.tsv</aplomb.skipFile>
+                        <aplomb.timeFile>${maven.multiModuleProjectDirectory}/target/test-times/${project.artifactId}.tsv</aplomb.timeFile>
                     </systemPropertyVariables>
                     <environmentVariables>
                         <!-- Whoever runs these tests already runs the build of this tree. -->
@@ -686,12 +612,13 @@
                     </environmentVariables>
                     <trimStackTrace>false</trimStackTrace>
                     <runOrder>alphabetical</runOrder>
-                    <!-- Tests run sequentially unless they are annotated with @Execution(CONCURRENT). -->
+                    <!-- The methods of a class run one after the other unless it is annotated with @Execution(CONCURRENT). -->
                     <properties>
                         <configurationParameters>
                             junit.jupiter.execution.parallel.enabled = true
                             junit.jupiter.execution.parallel.mode.default = same_thread
-                            junit.jupiter.execution.parallel.mode.classes.default = same_thread
+                            junit.jupiter.execution.parallel.mode.classes.default = ${test.classes.mode}
+                            junit.jupiter.execution.parallel.config.dynamic.factor = ${test.threads.factor}
                             junit.jupiter.execution.parallel.config.executor-service = WORKER_THREAD_POOL
                         </configurationParameters>
                     </properties>
@@ -787,10 +714,112 @@
 
     <profiles>
         <profile>
+            <!-- "./mvnw -Pchecks" runs the static checks. It compiles into a directory of its own, so tests can run meanwhile. -->
+            <id>checks</id>
+            <build>
+                <defaultGoal>process-test-classes</defaultGoal>
+                <directory>${project.basedir}/target/checks</directory>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-compiler-plugin</artifactId>
+                        <configuration>
+                            <showWarnings>true</showWarnings>
+                            <proc>full</proc>
+                            <!-- Through javax.tools, javac ignores -XDprocloader (build-tools/ReusedPluginLoader.java). -->
+                            <forceLegacyJavacApi>true</forceLegacyJavacApi>
+                            <compilerArgs>
+                                <arg>-Xlint:all,-processing,-serial,-this-escape,-restricted,-classfile,-requires-automatic,-path</arg>
+                                <arg>-Werror</arg>
+                                <arg>-XDcompilePolicy=simple</arg>
+                                <arg>-XDprocloader=ReusedPluginLoader</arg>
+                                <arg>--should-stop=ifError=FLOW</arg>
+                                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:MissingSummary:OFF -Xep:EqualsGetClass:OFF -Xep:InlineMeSuggester:OFF -Xep:StringSplitter:OFF -Xep:StringConcatToTextBlock:OFF -Xep:ArrayRecordComponent:OFF -Xep:InvalidParam:OFF -Xep:EnumOrdinal:OFF -Xep:AvoidCommonTypeNames:OFF -Xep:ReferenceEquality:OFF -Xep:ImmutableEnumChecker:OFF</arg>
+                            </compilerArgs>
+                            <annotationProcessorPaths>
+                                <path>
+                                    <groupId>com.google.errorprone</groupId>
+                                    <artifactId>error_prone_core</artifactId>
+                                    <version>${errorprone.version}</version>
+                                </path>
+                                <path>
+                                    <groupId>com.uber.nullaway</groupId>
+                                    <artifactId>nullaway</artifactId>
+                                    <version>${nullaway.version}</version>
+                                </path>
+                            </annotationProcessorPaths>
+                        </configuration>
+                        <executions>
+                            <execution>
+                                <!-- Tests get Error Prone's errors and NullAway, but not the style warnings. -->
+                                <id>default-testCompile</id>
+                                <configuration>
+                                    <compilerArgs combine.self="override">
+                                        <arg>-Xlint:all,-processing,-serial,-this-escape,-restricted,-classfile,-requires-automatic,-path</arg>
+                                        <arg>-Werror</arg>
+                                        <arg>-XDcompilePolicy=simple</arg>
+                                        <arg>-XDprocloader=ReusedPluginLoader</arg>
+                                        <arg>--should-stop=ifError=FLOW</arg>
+                                        <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                                        <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:MissingSummary:OFF -Xep:EqualsGetClass:OFF -Xep:InlineMeSuggester:OFF -Xep:StringSplitter:OFF -Xep:StringConcatToTextBlock:OFF -Xep:ArrayRecordComponent:OFF -Xep:InvalidParam:OFF -Xep:EnumOrdinal:OFF -Xep:AvoidCommonTypeNames:OFF -Xep:ReferenceEquality:OFF -Xep:ImmutableEnumChecker:OFF</arg>
+                                    </compilerArgs>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>com.diffplug.spotless</groupId>
+                        <artifactId>spotless-maven-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>format</id>
+                                <phase>process-test-classes</phase>
+                                <goals>
+                                    <goal>check</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-checkstyle-plugin</artifactId>
+                        <version>${maven-checkstyle-plugin.version}</version>
+                        <dependencies>
+                            <dependency>
+                                <groupId>com.puppycrawl.tools</groupId>
+                                <artifactId>checkstyle</artifactId>
+                                <version>${checkstyle.version}</version>
+                            </dependency>
+                        </dependencies>
+                        <configuration>
+                            <configLocation>${maven.multiModuleProjectDirectory}/build-tools/sizes.checkstyle.xml</configLocation>
+                            <!-- Leaves out generated sources. -->
+                            <sourceDirectories>${project.build.sourceDirectory}</sourceDirectories>
+                            <includeTestSourceDirectory>true</includeTestSourceDirectory>
+                            <consoleOutput>true</consoleOutput>
+                            <violationSeverity>warning</violationSeverity>
+                        </configuration>
+                        <executions>
+                            <execution>
+                                <id>sizes</id>
+                                <phase>process-test-classes</phase>
+                                <goals>
+                                    <goal>check</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+        <profile>
             <!-- Adds the tests annotated with @SystemTest, which need root, namespaces or peer programs. -->
             <id>system</id>
             <properties>
                 <aplomb.systemTests>true</aplomb.systemTests>
+                <test.classes.mode>same_thread</test.classes.mode>
+                <test.threads.factor>1.5</test.threads.factor>
             </properties>
         </profile>
         <profile>
@@ -882,53 +911,13 @@
             </build>
         </profile>
         <profile>
-            <!-- For development: compile and test. Warnings are not fatal, and formatting is not checked. -->
-            <id>quick</id>
-            <properties>
-                <checkstyle.skip>true</checkstyle.skip>
-                <warnings.fatal>-Xdiags:compact</warnings.fatal>
-            </properties>
-            <build>
-                <plugins>
-                    <plugin>
-                        <groupId>com.diffplug.spotless</groupId>
-                        <artifactId>spotless-maven-plugin</artifactId>
-                        <executions>
-                            <execution>
-                                <id>format</id>
-                                <phase>none</phase>
-                            </execution>
-                        </executions>
-                    </plugin>
-                </plugins>
-            </build>
-        </profile>
-        <profile>
             <!-- Used by ./aplomb: builds the jar, without tests or checks. -->
             <id>jar</id>
             <properties>
                 <enforcer.skip>true</enforcer.skip>
                 <forbiddenapis.skip>true</forbiddenapis.skip>
                 <maven.test.skip>true</maven.test.skip>
-                <spotless.check.skip>true</spotless.check.skip>
-                <checkstyle.skip>true</checkstyle.skip>
             </properties>
-            <build>
-                <plugins>
-                    <plugin>
-                        <groupId>org.apache.maven.plugins</groupId>
-                        <artifactId>maven-compiler-plugin</artifactId>
-                        <configuration>
-                            <showWarnings>false</showWarnings>
-                            <compilerArgs combine.self="override">
-                                <arg>-Xlint:none</arg>
-                            </compilerArgs>
-                            <annotationProcessorPaths combine.self="override"/>
-                            <proc>none</proc>
-                        </configuration>
-                    </plugin>
-                </plugins>
-            </build>
         </profile>
     </profiles>
 </project>

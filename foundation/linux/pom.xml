@@ -12,6 +12,11 @@
     <artifactId>aplomb-linux</artifactId>
     <description>Linux system calls, netlink, nftables and IPVS, through the Foreign Function and Memory API.</description>
 
+    <properties>
+        <!-- These tests examine the descriptors and the children of their own process. -->
+        <test.classes.mode>same_thread</test.classes.mode>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.aplomb</groupId>

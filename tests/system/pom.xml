@@ -38,28 +38,18 @@
     <build>
         <plugins>
             <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-surefire-plugin</artifactId>
-                <configuration>
-                    <systemPropertyVariables>
-                        <!-- These tests wait about half of the time, so three run on two processors. -->
-                        <junit.jupiter.execution.parallel.config.dynamic.factor>1.5</junit.jupiter.execution.parallel.config.dynamic.factor>
-                    </systemPropertyVariables>
-                </configuration>
-            </plugin>
-            <plugin>
                 <groupId>org.codehaus.mojo</groupId>
                 <artifactId>exec-maven-plugin</artifactId>
                 <executions>
                     <execution>
                         <!-- This module is built last, so the summary covers the whole build. -->
-                        <id>skip-summary</id>
+                        <id>test-summary</id>
                         <phase>verify</phase>
                         <goals>
                             <goal>exec</goal>
                         </goals>
                         <configuration>
-                            <executable>${maven.multiModuleProjectDirectory}/build-tools/skip-summary.sh</executable>
+                            <executable>${maven.multiModuleProjectDirectory}/build-tools/test-summary.sh</executable>
                         </configuration>
                     </execution>
                 </executions>

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.monitoring.probe.Probes;
 import io.aplomb.testkit.ChildJvm;
+import io.aplomb.testkit.SystemTest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Timeout;
 /** Tests that MariaDB's driver is separate from the jar, as its license asks, and still found. */
 @Timeout(300)
 @RunsConcurrently
+@SystemTest
 class JarTest {
     private final Path jar = Launcher.built().resolveSibling("app/target/aplomb.jar");
 

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests ./aplomb as a user invokes it. */
 @Timeout(300)
+@SystemTest
 class LauncherTest {
     /**
      * The distance between an entry's CRC-32 and its name in a jar's index (APPNOTE.TXT, 4.3.12).
@@ -285,7 +286,6 @@ class LauncherTest {
     }
 
     @Test
-    @SystemTest
     void launcher_asRootInATreeThatOthersCanChange_doesNotBuild() throws Exception {
         assumeTrue(Processes.getuid() == 0, "needs root");
         Path mark = directory.resolve("built");

@@ -3,6 +3,7 @@ package io.aplomb.testkit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -31,23 +32,23 @@ public final class ProjectDirectory {
     /** Returns every project file, relative to the root. */
     public static List<Path> files() {
         Path root = root();
-        try (Stream<Path> all = Files.walk(root)) {
-            return all.filter(Files::isRegularFile)
-                    .map(root::relativize)
-                    .filter(ProjectDirectory::isProjectFile)
-                    .sorted()
-                    .toList();
+        return filesIn(root).map(root::relativize).sorted().toList();
+    }
+
+    /** Does not enter the excluded directories, in which another build may be deleting files. */
+    private static Stream<Path> filesIn(Path directory) {
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries
+                    .filter(entry -> !EXCLUDED.contains(String.valueOf(entry.getFileName())))
+                    .toList()
+                    .stream()
+                    .flatMap(
+                            entry ->
+                                    Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)
+                                            ? filesIn(entry)
+                                            : Stream.of(entry).filter(Files::isRegularFile));
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }
-    }
-
-    private static boolean isProjectFile(Path path) {
-        for (Path part : path) {
-            if (EXCLUDED.contains(part.toString())) {
-                return false;
-            }
-        }
-        return true;
     }
 }

@@ -15,7 +15,7 @@ import org.junit.platform.launcher.TestPlan;
 
 /**
  * JUnit listener that records which tests were skipped and why, for the summary that {@code
- * build-tools/skip-summary.sh} prints at the end of the build. Each line of the file holds a
+ * build-tools/test-summary.sh} prints at the end of the build. Each line of the file holds a
  * reason, a tab and a test class. Thread-safe.
  */
 public final class SkipRecorder implements TestExecutionListener {

@@ -8,8 +8,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * Marks a test class or method that needs root, network namespaces or an installed peer such as
- * HAProxy. {@code ./mvnw verify} skips it, and {@code ./mvnw verify -Psystem} runs it.
+ * Marks a test class or method that starts the whole program, or needs root, network namespaces or
+ * an installed peer such as HAProxy. {@code ./mvnw verify} skips it, and {@code ./mvnw verify
+ * -Psystem} runs it.
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
@@ -17,7 +18,8 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 @EnabledIfSystemProperty(
         named = SystemTest.PROPERTY,
         matches = "true",
-        disabledReason = "needs root, namespaces or peer programs; add -Psystem")
+        disabledReason =
+                "starts the program, or needs root, namespaces or peer programs; add -Psystem")
 public @interface SystemTest {
     /** System property that the Maven profile {@code system} sets to {@code true}. */
     String PROPERTY = "aplomb.systemTests";

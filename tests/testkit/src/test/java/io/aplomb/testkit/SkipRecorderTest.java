@@ -23,12 +23,17 @@ class SkipRecorderTest {
                 .execute(
                         LauncherDiscoveryRequestBuilder.request()
                                 .selectors(selectClass(Sample.class))
+                                .enableImplicitConfigurationParameters(false)
                                 .build(),
-                        new SkipRecorder(file));
+                        new SkipRecorder(file),
+                        new TimeRecorder(file.resolveSibling("times.tsv")));
 
         assertThat(file)
                 .hasContent(
                         "no such file\tSkipRecorderTest$Sample\nturned off\tSkipRecorderTest$Sample");
+        assertThat(file.resolveSibling("times.tsv"))
+                .content()
+                .matches("module\t\\d+\t1\nclass\t\\d+\t.*Sample\n");
     }
 
     /** Input of the test above. Surefire does not run nested classes by itself. */

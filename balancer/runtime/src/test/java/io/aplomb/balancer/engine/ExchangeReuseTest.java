@@ -12,10 +12,12 @@ import io.aplomb.testkit.Wire;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that clients of one loop that reuse the same exchange see none of each other's state. */
+@Isolated("collects the garbage of the process")
 class ExchangeReuseTest {
 
     private final int shop = Ports.free();

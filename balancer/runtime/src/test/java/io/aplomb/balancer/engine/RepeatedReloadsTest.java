@@ -9,11 +9,13 @@ import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Tests repeated accepted and rejected reloads of a feature-rich configuration while old
  * connections stay open.
  */
+@Isolated("collects the garbage of the process")
 class RepeatedReloadsTest {
 
     private static final int RELOADS = 5;

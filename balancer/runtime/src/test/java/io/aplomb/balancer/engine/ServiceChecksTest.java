@@ -13,6 +13,7 @@ import io.aplomb.base.Clock;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedServer;
 import io.aplomb.testkit.Wire;
+import io.aplomb.testkit.WritesPrograms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests database checks, external checks and email alerts. The expected traffic was recorded from
  * HAProxy 2.6.
  */
+@WritesPrograms
 class ServiceChecksTest {
 
     /** Reached only on failure. */

@@ -13,6 +13,7 @@ import io.aplomb.linux.Processes;
 import io.aplomb.linux.UnixSockets;
 import io.aplomb.testkit.ChildJvm;
 import io.aplomb.testkit.Ports;
+import io.aplomb.testkit.SystemTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@SystemTest
 class WorkerTest {
     /** Shorter than the time for which a process waits for its start request. */
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -19,8 +19,10 @@ import java.util.concurrent.Future;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Concurrent clients on a small cache, with aborts on both sides, purges and reloads. */
+@Isolated("measures the heap")
 class CacheStressTest {
     private static final int CLIENTS = 6;
     private static final int ROUNDS = 100;

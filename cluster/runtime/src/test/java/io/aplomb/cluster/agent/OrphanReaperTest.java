@@ -6,8 +6,10 @@ import io.aplomb.linux.ProcessTable;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Tests the reaping of adopted orphan processes. */
+@Isolated("makes the process adopt orphans")
 class OrphanReaperTest {
     private static final String ORPHANS =
             "for i in 1 2 3; do setsid sleep 0.05 >/dev/null 2>&1 & echo $!; done";

@@ -11,6 +11,7 @@ import io.aplomb.cluster.fence.FenceLevel;
 import io.aplomb.cluster.fence.FenceMetadata;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
+import io.aplomb.testkit.WritesPrograms;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the fencer with real agents: the distribution's and some that the test writes. */
 @Timeout(180)
+@WritesPrograms
 class FencerTest {
     private static final int LIMIT_S = 60;
     private static final long LIMIT_MS = 60_000;

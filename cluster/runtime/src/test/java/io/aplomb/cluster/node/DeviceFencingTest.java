@@ -7,6 +7,7 @@ import io.aplomb.cluster.controller.FencingRecord;
 import io.aplomb.cluster.controller.Membership;
 import io.aplomb.cluster.fenceagent.FenceAgents;
 import io.aplomb.cluster.model.Element;
+import io.aplomb.testkit.WritesPrograms;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the path from the cluster configuration to a running fence agent. */
 @Timeout(180)
+@WritesPrograms
 class DeviceFencingTest {
     private static final int LIMIT_S = 60;
     private static final long LIMIT_MS = 60_000;

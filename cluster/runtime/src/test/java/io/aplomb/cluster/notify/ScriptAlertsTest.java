@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.SystemTest;
+import io.aplomb.testkit.WritesPrograms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests alerts with real scripts. */
 @Timeout(120)
+@WritesPrograms
 class ScriptAlertsTest {
     private static final Path SAMPLE = Path.of("/usr/share/pacemaker/alerts/alert_file.sh.sample");
 

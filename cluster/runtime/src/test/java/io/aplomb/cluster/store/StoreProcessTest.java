@@ -3,6 +3,7 @@ package io.aplomb.cluster.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.testkit.ChildJvm;
+import io.aplomb.testkit.SystemTest;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@SystemTest
 class StoreProcessTest {
     @Test
     void killedWhileWriting_hasAllThatWasAcknowledged(@TempDir Path root) throws Exception {

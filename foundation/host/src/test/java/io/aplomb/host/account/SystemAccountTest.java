@@ -18,9 +18,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 @SystemTest
 @Timeout(180)
+@Isolated("changes the group of the process")
 class SystemAccountTest {
     @TempDir Path top;
     private SystemAccount nobody;

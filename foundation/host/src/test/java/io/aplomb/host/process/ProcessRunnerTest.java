@@ -9,6 +9,7 @@ import io.aplomb.linux.Poller;
 import io.aplomb.linux.ProcessDescriptor;
 import io.aplomb.linux.ProcessTable;
 import io.aplomb.linux.SystemCallException;
+import io.aplomb.testkit.WritesPrograms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
+@WritesPrograms
 class ProcessRunnerTest {
 
     @TempDir Path directory;

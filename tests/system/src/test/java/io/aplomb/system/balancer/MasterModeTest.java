@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests starting, controlling and replacing the proxy as a service manager or administrator does.
  */
 @Timeout(300)
+@SystemTest
 class MasterModeTest {
     @TempDir private Path directory;
     private final int port = Ports.free();
@@ -90,7 +91,6 @@ class MasterModeTest {
     }
 
     @Test
-    @SystemTest
     void reload_asAnotherUserWithoutMaster_keepsTheCertificatesThatOnlyRootReads()
             throws Exception {
         assumeTrue(Files.getAttribute(directory, "unix:uid").equals(0), "needs root");

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.system.Launcher;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedServer;
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.testkit.Wire;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests with real processes, signals and traffic that clients notice no disruption. */
 @Timeout(120)
 @Isolated("a second is counted")
+@SystemTest
 class ProxyUnderLoadTest {
     private static final List<String> NAMES = List.of("one", "two");
 

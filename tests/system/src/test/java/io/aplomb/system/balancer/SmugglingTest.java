@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedClient;
 import io.aplomb.testkit.ScriptedServer;
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.testkit.Wire;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * receive.
  */
 @Timeout(120)
+@SystemTest
 class SmugglingTest {
     /** A request embedded in another, which must never reach the origin. */
     private static final String SMUGGLED = "GET /smuggled HTTP/1.1\r\nHost: a\r\n\r\n";

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -45,13 +46,18 @@ class TidyTest {
 
     @Test
     void sources_containNothingUnfinishedOrDisabled() {
-        assertThat(linesOf(TidyTest::isSource, UNFINISHED)).isEmpty();
-        assertThat(linesOf(TidyTest::isJava, SWITCHED_OFF)).isEmpty();
+        assertThat(linesOf(TidyTest::isSource, UNFINISHED, "TO" + "DO", "FIX" + "ME", "XX" + "X"))
+                .isEmpty();
+        assertThat(linesOf(TidyTest::isJava, SWITCHED_OFF, "@D", "@I")).isEmpty();
     }
 
     @Test
     void tests_waitForEventsAndNeverForTime() {
-        assertThat(linesOf(path -> isJava(path) && path.toString().contains("src/test/"), SLEEP))
+        assertThat(
+                        linesOf(
+                                path -> isJava(path) && path.toString().contains("src/test/"),
+                                SLEEP,
+                                "Thread.s"))
                 .isEmpty();
     }
 
@@ -60,26 +66,27 @@ class TidyTest {
         assertThat(
                         linesOf(
                                 path -> isJava(path) && path.toString().contains("src/main/"),
-                                ASSERT_KEYWORD))
+                                ASSERT_KEYWORD,
+                                "assert "))
                 .isEmpty();
     }
 
     @Test
     void types_areNamedForWhatTheyAre() {
-        assertThat(linesOf(TidyTest::isJava, DUMPING_GROUND)).isEmpty();
+        assertThat(linesOf(TidyTest::isJava, DUMPING_GROUND, "Util", "Manager", "Helper", "Common"))
+                .isEmpty();
     }
 
     @Test
     void files_nameNoRegistryAndNoMachine() {
-        assertThat(linesOf(TidyTest::isText, REGISTRY_HOST)).isEmpty();
-        assertThat(linesOf(TidyTest::isText, MACHINE_PATH)).isEmpty();
+        assertThat(linesOf(TidyTest::isText, REGISTRY_HOST, ".org", ".io")).isEmpty();
+        assertThat(linesOf(TidyTest::isText, MACHINE_PATH, "rk/", "p/h/", "ot/")).isEmpty();
     }
 
     @Test
     void lines_haveNoTrailingWhitespace() {
         Predicate<Path> files = path -> isSource(path) || path.toString().endsWith(".md");
-        assertThat(linesOf(files, Pattern.compile("[ \\t]$|\\r"))).isEmpty();
-        assertThat(linesOf(files, Pattern.compile("\\t"))).isEmpty();
+        assertThat(linesOf(files, Pattern.compile(" $|[\\t\\r]"), " \n", "\t", "\r")).isEmpty();
         List<Path> unended = new ArrayList<>();
         for (Path path : ProjectDirectory.files()) {
             if (files.test(path) && !read(path).endsWith("\n")) {
@@ -107,14 +114,25 @@ class TidyTest {
         assertThat(directories).as("packages without a @NullMarked package-info.java").isEmpty();
     }
 
-    private static List<String> linesOf(Predicate<Path> files, Pattern pattern) {
+    /**
+     * Returns the matching lines.
+     *
+     * @param fragments texts of which each match has at least one; searching for them first is much
+     *     faster
+     */
+    private static List<String> linesOf(
+            Predicate<Path> files, Pattern pattern, String... fragments) {
         List<String> found = new ArrayList<>();
         for (Path path : ProjectDirectory.files()) {
             if (!files.test(path)) {
                 continue;
             }
+            String text = read(path);
+            if (Stream.of(fragments).noneMatch(text::contains)) {
+                continue;
+            }
             int number = 0;
-            for (String line : read(path).split("\n", -1)) {
+            for (String line : text.split("\n", -1)) {
                 number++;
                 if (pattern.matcher(line).find()) {
                     found.add(path + ":" + number + ": " + line.strip());
