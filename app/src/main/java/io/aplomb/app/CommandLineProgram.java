@@ -39,6 +39,8 @@ import io.aplomb.monitoring.cli.MoncmdRun;
 import io.aplomb.monitoring.report.AvailabilityCommand;
 import io.aplomb.monitoring.timeline.ProbeCommand;
 import io.aplomb.monitoring.timeline.TimelineCommand;
+import io.aplomb.platform.cli.Invocation;
+import io.aplomb.platform.cli.PlatformCommands;
 import io.aplomb.platform.cli.PlatformSpec;
 import io.aplomb.platform.cli.RotateCommand;
 import io.aplomb.vip.cli.VrrpUsage;
@@ -57,6 +59,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.IHelpSectionRenderer;
@@ -128,6 +131,38 @@ final class CommandLineProgram {
             // As in pcs, -f FILE may precede the command.
             return foreign("pcs", all);
         }
+        int index = commandIndex(arguments);
+        if (index < 0 || isStatusOfThisNode(all) || !Invocation.supports(arguments[index])) {
+            return parse(all);
+        }
+        return new TargetDispatch(
+                        System.getenv(),
+                        words ->
+                                parse(
+                                        Stream.concat(all.stream().limit(index), words.stream())
+                                                .toList()),
+                        out,
+                        err)
+                .run(all.subList(index, all.size()));
+    }
+
+    /** Such a command always runs here. It must start fast, so it loads no class to find that. */
+    private static boolean isStatusOfThisNode(List<String> line) {
+        for (String word : line) {
+            if (word.startsWith(Invocation.FILE)
+                    || word.startsWith(Invocation.LAB)
+                    || word.startsWith(Invocation.ON)
+                    || word.equals("--help")
+                    || word.equals("-h")) {
+                return false;
+            }
+        }
+        return line.getFirst().equals(STATUS)
+                && Files.exists(StateDirectory.of(System.getenv()).membership());
+    }
+
+    private int parse(List<String> all) {
+        String[] arguments = all.toArray(new String[0]);
         int cut = foreignCommandIndex(arguments);
         if (cut < 0) {
             return commandLine(List.of()).execute(arguments);
@@ -186,7 +221,16 @@ final class CommandLineProgram {
         foreign.keySet().forEach(name -> actions.put(name, _ -> foreign(name, foreignArguments)));
         actions.putAll(ownActions(root));
         for (String name : PlatformSpec.NAMES) {
-            actions.put(name, command -> new LabPlatforms(System.getenv(), out, err).run(command));
+            actions.put(
+                    name,
+                    command ->
+                            new PlatformCommands(
+                                            System.getenv(),
+                                            LabPlatforms::control,
+                                            System.in,
+                                            out,
+                                            err)
+                                    .run(command));
             root.addSubcommand(name, CliOptions.withExitCodeOne(withHelp(PlatformSpec.of(name))));
         }
         foreign.keySet()

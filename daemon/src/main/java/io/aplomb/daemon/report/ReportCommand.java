@@ -67,9 +67,18 @@ public final class ReportCommand {
         return command;
     }
 
+    /** Returns the name of an archive for which the command line gives none. */
+    public static String defaultFile() {
+        return name() + ".zip";
+    }
+
+    private static String name() {
+        return "aplomb-report-" + TIME.format(LocalDateTime.now(ZoneId.systemDefault()));
+    }
+
     /** Writes the archive, readable only by its owner. Returns 1 if it cannot be written. */
     public int run(ParseResult command) {
-        String name = "aplomb-report-" + TIME.format(LocalDateTime.now(ZoneId.systemDefault()));
+        String name = name();
         Path file = Path.of(command.matchedPositionalValue(0, name + ".zip")).toAbsolutePath();
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             err.printf("aplomb report: %s exists; remove it or name another file%n", file);

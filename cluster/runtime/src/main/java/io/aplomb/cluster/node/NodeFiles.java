@@ -3,6 +3,7 @@ package io.aplomb.cluster.node;
 import io.aplomb.cluster.controller.Membership;
 import io.aplomb.cluster.controller.MembershipCodec;
 import io.aplomb.host.file.AtomicFile;
+import io.aplomb.host.process.StateDirectory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -36,7 +37,7 @@ public final class NodeFiles {
     }
 
     private Path membershipFile() {
-        return state.resolve("membership");
+        return new StateDirectory(state).membership();
     }
 
     private Path initializedFile() {

@@ -51,6 +51,11 @@ public record StateDirectory(Path path) {
         return path.resolve("admin.sock");
     }
 
+    /** Returns the path of the file that exists while the node belongs to a cluster. */
+    public Path membership() {
+        return path.resolve("membership");
+    }
+
     /** Returns the path of the file whose existence makes the node start with the daemon. */
     public Path enabled() {
         return path.resolve("enabled");

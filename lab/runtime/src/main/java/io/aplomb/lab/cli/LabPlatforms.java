@@ -5,8 +5,10 @@ import io.aplomb.lab.IsolationMode;
 import io.aplomb.lab.Lab;
 import io.aplomb.platform.apply.Cluster;
 import io.aplomb.platform.apply.Source;
-import io.aplomb.platform.cli.PlatformCommands;
+import io.aplomb.platform.cli.Invocation;
 import io.aplomb.platform.cli.PlatformSpec;
+import io.aplomb.platform.cli.Target;
+import io.aplomb.platform.drill.run.LabControl;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.PlatformFile;
 import java.io.Closeable;
@@ -19,46 +21,60 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
-import picocli.CommandLine.ParseResult;
 
-/** The platform commands, which run on the machines of a lab if they have the option for that. */
+/** The {@link Target} of a command line with {@code --lab}. */
 public record LabPlatforms(Map<String, String> environment, PrintStream out, PrintStream err) {
     private static final int FAILED = 1;
     private static final Duration DAEMON_LIMIT = Duration.ofMinutes(2);
     private static final long POLL_MS = 50;
 
-    /** Runs one of the commands of {@link PlatformSpec}, and returns its exit code. */
-    public int run(ParseResult command) {
-        if (!command.hasMatchedOption(PlatformSpec.LAB)) {
-            return new PlatformCommands(environment, SocketLabControl::new, System.in, out, err)
-                    .run(command);
+    /** Runs a command on a machine of the lab, and returns its exit code. */
+    public int run(Invocation invocation) throws IOException, InterruptedException {
+        LabDirectories labs = LabDirectories.of(environment);
+        if (invocation.command().equals("rebuild")) {
+            return new RebuildRehearsal(this, labs).run(invocation);
         }
-        try {
-            if (command.commandSpec().name().equals("rebuild")) {
-                return new RebuildRehearsal(this, LabDirectories.of(environment)).run(command);
-            }
-            PlatformFile file = Source.read(PlatformSpec.file(command)).contents();
-            LabDirectories labs = LabDirectories.of(environment);
-            String name = file.main().name();
-            Path lab =
-                    labs.directory(
-                            LabCommand.selectLab(
-                                    labs,
-                                    PlatformSpec.labName(command)
-                                            .orElse(labs.isUp(name) ? name : "")));
-            List<String> arguments = new ArrayList<>(PlatformSpec.withoutLab(command));
-            if (command.commandSpec().name().equals("drill")) {
-                arguments.addAll(List.of(PlatformSpec.LAB_DIRECTORY, lab.toString()));
-                return runOn(lab, PlatformTopology.CLIENT, arguments);
-            }
-            return runOnSites(lab, file.sites(), arguments);
-        } catch (IOException failed) {
-            err.println("Error: " + failed.getMessage());
-            return FAILED;
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            return FAILED;
+        String name = invocation.lab().orElse("");
+        if (!invocation.readsFile()
+                && invocation.fileOption().isEmpty()
+                && (!name.isEmpty() || !Files.exists(Path.of(invocation.file())))) {
+            Path lab = labs.directory(LabCommand.selectLab(labs, name));
+            List<String> machines = invocation.machine().map(List::of).orElse(running(lab));
+            return runOn(lab, firstMember(lab, machines), invocation.words());
         }
+        PlatformFile file = Source.describe(invocation.file());
+        if (name.isEmpty() && labs.isUp(file.main().name())) {
+            name = file.main().name();
+        }
+        Path lab = labs.directory(LabCommand.selectLab(labs, name));
+        List<String> words = invocation.localWords();
+        return switch (invocation.command()) {
+            case "plan", "apply" -> runOnSites(lab, file.sites(), words);
+            case "drill" ->
+                    runOn(
+                            lab,
+                            PlatformTopology.CLIENT,
+                            invocation.with(PlatformSpec.LAB_DIRECTORY + "=" + lab).localWords());
+            default -> runOn(lab, firstMember(lab, Target.machines(invocation, file)), words);
+        };
+    }
+
+    private static List<String> running(Path lab) throws IOException {
+        return List.of(new SocketLabControl(lab).ask(List.of("running")).split("\0", -1));
+    }
+
+    /** Returns the first of some machines that is on and, if any is, in a cluster. */
+    private static String firstMember(Path lab, List<String> machines) throws IOException {
+        List<String> on = machines.stream().filter(running(lab)::contains).toList();
+        return on.stream()
+                .filter(each -> Files.exists(new SocketLabControl(lab).state(each).membership()))
+                .findFirst()
+                .orElse(on.isEmpty() ? machines.getFirst() : on.getFirst());
+    }
+
+    /** Returns the control of the lab in a directory, for a drill on its client. */
+    public static LabControl control(Path lab) {
+        return new SocketLabControl(lab);
     }
 
     /** Builds a platform on the machines of a lab that has just started. */
@@ -79,7 +95,7 @@ public record LabPlatforms(Map<String, String> environment, PrintStream out, Pri
     private int runOnSites(Path lab, List<Platform> sites, List<String> arguments)
             throws IOException {
         for (Platform site : sites) {
-            int code = runOn(lab, site.nodes().getFirst(), arguments);
+            int code = runOn(lab, firstMember(lab, site.nodes()), arguments);
             if (code != 0) {
                 return code;
             }
@@ -99,11 +115,12 @@ public record LabPlatforms(Map<String, String> environment, PrintStream out, Pri
                                 Path.of("").toAbsolutePath().toString(),
                                 "aplomb"));
         request.addAll(arguments);
-        List<String> command = List.of(new SocketLabControl(lab).ask(request).split("\0", -1));
+        SocketLabControl control = new SocketLabControl(lab);
+        List<String> command = List.of(control.ask(request).split("\0", -1));
         out.flush();
         try {
-            if (!machine.equals(PlatformTopology.CLIENT)) {
-                awaitDaemon(new SocketLabControl(lab).state(machine).socket());
+            if (control.runsDaemon(machine) && Files.exists(control.state(machine).path())) {
+                awaitDaemon(control.state(machine).socket());
             }
             ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
             builder.environment().keySet().removeAll(LabStart.HOST_VARIABLES);

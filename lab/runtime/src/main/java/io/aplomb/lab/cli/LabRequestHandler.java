@@ -60,6 +60,7 @@ final class LabRequestHandler {
                 case "status-json" -> new LabReply(0, status.json());
                 case "enter" -> new LabReply(0, String.join("\0", enterCommand(arguments)));
                 case "logs" -> new LabReply(0, String.join("\0", logs(arguments.getFirst())));
+                case "running" -> new LabReply(0, String.join("\0", running()));
                 case "has-disks" -> new LabReply(0, Boolean.toString(lab.hasDisks()));
                 case "runs" -> new LabReply(0, Boolean.toString(runs(arguments)));
                 case "observe" ->
@@ -84,6 +85,11 @@ final class LabRequestHandler {
         } catch (IOException | IllegalArgumentException refused) {
             return new LabReply(1, String.valueOf(refused.getMessage()));
         }
+    }
+
+    /** Returns the machines that are on. */
+    private List<String> running() {
+        return lab.machines().stream().filter(LabMachine::isOn).map(LabMachine::name).toList();
     }
 
     /** Returns whether a service runs. The arguments are the machine and the service. */

@@ -4,6 +4,7 @@ import io.aplomb.lab.IsolationMode;
 import io.aplomb.lab.topology.Topology;
 import io.aplomb.platform.apply.Applier;
 import io.aplomb.platform.apply.Source;
+import io.aplomb.platform.cli.Invocation;
 import io.aplomb.platform.cli.PlatformBackup;
 import io.aplomb.platform.cli.PlatformSpec;
 import io.aplomb.platform.model.Platform;
@@ -27,14 +28,15 @@ record RebuildRehearsal(LabPlatforms platforms, LabDirectories labs) {
     private static final String WORK = "rebuild.d";
 
     /** Runs the command, and returns its exit code. The lab stays up. */
-    int run(ParseResult command) throws IOException, InterruptedException {
+    int run(Invocation invocation) throws IOException, InterruptedException {
+        ParseResult command = PlatformSpec.parse(invocation);
         long startMs = System.currentTimeMillis();
-        String name = PlatformSpec.labName(command).orElse(DEFAULT_LAB);
+        String name = invocation.lab().filter(named -> !named.isEmpty()).orElse(DEFAULT_LAB);
         if (!Topology.isName(name)) {
             throw new IOException("'%s' cannot be the name of a lab".formatted(name));
         }
         removeEarlier(name);
-        Path file = Path.of(PlatformSpec.file(command));
+        Path file = Path.of(invocation.file());
         Path lab;
         Platform site;
         try (PlatformBackup backup =

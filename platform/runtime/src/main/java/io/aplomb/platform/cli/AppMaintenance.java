@@ -13,7 +13,7 @@ import picocli.CommandLine.ParseResult;
 
 /** The command {@code aplomb app maintenance}. The caller holds the lock of {@code apply}. */
 record AppMaintenance(Cluster cluster, PrintStream out) {
-    static final String STANDARD_INPUT = "-";
+    private static final String STANDARD_INPUT = "-";
 
     void run(String application, ParseResult command) throws IOException {
         MaintenanceSwitch maintenance = new MaintenanceSwitch(cluster, application);
@@ -32,7 +32,7 @@ record AppMaintenance(Cluster cluster, PrintStream out) {
     }
 
     /** Returns the page that a command line names, cut one byte after the greatest size. */
-    static byte[] page(ParseResult command) throws IOException {
+    private static byte[] page(ParseResult command) throws IOException {
         try (InputStream page = open(command.matchedOptionValue(AppSpec.PAGE, ""))) {
             return page.readNBytes(MaintenancePages.MAX_PAGE_BYTES + 1);
         }

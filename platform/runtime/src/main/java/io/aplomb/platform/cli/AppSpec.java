@@ -13,8 +13,6 @@ final class AppSpec {
     static final String SOURCE = "--source";
     static final String MAINTENANCE = "maintenance";
     static final String PAGE = "--content";
-    static final String FILE = "--file";
-    static final String ON = "--on";
 
     private AppSpec() {}
 
@@ -88,16 +86,6 @@ final class AppSpec {
                         .name(name)
                         .exitCodeOnInvalidInput(1)
                         .addOption(CliOptions.help())
-                        .addOption(
-                                CliOptions.text(
-                                        FILE,
-                                        "FILE",
-                                        "Reach the machines of this platform file with ssh (default: platform.yaml, unless this machine is in a cluster)."))
-                        .addOption(
-                                CliOptions.text(
-                                        ON,
-                                        "MACHINE",
-                                        "With ssh, use this machine (default: the first that answers)."))
                         .addPositional(
                                 PositionalParamSpec.builder()
                                         .index("0")

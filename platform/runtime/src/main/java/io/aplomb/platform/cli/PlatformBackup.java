@@ -28,6 +28,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -163,6 +164,13 @@ public final class PlatformBackup implements AutoCloseable {
      */
     public Source source(String file) throws IOException {
         return Files.exists(Path.of(file)) ? source.withFile(file) : source;
+    }
+
+    /** Returns the platform of another file, with the releases of the backup. */
+    Source source(Source other) {
+        Map<String, Path> paths = new HashMap<>(other.paths());
+        paths.replaceAll(source.paths()::getOrDefault);
+        return new Source(other.file(), other.author(), other.contents(), paths);
     }
 
     /** Returns the differences between the platform file in the backup and another. */

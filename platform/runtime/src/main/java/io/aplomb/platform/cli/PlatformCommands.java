@@ -1,7 +1,6 @@
 package io.aplomb.platform.cli;
 
 import io.aplomb.base.Suggestions;
-import io.aplomb.cluster.node.NodeFiles;
 import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.process.StateDirectory;
 import io.aplomb.host.rpc.Json;
@@ -19,7 +18,6 @@ import io.aplomb.platform.drill.run.Drill;
 import io.aplomb.platform.drill.run.LabControl;
 import io.aplomb.platform.drill.run.RandomDrill;
 import io.aplomb.platform.model.Platform;
-import io.aplomb.platform.model.PlatformFile;
 import io.aplomb.platform.node.ApplyLock;
 import io.aplomb.platform.plan.Observed;
 import io.aplomb.platform.plan.Plan;
@@ -38,8 +36,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.ParseResult;
 
 /**
- * The commands of {@link PlatformSpec}. They run on this machine if it is a node of the platform,
- * and otherwise as {@link RemoteCommands}.
+ * The commands of {@link PlatformSpec}, on this machine.
  *
  * @param labs returns the control of the lab in a directory
  */
@@ -58,8 +55,8 @@ public record PlatformCommands(
             return switch (command.commandSpec().name()) {
                 case "init" -> new InitCommand(in, out).run(command);
                 case "plan" -> plan(command);
-                case "apply" -> apply(command);
-                case "app" -> app(command);
+                case "apply" -> apply(command, Set.of());
+                case "app" -> new AppCommands(cluster(), environment, out, err).run(command);
                 case "machine" -> replace(command);
                 case "maintain" -> maintain(command);
                 case "rebuild" -> rebuild(command);
@@ -88,57 +85,22 @@ public record PlatformCommands(
         return source.compile(isInLab() ? site.inLab() : site);
     }
 
-    private RemoteCommands remote() {
-        return new RemoteCommands(environment, out, err);
-    }
-
     private Source source(ParseResult command) throws IOException {
-        return source(command, PlatformSpec.file(command));
+        return command.hasMatchedOption(PlatformSpec.BUNDLE)
+                ? bundle(command)
+                : Source.read(PlatformSpec.file(command));
     }
 
-    private Source source(ParseResult command, String file) throws IOException {
-        if (!command.hasMatchedOption(PlatformSpec.BUNDLE)) {
-            return Source.read(file);
-        }
-        Source source =
-                Source.readBundle(Path.of(command.matchedOptionValue(PlatformSpec.BUNDLE, "")));
-        requireOwnSite(source);
-        return source;
-    }
-
-    /** Returns the site of which this machine is a node. */
-    private Optional<Platform> ownSite(PlatformFile file) {
-        String self = EventJournal.nodeName(environment);
-        return file.siteOf(self).filter(site -> site.nodes().contains(self));
-    }
-
-    private int app(ParseResult app) throws IOException, InterruptedException {
-        ParseResult command = app.hasSubcommand() ? app.subcommand() : app;
-        boolean remote =
-                command.hasMatchedOption(AppSpec.FILE)
-                        || command.hasMatchedOption(AppSpec.ON)
-                        || (app.hasSubcommand() && hasFileButNoCluster(PlatformSpec.DEFAULT_FILE));
-        if (!remote) {
-            return new AppCommands(cluster(), environment, out, err).run(app);
-        }
-        String file = command.matchedOptionValue(AppSpec.FILE, PlatformSpec.DEFAULT_FILE);
-        return remote().app(command, Source.describe(file));
-    }
-
-    private boolean hasFileButNoCluster(String file) throws IOException {
-        return Files.exists(Path.of(file))
-                && new NodeFiles(StateDirectory.of(environment).path()).membership().isEmpty();
+    static Source bundle(ParseResult command) throws IOException {
+        return Source.readBundle(Path.of(command.matchedOptionValue(PlatformSpec.BUNDLE, "")));
     }
 
     private int plan(ParseResult command) throws IOException, InterruptedException {
         Source source = source(command);
         boolean offline = command.hasMatchedOption(PlatformSpec.OFFLINE);
-        Optional<Platform> own = ownSite(source.contents()).filter(_ -> !offline);
-        if (own.isEmpty() && !offline) {
-            return remote().plan(command, source);
-        }
         int code = OK;
-        for (Platform site : own.map(List::of).orElse(source.contents().sites())) {
+        for (Platform site :
+                offline ? source.contents().sites() : List.of(requireOwnSite(source))) {
             Desired desired = compile(source, site);
             Observed observed =
                     offline ? Observed.nothing("") : new Observer(cluster()).observe(desired);
@@ -160,7 +122,9 @@ public record PlatformCommands(
 
     private Platform requireOwnSite(Source source) throws IOException {
         String self = EventJournal.nodeName(environment);
-        return ownSite(source.contents())
+        return source.contents()
+                .siteOf(self)
+                .filter(site -> site.nodes().contains(self))
                 .orElseThrow(
                         () ->
                                 new IOException(
@@ -174,17 +138,10 @@ public record PlatformCommands(
             throw new IOException("specify what to do: aplomb machine replace NAME");
         }
         List<String> names = command.matchedPositionalValue(0, List.of());
-        Source source = source(command, PlatformSpec.fileOption(command));
-        return ownSite(source.contents()).isEmpty()
-                ? remote().replace(command, source, names)
-                : apply(command, source, Set.copyOf(names));
+        return apply(command, Set.copyOf(names));
     }
 
     private int maintain(ParseResult command) throws IOException, InterruptedException {
-        String file = PlatformSpec.fileOption(command);
-        if (!command.hasMatchedOption(PlatformSpec.BUNDLE) && hasFileButNoCluster(file)) {
-            return remote().maintain(command, Source.read(file));
-        }
         DaemonCluster cluster = cluster();
         MaintainCommand maintain = new MaintainCommand(cluster, out);
         List<String> program = command.matchedPositionalValue(0, List.of());
@@ -194,7 +151,7 @@ public record PlatformCommands(
             return OK;
         }
         if (!program.isEmpty() || reboot) {
-            Source source = source(command, file);
+            Source source = source(command);
             Desired desired = compile(source, requireOwnSite(source));
             try (ApplyLock _ = lock(environment)) {
                 maintain.begin(
@@ -208,15 +165,9 @@ public record PlatformCommands(
         return OK;
     }
 
-    private int apply(ParseResult command) throws IOException, InterruptedException {
-        Source source = source(command);
-        return ownSite(source.contents()).isEmpty()
-                ? remote().apply(command, source)
-                : apply(command, source, Set.of());
-    }
-
-    private int apply(ParseResult command, Source source, Set<String> replaced)
+    private int apply(ParseResult command, Set<String> replaced)
             throws IOException, InterruptedException {
+        Source source = source(command);
         Platform site = requireOwnSite(source);
         requireDaemon(environment);
         DaemonCluster cluster = cluster();
@@ -233,7 +184,7 @@ public record PlatformCommands(
         } catch (IOException absent) {
             throw new IOException(
                     absent.getMessage()
-                            + "\n  unlike apply, rebuild does not work through ssh: copy the key to one of the new machines, and run it there",
+                            + "\n  on another computer, rebuild needs a platform file with the new machines: add --file FILE",
                     absent);
         }
         try (ApplyLock _ = lock(environment)) {
@@ -246,7 +197,7 @@ public record PlatformCommands(
         return new Applier.Options(
                 each ->
                         isConfirmed(
-                                command,
+                                PlatformSpec.values(command, PlatformSpec.CONFIRM),
                                 each.name(),
                                 "With this change, " + each.consequence() + "."),
                 PlatformSpec.values(command, PlatformSpec.CONFIRM),
@@ -259,8 +210,8 @@ public record PlatformCommands(
                 .orElseThrow(() -> new IOException("aplomb apply is running on this machine"));
     }
 
-    static boolean isConfirmed(ParseResult command, String name, String warning) {
-        return PlatformSpec.values(command, PlatformSpec.CONFIRM).contains(name)
+    static boolean isConfirmed(List<String> confirmed, String name, String warning) {
+        return confirmed.contains(name)
                 || Terminal.ask("%s Type %s to go on: ".formatted(warning, name), false)
                         .map(String::strip)
                         .equals(Optional.of(name));
@@ -270,10 +221,6 @@ public record PlatformCommands(
         Optional<RandomOptions> random = RandomOptions.of(command);
         Source source = source(command);
         Set<Fault.Kind> kinds = kinds(PlatformSpec.values(command, PlatformSpec.ONLY));
-        if (ownSite(source.contents()).isEmpty()
-                && !command.hasMatchedOption(PlatformSpec.LAB_DIRECTORY)) {
-            return remote().drill(command, source);
-        }
         Drill drill = prepareDrill(command, source);
         List<String> pages = PlatformSpec.values(command, PlatformSpec.PAGE);
         random.ifPresent(each -> out.println("Seed " + each.seed()));
@@ -317,11 +264,11 @@ public record PlatformCommands(
                     out::println);
         }
         DaemonCluster cluster = new DaemonCluster(environment, _ -> {});
-        Platform site = ownSite(source.contents()).orElseThrow();
+        Platform site = requireOwnSite(source);
         requireDaemon(environment);
         SwitchoverWarnings.print(cluster, out);
         if (!isConfirmed(
-                command,
+                PlatformSpec.values(command, PlatformSpec.CONFIRM),
                 site.name(),
                 "The drill kills the servers of the real platform, and its users will notice.")) {
             throw new IOException(

@@ -3,14 +3,16 @@ package io.aplomb.platform.cli;
 import io.aplomb.host.text.CliOptions;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.drill.Fault;
-import java.util.ArrayList;
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
 /** The command-line syntax of the platform commands. */
@@ -18,9 +20,6 @@ public final class PlatformSpec {
     /** The names of the commands. */
     public static final List<String> NAMES =
             List.of("init", "plan", "apply", "drill", "app", "machine", "maintain", "rebuild");
-
-    /** The option that directs a command to a lab. */
-    public static final String LAB = "--lab";
 
     /** The internal option that tells a drill inside a lab where the lab's sockets are. */
     public static final String LAB_DIRECTORY = "--lab-directory";
@@ -55,7 +54,6 @@ public final class PlatformSpec {
     static final String HTML = "--html";
     static final String REBOOT = "--reboot";
     static final String CANCEL = "--cancel";
-    private static final String FILE = "--file";
 
     private PlatformSpec() {}
 
@@ -84,9 +82,7 @@ public final class PlatformSpec {
                             .addOption(
                                     CliOptions.flag(
                                             OFFLINE,
-                                            "Contact no machine, and assume that all are empty."))
-                            .addOption(hidden(BUNDLE))
-                            .addOption(lab());
+                                            "Contact no machine, and assume that all are empty."));
             case "apply" ->
                     command(name, "Makes the machines match a platform file.")
                             .addOption(
@@ -97,9 +93,7 @@ public final class PlatformSpec {
                             .addOption(
                                     CliOptions.flag(
                                             NO_ROLLBACK,
-                                            "If a step fails, leave everything as it is."))
-                            .addOption(hidden(BUNDLE))
-                            .addOption(lab());
+                                            "If a step fails, leave everything as it is."));
             case "app" -> AppSpec.of();
             case "machine" -> machine();
             case "maintain" -> maintain();
@@ -115,12 +109,10 @@ public final class PlatformSpec {
                                 "Puts a clean machine in the place of a lost one, or fills its new disk.",
                                 "1..*",
                                 "NAME")
-                        .addOption(fileOption())
-                        .addOption(list(CONFIRM, "NAME", "As for apply."))
-                        .addOption(hidden(BUNDLE));
+                        .addOption(list(CONFIRM, "NAME", "As for apply."));
         CommandSpec machine = CommandSpec.create().name("machine");
         machine.usageMessage().description("Replaces the machines of a platform.");
-        return machine.addSubcommand(replace.name(), replace);
+        return machine.addSubcommand(replace.name(), readingTheFile(replace));
     }
 
     private static CommandSpec maintain() {
@@ -128,7 +120,8 @@ public final class PlatformSpec {
         maintain.usageMessage()
                 .description(
                         "Runs a command on one machine after the other, each taken out of service.");
-        return maintain.addPositional(
+        return readingTheFile(maintain)
+                .addPositional(
                         PositionalParamSpec.builder()
                                 .arity("0..*")
                                 .type(List.class)
@@ -143,15 +136,11 @@ public final class PlatformSpec {
                         list(
                                 PAGE,
                                 "PATH",
-                                "Request this page (default: the first page of each application)."))
-                .addOption(hidden(BUNDLE))
-                .addOption(fileOption());
+                                "Request this page (default: the first page of each application)."));
     }
 
     private static CommandSpec rebuild() {
-        return command(
-                        "rebuild",
-                        "Builds a lost platform on clean machines, from its backups. Run it on one of them.")
+        return command("rebuild", "Builds a lost platform on clean machines, from its backups.")
                 .addOption(
                         CliOptions.text(
                                 FROM,
@@ -170,28 +159,13 @@ public final class PlatformSpec {
                                 TIME,
                                 "TIME",
                                 "Return to this time, such as 2026-12-24T17:45:00Z, instead of the latest state."))
-                .addOption(list(CONFIRM, "NAME", "As for apply."))
-                .addOption(
-                        lab().toBuilder()
-                                .description(
-                                        "Rehearse on this computer, in a new lab of this name (default: rebuild).")
-                                .build());
-    }
-
-    private static OptionSpec fileOption() {
-        return CliOptions.text(FILE, "FILE", "The platform file (default: platform.yaml).");
-    }
-
-    /** Returns the file of a command whose operands are something else. */
-    static String fileOption(ParseResult command) {
-        return command.matchedOptionValue(FILE, "platform.yaml");
+                .addOption(list(CONFIRM, "NAME", "As for apply."));
     }
 
     private static CommandSpec drill() {
         return command(
                         "drill",
                         "Fails each part of a platform in turn, and reports what clients notice.")
-                .addOption(lab())
                 .addOption(list(CONFIRM, "NAME", "Drill the real platform of this name."))
                 .addOption(
                         list(
@@ -217,7 +191,6 @@ public final class PlatformSpec {
                 .addOption(
                         CliOptions.text(
                                 HTML, "FILE", "Also write the report as a page with a chart."))
-                .addOption(hidden(BUNDLE))
                 .addOption(hidden(LAB_DIRECTORY));
     }
 
@@ -230,35 +203,39 @@ public final class PlatformSpec {
         return Optional.of(desired).filter(_ -> command.hasMatchedOption(SHOW));
     }
 
-    /** Returns the file that a command line names. */
+    /** Adds the options by which a {@link Target} passes the platform file to the parser. */
+    private static CommandSpec readingTheFile(CommandSpec command) {
+        return command.addOption(hidden(Invocation.FILE)).addOption(hidden(BUNDLE));
+    }
+
+    /** Returns the platform file that a command line names. */
     public static String file(ParseResult command) {
-        String afterLab = command.matchedOptionValue(LAB, "");
-        return command.matchedPositionalValue(0, isFile(afterLab) ? afterLab : DEFAULT_FILE);
+        String operand =
+                command.commandSpec().name().equals("init")
+                                || Invocation.WITH_FILE_OPERAND.contains(
+                                        command.commandSpec().name())
+                        ? command.matchedPositionalValue(0, DEFAULT_FILE)
+                        : DEFAULT_FILE;
+        return command.matchedOptionValue(Invocation.FILE, operand);
     }
 
-    /** Returns the lab that a command line names. In {@code --lab FILE}, it names none. */
-    public static Optional<String> labName(ParseResult command) {
-        return Optional.of(command.matchedOptionValue(LAB, ""))
-                .filter(word -> !word.isEmpty() && !isFile(word));
-    }
-
-    private static boolean isFile(String word) {
-        return word.contains(".") || word.contains("/");
-    }
-
-    /** Returns the arguments of a command line without its lab. */
-    public static List<String> withoutLab(ParseResult command) {
-        List<String> arguments = new ArrayList<>();
-        command.originalArgs()
-                .forEach(
-                        each ->
-                                arguments.addAll(
-                                        each.startsWith(LAB + "=")
-                                                ? List.of(each.split("=", 2))
-                                                : List.of(each)));
-        int index = arguments.indexOf(LAB);
-        arguments.subList(index, index + (labName(command).isPresent() ? 2 : 1)).clear();
-        return arguments;
+    /**
+     * Parses the command line of one of the {@link #NAMES}.
+     *
+     * @throws IOException if it is not valid
+     */
+    public static ParseResult parse(Invocation invocation) throws IOException {
+        List<String> words = invocation.localWords();
+        try {
+            return new CommandLine(of(invocation.command()))
+                    .setExpandAtFiles(false)
+                    .parseArgs(words.subList(1, words.size()).toArray(String[]::new));
+        } catch (ParameterException invalid) {
+            throw new IOException(
+                    "%s\n  see: aplomb %s --help"
+                            .formatted(invalid.getMessage(), invocation.command()),
+                    invalid);
+        }
     }
 
     static List<String> values(ParseResult command, String option) {
@@ -268,24 +245,15 @@ public final class PlatformSpec {
     private static CommandSpec command(String name, String about) {
         CommandSpec command = CommandSpec.create().name(name);
         command.usageMessage().description(about);
-        return command.addPositional(
-                PositionalParamSpec.builder()
-                        .index("0")
-                        .arity("0..1")
-                        .type(String.class)
-                        .paramLabel("FILE")
-                        .description("The platform file (default: platform.yaml).")
-                        .build());
-    }
-
-    private static OptionSpec lab() {
-        return OptionSpec.builder(LAB)
-                .type(String.class)
-                .arity("0..1")
-                .paramLabel("NAME")
-                .description(
-                        "Use the lab that 'aplomb lab up FILE' has started, or the one with this name.")
-                .build();
+        return (name.equals("init") ? command : readingTheFile(command))
+                .addPositional(
+                        PositionalParamSpec.builder()
+                                .index("0")
+                                .arity("0..1")
+                                .type(String.class)
+                                .paramLabel("FILE")
+                                .description("The platform file (default: platform.yaml).")
+                                .build());
     }
 
     private static OptionSpec list(String name, String label, String about) {

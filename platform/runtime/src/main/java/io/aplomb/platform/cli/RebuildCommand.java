@@ -23,7 +23,10 @@ record RebuildCommand(DaemonCluster cluster, PrintStream out) {
         long startMs = System.currentTimeMillis();
         Platform site;
         try (PlatformBackup backup = PlatformBackup.open(command, "rebuild", out)) {
-            Source source = source(backup, PlatformSpec.file(command));
+            Source source =
+                    command.hasMatchedOption(PlatformSpec.BUNDLE)
+                            ? source(backup, PlatformCommands.bundle(command))
+                            : source(backup, PlatformSpec.file(command));
             site = source.contents().main();
             if (!site.nodes().contains(cluster.self())) {
                 throw new IOException(
@@ -49,6 +52,11 @@ record RebuildCommand(DaemonCluster cluster, PrintStream out) {
                     JobReport.time(each.untilMs()),
                     PlatformBackup.duration(startMs - each.untilMs()));
         }
+    }
+
+    private Source source(PlatformBackup backup, Source sent) throws IOException {
+        out.print(backup.difference(sent.file().toString()));
+        return backup.source(sent);
     }
 
     private Source source(PlatformBackup backup, String file)

@@ -31,7 +31,7 @@ public record RemoteMachine(Ssh ssh, Set<String> facts, List<Requirement> requir
     private static final String SOCKET =
             new StateDirectory(StateDirectory.DEFAULT).socket().toString();
     private static final String MEMBERSHIP =
-            StateDirectory.DEFAULT.resolve("membership").toString();
+            new StateDirectory(StateDirectory.DEFAULT).membership().toString();
     private static final String NAME = "name ";
     private static final String ARCHITECTURE = "architecture ";
 

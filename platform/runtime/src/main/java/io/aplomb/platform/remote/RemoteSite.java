@@ -46,22 +46,18 @@ public record RemoteSite(Platform platform, List<RemoteMachine> machines) {
         return site;
     }
 
-    /**
-     * Returns the first of some machines whose daemon is running.
-     *
-     * @param candidates the sites of the machines, by name
-     */
+    /** Returns the first of some machines of a site whose daemon is running. */
     public static Ssh firstRunning(
-            Map<String, Platform> candidates, Map<String, String> environment)
+            Platform site, List<String> candidates, Map<String, String> environment)
             throws IOException, InterruptedException {
         List<String> problems = new ArrayList<>();
-        for (Map.Entry<String, Platform> each : candidates.entrySet()) {
-            Ssh ssh = Ssh.to(each.getKey(), each.getValue().address(each.getKey()), environment);
+        for (String name : candidates) {
+            Ssh ssh = Ssh.to(name, site.address(name), environment);
             try {
                 if (RemoteMachine.examine(ssh, List.of()).hasDaemon()) {
                     return ssh;
                 }
-                problems.add("Aplomb is not running on " + each.getKey());
+                problems.add("Aplomb is not running on " + name);
             } catch (IOException failed) {
                 problems.add(String.valueOf(failed.getMessage()));
             }

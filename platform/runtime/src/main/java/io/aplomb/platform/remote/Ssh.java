@@ -11,12 +11,16 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Root on one machine, reached with the user's {@code ssh} and, for another account, with {@code
@@ -27,6 +31,8 @@ import java.util.stream.Stream;
  * @param destination its name or its address, for {@code ssh}
  */
 public record Ssh(String machine, String destination, Map<String, String> environment) {
+    private static final Logger LOG = LoggerFactory.getLogger(Ssh.class);
+
     /** A machine that does not answer ends a command after 15 s, or after a minute of silence. */
     private static final List<String> OPTIONS =
             List.of("-o", "ConnectTimeout=15", "-o", "ServerAliveInterval=20");
@@ -34,8 +40,15 @@ public record Ssh(String machine, String destination, Map<String, String> enviro
     private static final String AS_ROOT =
             "[ \"$(id -u)\" = 0 ] && exec \"$@\"; exec sudo -n -- \"$@\"";
 
-    /** Enough for the report of a drill. */
-    private static final int MAX_OUTPUT_BYTES = 16 << 20;
+    /** Enough for the archive of {@code aplomb report}, in Base64. */
+    private static final int MAX_OUTPUT_BYTES = 128 << 20;
+
+    /** Sends SIGTERM to the processes that have an entry in their environment. */
+    private static final String TERMINATE =
+            "for each in $(grep -lszxF \"$1\" /proc/[0-9]*/environ | cut -d / -f 3); do kill $each || true; done";
+
+    /** The time for an interrupted command to end. The program of {@code app run} gets 10 s. */
+    private static final Duration END_LIMIT = Duration.ofSeconds(15);
 
     /** The writer of a command's standard input. */
     public interface Input {
@@ -80,17 +93,34 @@ public record Ssh(String machine, String destination, Map<String, String> enviro
 
     /**
      * Runs a command with the standard streams of this process, and on a terminal if it has one.
-     * Returns its exit code, or 255 if the connection fails.
+     * Returns its exit code, or 255 if the connection fails. The command goes on if the connection
+     * is lost, but gets SIGTERM if this process is ended by a signal.
      */
     public int attach(List<String> command) throws IOException, InterruptedException {
         boolean terminal = Terminal.exists();
-        ProcessBuilder builder = remote(command, terminal).inheritIO();
+        String mark = "SSH_APLOMB_COMMAND=" + UUID.randomUUID();
+        List<String> marked = Stream.concat(Stream.of("env", mark), command.stream()).toList();
+        ProcessBuilder builder = remote(marked, terminal).inheritIO();
+        // After Ctrl-C, ssh must remain until the command has ended.
+        builder.command().addAll(0, List.of("/bin/sh", "-c", "trap '' INT; exec \"$@\"", "sh"));
         // Without a terminal of its own, the command cannot know that its output reaches one.
         Process process = (terminal ? builder : TerminalRelay.redirectOutput(builder)).start();
-        // Otherwise ssh would go on when only this process gets a signal, as in a canceled CI job.
-        Thread hook = new Thread(process::destroy);
-        Runtime.getRuntime().addShutdownHook(hook);
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> terminate(process, mark)));
         return terminal ? process.waitFor() : TerminalRelay.copyOutput(process);
+    }
+
+    /** The program ssh passes no signal on, so a second connection sends it. */
+    private void terminate(Process ssh, String mark) {
+        try {
+            if (ssh.isAlive()) {
+                output(script(TERMINATE, List.of(mark)), Input.NONE);
+                boolean _ = ssh.waitFor(END_LIMIT);
+            }
+        } catch (IOException | InterruptedException failed) {
+            LOG.warn("the command may still be running on {}: {}", machine, failed.getMessage());
+        } finally {
+            ssh.destroy();
+        }
     }
 
     private ProcessBuilder remote(List<String> command, boolean terminal) throws IOException {

@@ -15,8 +15,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /** Tests the commands on a computer that is not a machine of the platform. */
@@ -71,6 +69,13 @@ class PlatformCommandsTest {
                     assertThat(run("", "drill", options.split(" ", -1))).isOne();
                     assertThat(printed()).contains(error);
                 });
+    }
+
+    @Test
+    void rebuild_withoutADaemon_saysWhatAnotherComputerNeeds() {
+        assertThat(run("", "rebuild", "--key", "key")).isOne();
+
+        assertThat(printed()).contains("cannot reach a daemon", "add --file FILE");
     }
 
     @Test
@@ -179,20 +184,5 @@ class PlatformCommandsTest {
     void init_withoutAnswers_writesNothing() {
         assertThat(run("shop\n", "init")).isOne();
         assertThat(file()).doesNotExist();
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "--lab, '', platform.yaml, ''",
-        "--lab a.yaml, '', a.yaml, a.yaml",
-        "a.yaml --lab trial, trial, a.yaml, a.yaml",
-        "--lab=trial --show, trial, platform.yaml, --show",
-        "--lab --show, '', platform.yaml, --show"
-    })
-    void labOption_takesANameButNoFile(String line, String lab, String file, String rest) {
-        var command = new CommandLine(PlatformSpec.of("plan")).parseArgs(line.split(" ", -1));
-        assertThat(PlatformSpec.labName(command).orElse("")).isEqualTo(lab);
-        assertThat(PlatformSpec.file(command)).isEqualTo(file);
-        assertThat(String.join(" ", PlatformSpec.withoutLab(command))).isEqualTo(rest);
     }
 }

@@ -7,7 +7,6 @@ import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.remote.Ssh;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -20,13 +19,12 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 /**
  * Tests the commands of a computer that is not a node, with scripts in place of {@code ssh}. {@code
  * tests/soak/from-laptop} uses the real one.
  */
-class RemoteCommandsTest {
+class SshTargetTest {
     private static final String FILE =
             """
             name: shop
@@ -37,8 +35,8 @@ class RemoteCommandsTest {
             """;
 
     /**
-     * The configuration knows n1. A machine answers with the file of its name, and records its
-     * standard input and its command.
+     * The configuration knows n1. A machine answers with the file of its name, and records the
+     * commands of Aplomb and the files that it gets. Each file that is fetched has three bytes.
      */
     private static final String SSH =
             """
@@ -46,14 +44,18 @@ class RemoteCommandsTest {
             if [ "$1" = -G ]; then [ "$2" = n1 ] && echo hostname n1.example || echo "hostname $2"; exit; fi
             while [ "$1" != -- ]; do shift; done
             [ -e "$2" ] || { echo "no route to $2" >&2; exit 255; }
-            case $3 in *'uname -n'*) cat "$2" ;; *mktemp*) cat >bundle; echo /var/tmp/aplomb-bundle.1 ;;
-              *--bundle*) echo "$2 $3" >>calls ;; *) { echo "$2 $3"; cat; } >>calls ;; esac
+            case $3 in *'uname -n'*) cat "$2" ;; *mktemp*) echo /var/tmp/aplomb-bundle.1 ;;
+              *'cat >'*) cat >"copy-${3##*/}" ;; *base64*) printf 'Welcome\\n\\nAP8K' ;;
+              *' rm -rf '*) touch removed ;; *' aplomb host auth'* | *' aplomb cluster token'*) cat >/dev/null ;;
+              *) echo "$2 aplomb ${3##* aplomb }" >>calls; exit "$(cat code 2>/dev/null || echo 0)" ;; esac
             """;
 
     private static final String RUNNING =
             "has aplomb\nhas /var/lib/aplomb/cluster/admin.sock\nhas apt-get\n";
 
     private static final String MEMBER = "has /var/lib/aplomb/cluster/membership\n";
+
+    private static final String COPIES = "/var/tmp/aplomb-bundle.1";
 
     @TempDir private Path directory;
     private Path file;
@@ -91,15 +93,14 @@ class RemoteCommandsTest {
     private int run(String command, String... arguments) {
         output.reset();
         PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
-        return new PlatformCommands(
-                        environment(),
-                        _ -> {
-                            throw new AssertionError("there is no lab");
-                        },
-                        InputStream.nullInputStream(),
-                        out,
-                        out)
-                .run(new CommandLine(PlatformSpec.of(command)).parseArgs(arguments));
+        List<String> line = new ArrayList<>(List.of(arguments));
+        line.addFirst(command);
+        try {
+            return new SshTarget(environment(), out, out).run(Invocation.of(line));
+        } catch (IOException | InterruptedException failed) {
+            out.println(failed.getMessage());
+            return 1;
+        }
     }
 
     private String printed() {
@@ -142,10 +143,54 @@ class RemoteCommandsTest {
     }
 
     @Test
-    void rebuild_saysWhereItMustRun() {
-        assertThat(run("rebuild", file.toString(), "--key", "key")).isOne();
+    void rebuild_sendsTheKeyAndThePlatformFile() throws IOException {
+        Files.writeString(directory.resolve("n1"), "name n1\nhas python3\n" + RUNNING);
+        Files.writeString(directory.resolve("192.0.2.12"), "name n2\nhas python3\n" + RUNNING);
+        Path key = Files.writeString(directory.resolve("key"), "a secret");
 
-        assertThat(printed()).contains("does not work through ssh", "one of the new machines");
+        assertThat(run("rebuild", "--key", key.toString(), "--file=" + file))
+                .as(printed())
+                .isZero();
+
+        assertThat(directory.resolve("copy-2-key")).hasContent("a secret");
+        assertThat(directory.resolve("calls"))
+                .hasContent(
+                        "n1 aplomb rebuild --key %1$s/2-key --bundle=%1$s/bundle"
+                                .formatted(COPIES));
+        assertThat(directory.resolve("removed")).exists();
+    }
+
+    @Test
+    void otherCommands_passTheirWords_andReturnTheExitCode() throws IOException {
+        Files.writeString(directory.resolve("192.0.2.12"), "name n2\n" + RUNNING);
+        Files.writeString(directory.resolve("code"), "7");
+
+        assertThat(run("db", "status", "--file", file.toString(), "--json")).isEqualTo(7);
+
+        assertThat(printed()).isEqualTo("Running on n2 of shop, through ssh.\n");
+        assertThat(directory.resolve("calls")).hasContent("192.0.2.12 aplomb db status --json");
+    }
+
+    @Test
+    void report_arrivesAsAPrivateFile_andReplacesNone() throws IOException {
+        Files.writeString(directory.resolve("n1"), "name n1\n" + RUNNING);
+        Path archive = directory.resolve("r.zip");
+
+        assertThat(run("report", archive.toString(), "--file=" + file)).as(printed()).isZero();
+        assertThat(run("report", archive.toString(), "--file=" + file)).isOne();
+
+        assertThat(archive).hasBinaryContent(new byte[] {0, -1, '\n'});
+        assertThat(Files.getPosixFilePermissions(archive))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        assertThat(directory.resolve("calls"))
+                .hasContent("n1 aplomb report " + COPIES + "/1-r.zip");
+    }
+
+    @Test
+    void apply_withAnUnknownOption_contactsNoMachine() {
+        assertThat(run("apply", "--file=" + file, "--confirm=install", "--dry-run")).isOne();
+
+        assertThat(printed()).contains("--dry-run").doesNotContain("Examining");
     }
 
     @Test
@@ -173,13 +218,13 @@ class RemoteCommandsTest {
                 .as(printed())
                 .isZero();
 
-        String bundle = "--bundle=/var/tmp/aplomb-bundle.1/bundle";
+        String bundle = "--bundle=" + COPIES + "/bundle";
         assertThat(directory.resolve("calls"))
                 .content()
                 .startsWith("192.0.2.12 ")
                 .contains(
-                        " aplomb machine replace %s n1\n".formatted(bundle),
-                        " aplomb maintain %s --reboot -- apt-get -y upgrade\n".formatted(bundle));
+                        " aplomb machine replace n1 %s\n".formatted(bundle),
+                        " aplomb maintain --reboot %s -- apt-get -y upgrade\n".formatted(bundle));
     }
 
     @Test
@@ -198,7 +243,7 @@ class RemoteCommandsTest {
     }
 
     @Test
-    void app_usesTheNextMachine_andSendsThePageAsInput() throws IOException {
+    void app_usesTheNextMachine_andSendsThePage() throws IOException {
         Files.writeString(directory.resolve("192.0.2.12"), "name n2\n" + RUNNING);
         Path page = Files.writeString(directory.resolve("page"), "<p>Soon");
 
@@ -209,6 +254,7 @@ class RemoteCommandsTest {
         assertThat(directory.resolve("calls"))
                 .content()
                 .startsWith("192.0.2.12 ")
-                .endsWith(" aplomb app maintenance --content - -- web on\n<p>Soon");
+                .endsWith(" aplomb app maintenance web on --content=" + COPIES + "/4-page\n");
+        assertThat(directory.resolve("copy-4-page")).hasContent("<p>Soon");
     }
 }

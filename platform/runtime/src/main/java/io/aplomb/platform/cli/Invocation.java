@@ -1,0 +1,216 @@
+package io.aplomb.platform.cli;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A command line that acts on a platform, divided into the options that select its {@link Target}
+ * and the words for its parser. The words after {@code --} are never examined. Immutable.
+ *
+ * @param words the command and its other arguments, as they were typed
+ * @param fileOption the value of {@code --file}
+ * @param lab the value of {@code --lab}, which is an empty text if the option names no lab
+ * @param machine the value of {@code --on}
+ */
+public record Invocation(
+        List<String> words,
+        Optional<String> fileOption,
+        Optional<String> lab,
+        Optional<String> machine) {
+    /** The option that names the platform file. */
+    public static final String FILE = "--file";
+
+    /** The option that directs a command to a lab. */
+    public static final String LAB = "--lab";
+
+    /** The option that names the machine that runs a command. */
+    public static final String ON = "--on";
+
+    /** The options without a value, of the commands whose operand is the platform file. */
+    static final Set<String> FLAGS = Set.of("--show", "--offline", "--no-rollback", "--random");
+
+    /** The commands whose operand is the platform file. */
+    static final Set<String> WITH_FILE_OPERAND = Set.of("plan", "apply", "drill", "rebuild");
+
+    /** The commands that read the platform file, and choose their machines themselves. */
+    private static final Set<String> READING_THE_FILE =
+            Set.of("plan", "apply", "drill", "rebuild", "machine", "maintain");
+
+    /** The commands for which the platform file only has the addresses of the machines. */
+    private static final Set<String> OTHERS =
+            Set.of(
+                    "app", "status", "top", "logs", "doctor", "report", "db", "volume", "mirror",
+                    "backup", "site", "secret");
+
+    private static final String END_OF_OPTIONS = "--";
+
+    /** Copies the list. */
+    public Invocation {
+        words = List.copyOf(words);
+    }
+
+    /** Returns whether a command acts on a platform. */
+    public static boolean supports(String command) {
+        return READING_THE_FILE.contains(command) || OTHERS.contains(command);
+    }
+
+    /**
+     * Divides a command line that begins with a command that this class {@link #supports}.
+     *
+     * @throws IOException if an option lacks its value, or the file is named twice
+     */
+    public static Invocation of(List<String> line) throws IOException {
+        List<String> words = new ArrayList<>(line);
+        Optional<String> file = remove(words, FILE);
+        Optional<String> lab = remove(words, LAB);
+        Optional<String> machine = takesOn(line.getFirst()) ? remove(words, ON) : Optional.empty();
+        Invocation invocation = new Invocation(words, file, lab, machine);
+        if (file.isPresent() && invocation.fileOperand().isPresent()) {
+            throw new IOException(
+                    "both %s and %s are given as the platform file; remove one"
+                            .formatted(file.get(), invocation.fileOperand().get()));
+        }
+        return invocation;
+    }
+
+    /** Returns the lines that describe a command's options for the target, for its help. */
+    public static String help(String command) {
+        String on = "  --on MACHINE   Run it on this machine (default: the first that answers).\n";
+        return """
+
+                Where it runs:
+                  --file FILE    The platform file (default: platform.yaml). On a computer that
+                                 is not one of its machines, the command runs through ssh.
+                """
+                + (command.equals("rebuild")
+                        ? "  --lab [NAME]   Rehearse it in a new lab of this name (default: rebuild).\n"
+                        : "  --lab [NAME]   Run it in the lab of 'aplomb lab up FILE', or in this lab.\n")
+                + (takesOn(command) ? on : "");
+    }
+
+    /** The command {@code volume} has an option {@code --on} of its own. */
+    private static boolean takesOn(String command) {
+        return OTHERS.contains(command) && !command.equals("volume");
+    }
+
+    /** Removes an option from a list, and returns its value. */
+    private static Optional<String> remove(List<String> words, String option) throws IOException {
+        int index = indexOf(words, option);
+        if (index < 0) {
+            return Optional.empty();
+        }
+        String word = words.remove(index);
+        String value = word.equals(option) ? "" : word.substring(option.length() + 1);
+        if (word.equals(option) && index < words.size() && isValue(option, words.get(index))) {
+            value = words.remove(index);
+        }
+        if (value.isEmpty() && !option.equals(LAB)) {
+            throw new IOException(
+                    "%s needs a value; see: aplomb %s --help".formatted(option, words.getFirst()));
+        } else if (indexOf(words, option) >= 0) {
+            throw new IOException("%s is given twice; remove one".formatted(option));
+        }
+        return Optional.of(value);
+    }
+
+    /** In {@code apply --lab shop.yaml}, the option has no value. */
+    private static boolean isValue(String option, String word) {
+        return !word.startsWith("-")
+                && !(option.equals(LAB) && (word.contains(".") || word.contains("/")));
+    }
+
+    private static int indexOf(List<String> words, String option) {
+        for (int i = 1; i < end(words); i++) {
+            if (words.get(i).equals(option) || words.get(i).startsWith(option + "=")) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
+    private static int end(List<String> words) {
+        return words.contains(END_OF_OPTIONS) ? words.indexOf(END_OF_OPTIONS) : words.size();
+    }
+
+    /** Returns the name of the command. */
+    public String command() {
+        return words.getFirst();
+    }
+
+    /** Returns whether the command reads the platform file. */
+    public boolean readsFile() {
+        return READING_THE_FILE.contains(command());
+    }
+
+    /** Returns the platform file, which need not exist. */
+    public String file() {
+        return fileOption.or(this::fileOperand).orElse(PlatformSpec.DEFAULT_FILE);
+    }
+
+    private Optional<String> fileOperand() {
+        return WITH_FILE_OPERAND.contains(command())
+                ? operands(FLAGS).stream().findFirst().map(words::get)
+                : Optional.empty();
+    }
+
+    /** Returns whether the command is to print its help. */
+    public boolean asksForHelp() {
+        return has("--help") || has("-h");
+    }
+
+    boolean has(String option) {
+        return indexOf(words, option) >= 0;
+    }
+
+    /** Returns the words between the command and {@code --}. */
+    List<String> arguments() {
+        return words.subList(1, end(words));
+    }
+
+    /** Returns the indexes of the operands, given the options that take no value. */
+    List<Integer> operands(Set<String> flags) {
+        List<Integer> operands = new ArrayList<>();
+        for (int i = 1; i < words.size(); i++) {
+            String word = words.get(i);
+            if (i > end(words) || word.equals("-") || !word.startsWith("-")) {
+                operands.add(i);
+            } else if (i < end(words) && !word.contains("=") && !flags.contains(word)) {
+                i++;
+            }
+        }
+        return operands;
+    }
+
+    /** Returns the values of an option that can be repeated, and can have a list with commas. */
+    List<String> values(String option) {
+        List<String> values = new ArrayList<>();
+        for (int i = 1; i < end(words); i++) {
+            if (words.get(i).startsWith(option + "=")) {
+                values.addAll(split(words.get(i).substring(option.length() + 1)));
+            } else if (words.get(i - 1).equals(option)) {
+                values.addAll(split(words.get(i)));
+            }
+        }
+        return values;
+    }
+
+    private static List<String> split(String list) {
+        return Arrays.asList(list.split(",", -1));
+    }
+
+    /** Returns this command line with another argument, at the end of its options. */
+    public Invocation with(String argument) {
+        List<String> more = new ArrayList<>(words);
+        more.add(end(words), argument);
+        return new Invocation(more, fileOption, lab, machine);
+    }
+
+    /** Returns the words for a parser that sees this computer's files. */
+    public List<String> localWords() {
+        return readsFile() && fileOption.isPresent() ? with(FILE + "=" + file()).words : words;
+    }
+}

@@ -1,0 +1,134 @@
+package io.aplomb.platform.cli;
+
+import io.aplomb.platform.apply.Source;
+import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.model.Platform;
+import io.aplomb.platform.model.PlatformFile;
+import io.aplomb.platform.plan.Observed;
+import io.aplomb.platform.plan.Plan;
+import io.aplomb.platform.remote.Installation;
+import io.aplomb.platform.remote.RemoteSite;
+import io.aplomb.platform.remote.Ssh;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The {@link Target} of a computer that is not a machine of the platform. It passes the words of a
+ * command to {@code aplomb} on a node. Before that, it prepares the machines for a command that
+ * builds the platform, since they may lack Aplomb.
+ */
+public record SshTarget(Map<String, String> environment, PrintStream out, PrintStream err) {
+    /** The name of the confirmation of {@link Installation}s. */
+    private static final String INSTALL = "install";
+
+    /** Runs a command, and returns its exit code, or 255 if the connection is lost. */
+    public int run(Invocation invocation) throws IOException, InterruptedException {
+        FileTransfer transfer = FileTransfer.of(invocation, err);
+        if (!invocation.readsFile()) {
+            return transfer.run(firstRunning(invocation, Source.describe(invocation.file())));
+        }
+        // A mistake must be reported before anything is installed.
+        var _ = PlatformSpec.parse(invocation);
+        Source source = Source.read(invocation.file());
+        PlatformFile file = source.contents();
+        transfer = transfer.withBundle(source);
+        return switch (invocation.command()) {
+            case "plan" -> plan(invocation, source, transfer);
+            case "apply" -> build(invocation, source, file.sites(), transfer);
+            case "machine", "rebuild" ->
+                    build(invocation, source, List.of(Target.site(invocation, file)), transfer);
+            default -> transfer.run(firstRunning(invocation, file));
+        };
+    }
+
+    private Ssh firstRunning(Invocation invocation, PlatformFile file)
+            throws IOException, InterruptedException {
+        List<String> machines = Target.machines(invocation, file);
+        Platform site = file.siteOf(machines.getFirst()).orElseThrow();
+        Ssh ssh = RemoteSite.firstRunning(site, machines, environment);
+        err.printf("Running on %s of %s, through ssh.%n", ssh.machine(), site.name());
+        return ssh;
+    }
+
+    private int plan(Invocation invocation, Source source, FileTransfer transfer)
+            throws IOException, InterruptedException {
+        int code = 0;
+        for (Platform platform : source.contents().sites()) {
+            Desired desired = source.compile(platform);
+            RemoteSite site = examine(desired);
+            boolean _ = printInstallations(site);
+            if (site.coordinator().hasDaemon()) {
+                code = Math.max(code, transfer.run(site.coordinator().ssh()));
+            } else {
+                Plan plan = Plan.of(desired, Observed.nothing(""), false);
+                Optional<Desired> shown =
+                        invocation.has(PlatformSpec.SHOW) ? Optional.of(desired) : Optional.empty();
+                out.print("\n" + PlanText.of(platform, plan, shown));
+            }
+        }
+        return code;
+    }
+
+    private int build(
+            Invocation invocation, Source source, List<Platform> sites, FileTransfer transfer)
+            throws IOException, InterruptedException {
+        for (Platform platform : sites) {
+            RemoteSite site = examine(source.compile(platform));
+            Ssh coordinator = site.coordinator().ssh();
+            FileTransfer command = transfer;
+            for (String empty : install(invocation, site)) {
+                command = command.with(PlatformSpec.CONFIRM + "=" + empty);
+            }
+            site.introduce(out::println);
+            int code = command.run(coordinator);
+            if (code != 0) {
+                return code;
+            }
+        }
+        return 0;
+    }
+
+    private RemoteSite examine(Desired desired) throws IOException, InterruptedException {
+        Platform platform = desired.platform();
+        out.printf("Examining %s with ssh.%n", String.join(", ", platform.machines().keySet()));
+        return RemoteSite.examine(
+                platform,
+                desired.requirements(),
+                environment,
+                problem -> err.println("Warning: " + problem));
+    }
+
+    /** Returns whether there are any. */
+    private boolean printInstallations(RemoteSite site) {
+        List<Installation> all = site.installations();
+        if (!all.isEmpty()) {
+            out.printf("Installations, which need --confirm %s:%n", INSTALL);
+            all.forEach(each -> each.steps().forEach(step -> out.println("  " + step)));
+        }
+        return !all.isEmpty();
+    }
+
+    /** Returns the empty databases that the packages have created, which a replica may replace. */
+    private List<String> install(Invocation invocation, RemoteSite site)
+            throws IOException, InterruptedException {
+        for (Installation each : site.installations()) {
+            each.check();
+        }
+        List<String> confirmed = invocation.values(PlatformSpec.CONFIRM);
+        if (printInstallations(site)
+                && !PlatformCommands.isConfirmed(
+                        confirmed, INSTALL, "These change the machines.")) {
+            throw new IOException(
+                    "nothing was installed\n  to accept that, add: --confirm " + INSTALL);
+        }
+        List<String> created = new ArrayList<>();
+        for (Installation each : site.installations()) {
+            created.addAll(each.run(out::println));
+        }
+        return created;
+    }
+}
