@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests what one application of a platform, and a client, can get at. */
+/** Tests what one application of a platform, and a client, can get at, and {@link LaptopSteps}. */
 @RunsClusters
 @Timeout(600)
 class ApplicationSeparationTest {
@@ -21,6 +21,7 @@ class ApplicationSeparationTest {
     void intruderInOneApplication_getsNothingOfTheOther() throws Exception {
         RequiredTool.path("psql");
         RequiredTool.path("glusterd");
+        RequiredTool.path("sshd");
         SeparatedApplications.inLab(
                 directory,
                 "",
@@ -31,6 +32,7 @@ class ApplicationSeparationTest {
                     platform.checkDatabases(
                             "PGPASSWORD=$DATABASE_PASSWORD psql -h $DATABASE_HOST -p $DATABASE_PORT -U %s -d %s -Atc");
                     checkCache(platform.lab());
+                    new LaptopSteps(platform.lab(), directory).run();
                     checkPorts(platform);
                 });
     }
