@@ -93,7 +93,6 @@
         <logback.version>1.5.38</logback.version>
         <netty.version>4.2.21.Final</netty.version>
         <nullaway.version>0.14.3</nullaway.version>
-        <picocli.version>4.7.7</picocli.version>
         <mariadb.version>3.5.11</mariadb.version>
         <postgresql.version>42.7.15</postgresql.version>
         <prometheus.version>1.10.0</prometheus.version>
@@ -444,11 +443,6 @@
                 <groupId>com.code-intelligence</groupId>
                 <artifactId>jazzer-junit</artifactId>
                 <version>${jazzer.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>info.picocli</groupId>
-                <artifactId>picocli</artifactId>
-                <version>${picocli.version}</version>
             </dependency>
             <dependency>
                 <groupId>org.apache.ratis</groupId>

@@ -62,10 +62,6 @@
             <artifactId>aplomb-lab-runtime</artifactId>
         </dependency>
         <dependency>
-            <groupId>info.picocli</groupId>
-            <artifactId>picocli</artifactId>
-        </dependency>
-        <dependency>
             <groupId>io.aplomb</groupId>
             <artifactId>aplomb-testkit</artifactId>
             <scope>test</scope>

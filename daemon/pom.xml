@@ -81,10 +81,6 @@
             <artifactId>slf4j-api</artifactId>
         </dependency>
         <dependency>
-            <groupId>info.picocli</groupId>
-            <artifactId>picocli</artifactId>
-        </dependency>
-        <dependency>
             <groupId>io.aplomb</groupId>
             <artifactId>aplomb-testkit</artifactId>
             <scope>test</scope>

@@ -61,9 +61,9 @@ install_licenses() {
   done
 }
 
-# Prints the output of `aplomb ARGUMENT... --help` as preformatted roff.
+# Prints the output of `aplomb ARGUMENT...` as preformatted roff.
 help_as_roff() {
-  text=$("$tree/bin/aplomb" "$@" --help 2>&1)
+  text=$("$tree/bin/aplomb" "$@" 2>&1)
   echo .nf
   printf '%s\n' "$text" | sed -e 's/\\/\\e/g' -e 's/-/\\-/g' -e 's/^/\\\&/'
   echo .fi
@@ -78,13 +78,13 @@ list_commands() {
 install_manual() {
   pages=$tree/share/man/man1
   mkdir -p "$pages"
-  help_as_roff >"$target/help.roff"
+  help_as_roff --help >"$target/help.roff"
   sed -e "s/@VERSION@/$version/" -e "/@HELP@/{r $target/help.roff" -e 'd}' "$here/files/aplomb.1" >"$pages/aplomb.1"
   list_commands | while read -r command summary; do
     {
       printf '.TH APLOMB\\-%s 1 "" "Aplomb %s"\n' "$(echo "$command" | tr '[:lower:]' '[:upper:]')" "$version"
       printf '.SH NAME\naplomb\\-%s \\- %s\n.SH DESCRIPTION\n' "$command" "$summary"
-      help_as_roff "$command" </dev/null
+      help_as_roff help all "$command" </dev/null
       printf '.SH SEE ALSO\n.BR aplomb (1)\n'
     } >"$pages/aplomb-$command.1"
   done

@@ -1,15 +1,15 @@
 package io.aplomb.app;
 
-import static java.util.Map.entry;
-
 import io.aplomb.balancer.service.cli.ProxyUsage;
+import io.aplomb.base.Suggestions;
 import io.aplomb.base.command.Arguments;
+import io.aplomb.base.command.Command;
 import io.aplomb.base.command.CommandTable;
+import io.aplomb.base.command.UsageException;
+import io.aplomb.cache.service.CacheCommand;
 import io.aplomb.cluster.cli.client.ClusterRun;
-import io.aplomb.cluster.cli.command.ClusterUsage;
 import io.aplomb.cluster.cli.command.LinksCommand;
 import io.aplomb.cluster.cli.simulate.ExplainCommand;
-import io.aplomb.cluster.cli.simulate.SimulateUsage;
 import io.aplomb.daemon.DaemonRun;
 import io.aplomb.daemon.capability.Capabilities;
 import io.aplomb.daemon.config.ConfigurationCommand;
@@ -17,7 +17,6 @@ import io.aplomb.daemon.console.ConsoleCommand;
 import io.aplomb.daemon.platform.AplombPlatform;
 import io.aplomb.daemon.platform.LogsCommand;
 import io.aplomb.daemon.report.ReportCommand;
-import io.aplomb.daemon.status.StatusCommand;
 import io.aplomb.doctor.DoctorCommand;
 import io.aplomb.doctor.LocalDiagnostics;
 import io.aplomb.doctor.hostconfig.HostConfigurator;
@@ -28,14 +27,11 @@ import io.aplomb.host.logging.Logging;
 import io.aplomb.host.process.ProcessSignals;
 import io.aplomb.host.process.ProgramVersion;
 import io.aplomb.host.process.StateDirectory;
-import io.aplomb.host.text.CliOptions;
 import io.aplomb.host.text.MessageLanguage;
 import io.aplomb.lab.cli.LabCommand;
 import io.aplomb.lab.cli.LabEvents;
 import io.aplomb.lab.cli.LabPlatforms;
 import io.aplomb.lab.demo.DemoCommand;
-import io.aplomb.monitoring.cli.MonUsage;
-import io.aplomb.monitoring.cli.MoncmdRun;
 import io.aplomb.monitoring.report.AvailabilityCommand;
 import io.aplomb.monitoring.timeline.ProbeCommand;
 import io.aplomb.monitoring.timeline.TimelineCommand;
@@ -43,42 +39,32 @@ import io.aplomb.platform.cli.Invocation;
 import io.aplomb.platform.cli.PlatformCommands;
 import io.aplomb.platform.cli.PlatformSpec;
 import io.aplomb.platform.cli.RotateCommand;
-import io.aplomb.vip.cli.VrrpUsage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
-import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
-import picocli.AutoComplete;
-import picocli.CommandLine;
-import picocli.CommandLine.IHelpSectionRenderer;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Model.UsageMessageSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParseResult;
 
 /**
  * The top-level command line, with its commands, help and shell completion. Invalid arguments give
  * exit code 1.
  *
- * <p>Some commands use another product's syntax: {@code proxy} HAProxy's, {@code vrrp}
+ * <p>Some commands parse their own arguments. {@code proxy} has HAProxy's syntax, {@code vrrp}
  * keepalived's, {@code mon} Mon's, {@code simulate} crm_simulate's, and {@code resource} and
- * similar commands pcs's. picocli cannot parse these ({@code -db} is one option), so their
- * arguments are split off first, and picocli knows these commands only for help and completion.
- * Commands are defined programmatically because reading annotations would take a tenth of the
- * startup time.
+ * similar commands pcs's. Others, such as {@code db}, are sent to the daemon, which parses them.
+ * This class parses the rest. It reads only that part of the {@link CommandTable} that a command
+ * line needs.
  */
 final class CommandLineProgram {
     private static final int OK = 0;
@@ -89,22 +75,45 @@ final class CommandLineProgram {
     static final String MONCMD = "moncmd";
     static final String SIMULATE = "simulate";
     static final String STATUS = "status";
+    private static final int FAILED = 1;
     private static final String COMPLETION = "completion";
+    private static final String VERSION = "--version";
     private static final String LOG_FORMAT = "--log-format";
 
+    /** The commands that {@link #execute} runs, apart from those of {@link PlatformSpec}. */
+    private static final List<String> PARSED_HERE =
+            List.of(
+                    DaemonRun.NAME,
+                    LinksCommand.NAME,
+                    ExplainCommand.NAME,
+                    AvailabilityCommand.NAME,
+                    ConsoleCommand.NAME,
+                    LogsCommand.NAME,
+                    ReportCommand.NAME,
+                    DoctorCommand.NAME,
+                    SystemCommand.NAME,
+                    ProbeCommand.NAME,
+                    TimelineCommand.NAME,
+                    COMPLETION,
+                    LabCommand.NAME,
+                    LabCommand.SUPERVISOR,
+                    DemoCommand.NAME,
+                    DemoCommand.SERVER,
+                    DemoCommand.PLATFORM);
+
     private final Map<String, ToIntFunction<List<String>>> foreign;
-    private final ToIntFunction<ParseResult> daemon;
+    private final ToIntFunction<Arguments> daemon;
     private final PrintStream out;
     private final PrintStream err;
 
     /**
-     * @param foreign the commands with their own syntax; each takes the remaining arguments and
-     *     returns the exit code
+     * @param foreign the commands that parse their own arguments; each takes the remaining
+     *     arguments and returns the exit code
      * @param daemon runs {@code aplomb daemon}
      */
     CommandLineProgram(
             Map<String, ToIntFunction<List<String>>> foreign,
-            ToIntFunction<ParseResult> daemon,
+            ToIntFunction<Arguments> daemon,
             PrintStream out,
             PrintStream err) {
         this.foreign = new TreeMap<>(foreign);
@@ -114,9 +123,8 @@ final class CommandLineProgram {
     }
 
     int run(String... arguments) {
-        if (Arrays.equals(arguments, new String[] {"help", "all"})) {
-            out.print(commandLine(List.of()).getHelp().commandList());
-            return OK;
+        if (arguments.length > 1 && arguments[0].equals("help") && arguments[1].equals("all")) {
+            return helpOfAll(List.of(arguments).subList(2, arguments.length));
         }
         if (arguments.length > 0 && arguments[0].equals("help")) {
             String[] helpArguments = Arrays.copyOfRange(arguments, 1, arguments.length + 1);
@@ -161,27 +169,104 @@ final class CommandLineProgram {
                 && Files.exists(StateDirectory.of(System.getenv()).membership());
     }
 
-    private int parse(List<String> all) {
-        String[] arguments = all.toArray(new String[0]);
-        int cut = foreignCommandIndex(arguments);
-        if (cut < 0) {
-            return commandLine(List.of()).execute(arguments);
-        }
-        if (cut == 0) {
-            // Fast path: the commands whose startup time matters do not load picocli.
-            return foreign(arguments[0], all.subList(1, arguments.length));
-        }
-        return commandLine(all.subList(cut + 1, arguments.length))
-                .execute(Arrays.copyOf(arguments, cut + 1));
+    /** Returns the names of all commands, sorted. */
+    Set<String> names() {
+        Set<String> names = new TreeSet<>(foreign.keySet());
+        names.addAll(PARSED_HERE);
+        names.addAll(PlatformSpec.NAMES);
+        return names;
     }
 
-    /**
-     * Returns the index of a command with its own syntax, or -1 if the first command is another one
-     * or there is none.
-     */
-    private int foreignCommandIndex(String... arguments) {
-        int index = commandIndex(arguments);
-        return index >= 0 && foreign.containsKey(arguments[index]) ? index : -1;
+    private List<String> listedNames() {
+        return names().stream().filter(Commands::isListed).toList();
+    }
+
+    /** Lists all commands, or prints the help of one command and of all its subcommands. */
+    private int helpOfAll(List<String> names) {
+        if (names.isEmpty()) {
+            out.print(Commands.summaries(listedNames()));
+            return OK;
+        }
+        String name = names.getFirst();
+        int code = run(name, Arguments.HELP);
+        if (CommandTable.has(name)) {
+            Commands.syntax(name)
+                    .all()
+                    .skip(1)
+                    .forEach(each -> out.print("\n" + Commands.help(each)));
+        }
+        return code;
+    }
+
+    private int parse(List<String> all) {
+        int index = commandIndex(all.toArray(new String[0]));
+        try {
+            if (index == 0 && foreign.containsKey(all.getFirst())) {
+                // These commands set up their own logging, and the start-up time of some matters.
+                return foreign(all.getFirst(), all.subList(1, all.size()));
+            }
+            Arguments options =
+                    Arguments.of(
+                            index < 0 ? all : all.subList(0, index),
+                            Set.of(Arguments.HELP, "-h", VERSION),
+                            Set.of(LOG_FORMAT));
+            if (options.has(VERSION)) {
+                out.println("aplomb " + ProgramVersion.number());
+                return OK;
+            }
+            boolean help = options.has(Arguments.HELP) || options.has("-h");
+            if (help || index < 0) {
+                (help ? out : err).print(CommandOverview.text(listedNames()));
+                return help ? OK : FAILED;
+            }
+            Logging.use(logFormat(options.value(LOG_FORMAT, "human")));
+            return command(all.get(index), all.subList(index + 1, all.size()));
+        } catch (UsageException invalid) {
+            err.println("Error: " + invalid.getMessage());
+            return FAILED;
+        }
+    }
+
+    private static LogFormat logFormat(String name) throws UsageException {
+        for (LogFormat format : LogFormat.values()) {
+            if (format.name().equalsIgnoreCase(name)) {
+                return format;
+            }
+        }
+        throw new UsageException(
+                "%s takes human or json, not '%s'".formatted(LOG_FORMAT, name), List.of());
+    }
+
+    private int command(String name, List<String> line) throws UsageException {
+        if (foreign.containsKey(name)) {
+            return foreign(name, line);
+        } else if (!PARSED_HERE.contains(name) && !PlatformSpec.NAMES.contains(name)) {
+            throw new UsageException(
+                    "there is no command '%s'".formatted(name),
+                    List.of(
+                            Suggestions.nearest(name, listedNames())
+                                    .map("did you mean '%s'?"::formatted)
+                                    .orElse("see: aplomb --help")));
+        }
+        Command syntax = Commands.syntax(name);
+        Command selected = syntax.select(line);
+        if (selected.needsSubcommand() && line.size() + 1 == selected.path().size()) {
+            err.print(Commands.help(selected));
+            return FAILED;
+        }
+        Arguments command = syntax.parse(line);
+        if (command.has(Arguments.HELP)) {
+            out.print(Commands.help(selected));
+            return OK;
+        }
+        try {
+            return execute(name, command);
+        } catch (RuntimeException bug) {
+            // An uncaught exception would leave the process running with the command's other
+            // threads.
+            bug.printStackTrace(err);
+            return FAILED;
+        }
     }
 
     /** Returns the index of the first command, or -1 if there is none. */
@@ -202,9 +287,22 @@ final class CommandLineProgram {
             out.println(ProxyUsage.text());
             return OK;
         }
-        if (Arguments.asksForHelp(arguments) && CommandTable.has(command)) {
-            out.print(Commands.syntax(command).select(arguments).help());
-            return OK;
+        // The option -h of varnishd selects a hash algorithm.
+        boolean ofVarnishd = command.equals(CACHE) && !CacheCommand.accepts(arguments);
+        if ((ofVarnishd ? help : Arguments.asksForHelp(arguments)) && CommandTable.has(command)) {
+            out.print(
+                    Commands.help(Commands.syntax(command).select(arguments))
+                            + (ofVarnishd ? "\n" : ""));
+            return ofVarnishd
+                    ? Objects.requireNonNull(foreign.get(CACHE)).applyAsInt(List.of(Arguments.HELP))
+                    : OK;
+        }
+        if (arguments.isEmpty()
+                && !command.equals(STATUS)
+                && CommandTable.has(command)
+                && CommandTable.get(command).needsSubcommand()) {
+            err.print(Commands.help(Commands.syntax(command)));
+            return FAILED;
         }
         if (command.equals(ConfigurationCommand.NAME) && ConfigurationCommand.handles(arguments)) {
             return configuration(arguments);
@@ -215,117 +313,44 @@ final class CommandLineProgram {
         return Objects.requireNonNull(foreign.get(command)).applyAsInt(arguments);
     }
 
-    private CommandLine commandLine(List<String> foreignArguments) {
-        CommandSpec root = root();
-        Map<String, ToIntFunction<ParseResult>> actions = new HashMap<>();
-        foreign.keySet().forEach(name -> actions.put(name, _ -> foreign(name, foreignArguments)));
-        actions.putAll(ownActions(root));
-        for (String name : PlatformSpec.NAMES) {
-            actions.put(
-                    name,
-                    command ->
-                            new PlatformCommands(
-                                            System.getenv(),
-                                            LabPlatforms::control,
-                                            System.in,
-                                            out,
-                                            err)
-                                    .run(command));
-            root.addSubcommand(name, CliOptions.withExitCodeOne(withHelp(PlatformSpec.of(name))));
-        }
-        foreign.keySet()
-                .forEach(
-                        name ->
-                                root.addSubcommand(
-                                        name, CliOptions.withExitCodeOne(foreignSpec(name))));
-        root.addSubcommand(DaemonRun.NAME, CliOptions.withExitCodeOne(withHelp(DaemonRun.spec())));
-        root.addSubcommand(
-                LinksCommand.NAME, CliOptions.withExitCodeOne(withHelp(LinksCommand.spec())));
-        root.addSubcommand(
-                ExplainCommand.NAME, CliOptions.withExitCodeOne(withHelp(ExplainCommand.spec())));
-        root.addSubcommand(
-                TimelineCommand.NAME, CliOptions.withExitCodeOne(withHelp(TimelineCommand.spec())));
-        root.addSubcommand(
-                AvailabilityCommand.NAME,
-                CliOptions.withExitCodeOne(withHelp(AvailabilityCommand.spec())));
-        root.addSubcommand(
-                ConsoleCommand.NAME, CliOptions.withExitCodeOne(withHelp(ConsoleCommand.spec())));
-        root.addSubcommand(
-                LogsCommand.NAME, CliOptions.withExitCodeOne(withHelp(LogsCommand.spec())));
-        root.addSubcommand(
-                ReportCommand.NAME, CliOptions.withExitCodeOne(withHelp(ReportCommand.spec())));
-        root.addSubcommand(
-                DoctorCommand.NAME, CliOptions.withExitCodeOne(withHelp(DoctorCommand.spec())));
-        root.addSubcommand(
-                SystemCommand.NAME, CliOptions.withExitCodeOne(withHelp(SystemCommand.spec())));
-        root.addSubcommand(
-                ProbeCommand.NAME, CliOptions.withExitCodeOne(withHelp(ProbeCommand.spec())));
-        root.addSubcommand(COMPLETION, CliOptions.withExitCodeOne(withHelp(completionCommand())));
-        root.addSubcommand(LabCommand.NAME, withHelp(LabCommand.spec()));
-        root.addSubcommand(
-                LabCommand.SUPERVISOR, CliOptions.withExitCodeOne(LabCommand.supervisorSpec()));
-        root.addSubcommand(
-                DemoCommand.NAME, CliOptions.withExitCodeOne(withHelp(DemoCommand.spec())));
-        root.addSubcommand(
-                DemoCommand.SERVER, CliOptions.withExitCodeOne(DemoCommand.serverSpec()));
-        root.addSubcommand(
-                DemoCommand.PLATFORM, CliOptions.withExitCodeOne(DemoCommand.platformSpec()));
-
-        CommandLine line = new CommandLine(root);
-        line.setExecutionStrategy(result -> execute(result, actions));
-        line.setCaseInsensitiveEnumValuesAllowed(true);
-        line.setExpandAtFiles(false);
-        Map<String, IHelpSectionRenderer> sections = new HashMap<>(line.getHelpSectionMap());
-        sections.put(
-                UsageMessageSpec.SECTION_KEY_COMMAND_LIST,
-                help -> CommandOverview.text(help.subcommands().keySet()));
-        root.usageMessage().sectionMap(sections);
-        line.setOut(new PrintWriter(out, true, out.charset()));
-        line.setErr(new PrintWriter(err, true, err.charset()));
-        return line;
-    }
-
-    private Map<String, ToIntFunction<ParseResult>> ownActions(CommandSpec root) {
-        DemoCommand demo = new DemoCommand(out, err);
-        LabCommand lab = new LabCommand(System.getenv(), out, err);
-        return Map.ofEntries(
-                entry(DaemonRun.NAME, daemon),
-                entry(LinksCommand.NAME, new LinksCommand(out, err)::run),
-                entry(
-                        ExplainCommand.NAME,
-                        command -> new ExplainCommand(out, err, this::liveCib).run(command)),
-                entry(
-                        AvailabilityCommand.NAME,
-                        new AvailabilityCommand(
-                                        System.getenv(),
-                                        () -> new AplombPlatform(System.getenv()).ledgers(),
-                                        out,
-                                        err)
-                                ::run),
-                entry(
-                        ConsoleCommand.NAME,
-                        new ConsoleCommand(System.getenv(), ProcessSignals::install, out, err)
-                                ::run),
-                entry(LogsCommand.NAME, new LogsCommand(System.getenv(), out, err)::run),
-                entry(ReportCommand.NAME, this::report),
-                entry(DoctorCommand.NAME, command -> doctor().run(command)),
-                entry(SystemCommand.NAME, command -> operatingSystem().run(command)),
-                entry(ProbeCommand.NAME, new ProbeCommand(System.getenv(), out, err)::run),
-                entry(
-                        TimelineCommand.NAME,
-                        new TimelineCommand(
-                                        System.getenv(),
-                                        this::clusterEvents,
-                                        () -> LabEvents.ofRunningLabs(System.getenv()),
-                                        out,
-                                        err)
-                                ::run),
-                entry(COMPLETION, command -> completion(root, command)),
-                entry(LabCommand.NAME, lab::run),
-                entry(LabCommand.SUPERVISOR, lab::supervise),
-                entry(DemoCommand.NAME, demo::run),
-                entry(DemoCommand.SERVER, demo::serve),
-                entry(DemoCommand.PLATFORM, demo::runInLab));
+    private int execute(String name, Arguments command) throws UsageException {
+        Map<String, String> environment = System.getenv();
+        return switch (name) {
+            case DaemonRun.NAME -> daemon.applyAsInt(command);
+            case LinksCommand.NAME -> new LinksCommand(out, err).run(command);
+            case ExplainCommand.NAME -> new ExplainCommand(out, err, this::liveCib).run(command);
+            case AvailabilityCommand.NAME ->
+                    new AvailabilityCommand(
+                                    environment,
+                                    () -> new AplombPlatform(environment).ledgers(),
+                                    out,
+                                    err)
+                            .run(command);
+            case ConsoleCommand.NAME ->
+                    new ConsoleCommand(environment, ProcessSignals::install, out, err).run(command);
+            case LogsCommand.NAME -> new LogsCommand(environment, out, err).run(command);
+            case ReportCommand.NAME -> report(command);
+            case DoctorCommand.NAME -> doctor().run(command);
+            case SystemCommand.NAME -> operatingSystem().run(command);
+            case ProbeCommand.NAME -> new ProbeCommand(environment, out, err).run(command);
+            case TimelineCommand.NAME ->
+                    new TimelineCommand(
+                                    environment,
+                                    this::clusterEvents,
+                                    () -> LabEvents.ofRunningLabs(environment),
+                                    out,
+                                    err)
+                            .run(command);
+            case COMPLETION -> completion(command.operand(0, "bash"));
+            case LabCommand.NAME -> new LabCommand(environment, out, err).run(command);
+            case LabCommand.SUPERVISOR -> new LabCommand(environment, out, err).supervise(command);
+            case DemoCommand.NAME -> new DemoCommand(out, err).run(command);
+            case DemoCommand.SERVER -> new DemoCommand(out, err).serve(command);
+            case DemoCommand.PLATFORM -> new DemoCommand(out, err).runInLab(command);
+            default ->
+                    new PlatformCommands(environment, LabPlatforms::control, System.in, out, err)
+                            .run(command);
+        };
     }
 
     private int configuration(List<String> arguments) {
@@ -339,7 +364,7 @@ final class CommandLineProgram {
                 .run(arguments);
     }
 
-    private int report(ParseResult command) {
+    private int report(Arguments command) {
         ReportCommand.Pcs pcs =
                 arguments ->
                         new String(
@@ -375,127 +400,14 @@ final class CommandLineProgram {
                 err);
     }
 
-    private static int execute(
-            ParseResult result, Map<String, ToIntFunction<ParseResult>> actions) {
-        Integer helpExitCode = CommandLine.executeHelpRequest(result);
-        if (helpExitCode != null) {
-            return helpExitCode;
+    private int completion(String shell) throws UsageException {
+        if (!Set.of("bash", "zsh").contains(shell)) {
+            throw new UsageException(
+                    "there is no completion for '%s'".formatted(shell), List.of("use bash or zsh"));
         }
-        Logging.use(result.matchedOptionValue(LOG_FORMAT, LogFormat.HUMAN));
-        if (!result.hasSubcommand()) {
-            throw new ParameterException(
-                    result.commandSpec().commandLine(), "Name a command, one of those below.");
-        }
-        ParseResult command = result.subcommand();
-        return Objects.requireNonNull(actions.get(command.commandSpec().name()))
-                .applyAsInt(command);
-    }
-
-    private int completion(CommandSpec root, ParseResult command) {
-        // One script serves both shells: zsh reads it by bashcompinit, which the script loads
-        // itself.
-        command.matchedPositionalValue(0, Shell.BASH);
-        out.print(AutoComplete.bash("aplomb", new CommandLine(root)));
+        out.print(Completion.script(listedNames()));
         out.flush();
         return OK;
-    }
-
-    private static CommandSpec root() {
-        CommandSpec root =
-                CommandSpec.create()
-                        .name("aplomb")
-                        .version("aplomb " + ProgramVersion.number())
-                        .addOption(
-                                OptionSpec.builder(LOG_FORMAT)
-                                        .type(LogFormat.class)
-                                        .paramLabel("human|json")
-                                        .description(
-                                                "Format of log lines on standard error (default: human).")
-                                        .build())
-                        .addOption(
-                                OptionSpec.builder("--version")
-                                        .versionHelp(true)
-                                        .description("Print the version and exit.")
-                                        .build())
-                        .addOption(CliOptions.help());
-        root.usageMessage()
-                .description("A high-availability platform in one program.")
-                .synopsisSubcommandLabel("COMMAND");
-        return CliOptions.withExitCodeOne(root);
-    }
-
-    private static CommandSpec foreignSpec(String name) {
-        return switch (name) {
-            case PROXY ->
-                    foreignSpec(
-                            name,
-                            "The load balancer: takes the command line and the configuration of"
-                                    + " HAProxy.",
-                            ProxyUsage.optionNames());
-            case VRRP ->
-                    foreignSpec(
-                            name,
-                            "The virtual IP: takes the command line and the configuration of"
-                                    + " keepalived.",
-                            VrrpUsage.OPTIONS);
-            case MON ->
-                    foreignSpec(
-                            name,
-                            "The service monitor: takes the command line, the configuration and"
-                                    + " the scripts of Mon.",
-                            MonUsage.optionNames());
-            case CACHE ->
-                    foreignSpec(
-                            name,
-                            "The HTTP cache: takes the command line and the VCL of Varnish."
-                                    + " Also: stat, list, explain, purge, ban.",
-                            List.of(
-                                    "-a",
-                                    "-b",
-                                    "-f",
-                                    "-s",
-                                    "-p",
-                                    "-t",
-                                    "-T",
-                                    "-S",
-                                    "-F",
-                                    "-C",
-                                    "--params"));
-            case STATUS ->
-                    foreignSpec(name, StatusCommand.ABOUT, List.of("--json", "--full", "--state"));
-            case MONCMD -> foreignSpec(name, MoncmdRun.ABOUT, List.of("--state"));
-            case SIMULATE -> foreignSpec(name, SimulateUsage.ABOUT, SimulateUsage.optionNames());
-            default -> foreignSpec(name, ClusterUsage.description(name), List.of());
-        };
-    }
-
-    private static CommandSpec foreignSpec(String name, String about, List<String> options) {
-        CommandSpec command = CommandSpec.create().name(name);
-        command.usageMessage().description(about).hidden(ClusterUsage.isHidden(name));
-        for (String option : options) {
-            command.addOption(OptionSpec.builder(option).arity("0").build());
-        }
-        return command;
-    }
-
-    private static CommandSpec completionCommand() {
-        CommandSpec command = CommandSpec.create().name(COMPLETION);
-        command.usageMessage()
-                .description(
-                        "Print the completion script of a shell, for: source <(aplomb completion"
-                                + " bash)");
-        command.addPositional(
-                CliOptions.operand("bash|zsh", "0..1", Shell.class, "The shell (default: bash)."));
-        return command;
-    }
-
-    private static CommandSpec withHelp(CommandSpec command) {
-        return command.addOption(CliOptions.help());
-    }
-
-    private enum Shell {
-        BASH,
-        ZSH
     }
 
     /** Returns the events recorded by all cluster nodes, if a node runs on this machine. */

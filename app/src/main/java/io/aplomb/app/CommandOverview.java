@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** The command list of {@code aplomb --help}, which groups the commands by task. */
+/** The text of {@code aplomb --help}, which groups the commands by task. */
 final class CommandOverview {
     private static final String HEADING = "  %-27s";
     private static final int COLUMNS = 80;
@@ -32,12 +32,21 @@ final class CommandOverview {
     private CommandOverview() {}
 
     /**
-     * Returns the list. Commands that belong to no group come last.
+     * Returns the text. Commands that belong to no group come last.
      *
      * @param commands the commands to show
      */
     static String text(Collection<String> commands) {
-        StringBuilder text = new StringBuilder();
+        StringBuilder text =
+                new StringBuilder(
+                        """
+                Usage: aplomb [--log-format human|json] COMMAND
+                   or: aplomb --version
+
+                A high-availability platform in one program.
+
+                Commands:
+                """);
         List<String> others = new ArrayList<>(commands);
         for (Group group : GROUPS) {
             append(text, group.task(), group.commands().stream().filter(others::contains).toList());

@@ -83,14 +83,18 @@ public final class Main {
 
     static int run(
             String[] arguments, Map<String, String> environment, PrintStream out, PrintStream err) {
+        return program(environment, out, err).run(arguments);
+    }
+
+    static CommandLineProgram program(
+            Map<String, String> environment, PrintStream out, PrintStream err) {
         return new CommandLineProgram(
-                        foreign(environment, out, err),
-                        command ->
-                                new DaemonRun(environment, ProcessSignals::installForCluster, err)
-                                        .run(command),
-                        out,
-                        err)
-                .run(arguments);
+                foreign(environment, out, err),
+                command ->
+                        new DaemonRun(environment, ProcessSignals::installForCluster, err)
+                                .run(command),
+                out,
+                err);
     }
 
     private static Map<String, ToIntFunction<List<String>>> foreign(

@@ -26,7 +26,7 @@ record TargetDispatch(
         try {
             Invocation invocation = Invocation.of(line);
             return switch (Target.of(invocation, environment, Path.of(""))) {
-                case HERE -> here(invocation);
+                case HERE -> parser.applyAsInt(invocation.localWords());
                 case SSH -> new SshTarget(environment, out, err).run(invocation);
                 case LAB -> new LabPlatforms(environment, out, err).run(invocation);
             };
@@ -36,13 +36,5 @@ record TargetDispatch(
             Thread.currentThread().interrupt();
         }
         return 1;
-    }
-
-    private int here(Invocation invocation) {
-        int code = parser.applyAsInt(invocation.localWords());
-        if (invocation.asksForHelp() && code == 0) {
-            out.print(Invocation.help(invocation.command()));
-        }
-        return code;
     }
 }

@@ -139,7 +139,8 @@ class CommandLineProgramTest {
         assertThat(run("completion", "bash")).isZero();
         assertThat(text(out))
                 .startsWith("#!/usr/bin/env bash")
-                .contains("proxy", "completion", "--log-format", "-db");
+                .contains("proxy", "completion", "--log-format", "-db")
+                .containsPattern("'aplomb lab logs'\\) .* --follow");
         assertThat(run("completion", "fish")).isEqualTo(1);
     }
 
@@ -168,7 +169,7 @@ class CommandLineProgramTest {
                                     return 45;
                                 }),
                         command -> {
-                            daemons.add(command.matchedOptionValue("--state", ""));
+                            daemons.add(command.value("--state", ""));
                             return 46;
                         },
                         new PrintStream(out, true, StandardCharsets.UTF_8),

@@ -1,5 +1,6 @@
 package io.aplomb.daemon;
 
+import io.aplomb.base.command.Arguments;
 import io.aplomb.daemon.machine.DaemonSettings;
 import io.aplomb.daemon.service.Components;
 import io.aplomb.host.events.EventJournal;
@@ -7,7 +8,6 @@ import io.aplomb.host.process.ProcessSignals;
 import io.aplomb.host.process.ProgramVersion;
 import io.aplomb.host.process.StateDirectory;
 import io.aplomb.host.process.SystemdNotifier;
-import io.aplomb.host.text.CliOptions;
 import io.aplomb.host.time.InternalErrors;
 import io.aplomb.linux.Processes;
 import java.io.IOException;
@@ -19,8 +19,6 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
 
 /**
  * The command {@code aplomb daemon}, the one service of a machine. It runs the cluster node, if
@@ -49,25 +47,6 @@ public final class DaemonRun {
         this.err = err;
     }
 
-    /** Returns the command-line syntax. */
-    public static CommandSpec spec() {
-        CommandSpec command = CommandSpec.create().name(NAME);
-        command.usageMessage()
-                .description(
-                        "Runs this machine's cluster node, balancer, virtual IPs, monitoring and console.");
-        command.addOption(
-                CliOptions.text(
-                        CONFIGURATION_OPTION,
-                        "DIR",
-                        "Directory with haproxy.cfg, nginx.conf, default.vcl, keepalived.conf, mon.cf and console.conf, each optional (default: /etc/aplomb)."));
-        command.addOption(
-                CliOptions.text(
-                        StateDirectory.OPTION,
-                        "DIR",
-                        "Directory for persistent state (default: $APLOMB_STATE, else /var/lib/aplomb/cluster)."));
-        return command;
-    }
-
     /**
      * Runs until SIGINT or SIGTERM, which stop everything, or until SIGUSR1, which leaves the
      * balancers, addresses and resources running for the next daemon. SIGHUP reads the
@@ -75,17 +54,17 @@ public final class DaemonRun {
      *
      * @return 0, or 1 if the daemon could not start
      */
-    public int run(ParseResult command) {
+    public int run(Arguments command) {
         InternalErrors.recordUncaught();
         ProcessSignals requests = signals.get();
         Path configuration =
                 Path.of(
-                                command.matchedOptionValue(
+                                command.value(
                                         CONFIGURATION_OPTION,
                                         Components.DEFAULT_DIRECTORY.toString()))
                         .toAbsolutePath();
         try {
-            StateDirectory state = state(command.matchedOptionValue(StateDirectory.OPTION, ""));
+            StateDirectory state = state(command.value(StateDirectory.OPTION, ""));
             DaemonSettings settings =
                     DaemonSettings.of(state, ProgramVersion.number(), environment);
             try (EventJournal events = EventJournal.open(environment, "cluster");

@@ -1,9 +1,9 @@
 package io.aplomb.doctor;
 
+import io.aplomb.base.command.Arguments;
 import io.aplomb.doctor.check.Problem.Severity;
 import io.aplomb.doctor.facts.FileCheck;
 import io.aplomb.doctor.gather.ConfigurationReader.UnknownFileException;
-import io.aplomb.host.text.CliOptions;
 import io.aplomb.host.text.MessageLanguage;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -12,9 +12,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.PositionalParamSpec;
-import picocli.CommandLine.ParseResult;
 
 /** The command {@code aplomb doctor [--json] [--fix] [--lang en|fr] [FILE...]}. */
 public final class DoctorCommand {
@@ -23,7 +20,6 @@ public final class DoctorCommand {
 
     private static final String JSON = "--json";
     private static final String FIX = "--fix";
-    private static final String CONFIRM = "--confirm";
     private static final int OK = 0;
     private static final int FAILED = 1;
 
@@ -56,52 +52,19 @@ public final class DoctorCommand {
         this.err = err;
     }
 
-    /** Returns the command-line syntax. */
-    public static CommandSpec spec() {
-        CommandSpec command = CommandSpec.create().name(NAME);
-        command.usageMessage()
-                .description(
-                        "Reports problems that could take the service down, and how to fix"
-                                + " them, for this machine and its cluster or for the given"
-                                + " configuration files. The exit code is 1 if there is an error.");
-        command.addOption(CliOptions.flag(JSON, "Print JSON."));
-        command.addOption(
-                CliOptions.flag(
-                        FIX,
-                        "First shows which settings of this machine 'aplomb system apply'"
-                                + " would correct, asks for confirmation, and applies them. 'aplomb"
-                                + " system undo' reverts them."));
-        command.addOption(
-                CliOptions.text(CONFIRM, "fix", "With --fix: do not ask for confirmation."));
-        command.addOption(MessageLanguage.option());
-        command.addPositional(
-                PositionalParamSpec.builder()
-                        .index("0..*")
-                        .arity("0..*")
-                        .type(List.class)
-                        .auxiliaryTypes(Path.class)
-                        .paramLabel("FILE")
-                        .description(
-                                "Check only these files: haproxy.cfg, nginx.conf, VCL, keepalived.conf,"
-                                        + " mon.cf, hosts, Tomcat's context.xml, a cluster's"
-                                        + " XML, a script of pcs commands. Pass those of all machines together.")
-                        .build());
-        return command;
-    }
-
     /** Runs the checks and prints the findings. Returns 1 if there is an error. */
-    public int run(ParseResult command) {
+    public int run(Arguments command) {
         Optional<String> language = MessageLanguage.requested(command);
         Optional<String> usageError = language.flatMap(MessageLanguage::problem);
-        List<Path> files = command.matchedPositionalValue(0, List.of());
-        boolean fix = command.hasMatchedOption(FIX);
+        List<Path> files = command.operands().stream().map(Path::of).toList();
+        boolean fix = command.has(FIX);
         if (usageError.isEmpty() && fix && !files.isEmpty()) {
             usageError = Optional.of("--fix is about this machine, not about files");
         }
         if (usageError.isPresent()) {
             return failed(usageError.get());
         }
-        if (fix && !remedy.offer(command.matchedOptionValue(CONFIRM, "").equals("fix"))) {
+        if (fix && !remedy.offer(command.confirms("fix"))) {
             return FAILED;
         }
         boolean french = MessageLanguage.isFrench(language, environment);
@@ -111,7 +74,7 @@ public final class DoctorCommand {
                             ? doctor.findings(others, french)
                             : doctor.files(files, checks, french);
             out.print(
-                    command.hasMatchedOption(JSON)
+                    command.has(JSON)
                             ? LocalDiagnostics.json(findings) + "\n"
                             : DoctorText.of(findings, new DoctorMessages(french)));
             out.flush();

@@ -60,6 +60,8 @@ public final class MachineCommands {
         commands.put("cluster recover", this::recover);
         commands.putAll(others);
         commands.putAll(new SecretCommands(state.path()).commands());
+        // Fails for a command that the help would lack.
+        commands.keySet().forEach(CommandTable::get);
         return commands;
     }
 

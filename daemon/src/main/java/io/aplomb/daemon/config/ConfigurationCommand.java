@@ -1,21 +1,21 @@
 package io.aplomb.daemon.config;
 
 import io.aplomb.api.platform.ActionOutcome;
+import io.aplomb.base.command.Arguments;
+import io.aplomb.base.command.CommandTable;
+import io.aplomb.base.command.UsageException;
 import io.aplomb.console.backend.Platform.Version;
 import io.aplomb.daemon.config.MachineDocuments.FileStatus;
 import io.aplomb.host.text.TextDifference;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import picocli.CommandLine;
-import picocli.CommandLine.ParseResult;
 
 /**
  * The part of {@code aplomb config} that shows and changes the configuration files of all machines.
@@ -62,22 +62,10 @@ public final class ConfigurationCommand {
 
     /** Runs a subcommand. Returns 1 if it is refused or fails. */
     public int run(List<String> arguments) {
-        return new CommandLine(ConfigurationSpec.all())
-                .setExpandAtFiles(false)
-                .setOut(new PrintWriter(out, true, out.charset()))
-                .setErr(new PrintWriter(err, true, err.charset()))
-                .setExecutionStrategy(this::execute)
-                .execute(arguments.toArray(String[]::new));
-    }
-
-    private int execute(ParseResult parsed) {
-        if (CommandLine.printHelpIfRequested(parsed)) {
-            return OK;
-        }
-        ParseResult command = parsed.subcommand();
         try {
-            return execute(command, new ArrayList<>(command.matchedPositionalValue(0, List.of())));
-        } catch (IOException refused) {
+            Arguments command = CommandTable.get(NAME).limitedTo("files").parse(arguments);
+            return execute(command, new ArrayList<>(command.operands()));
+        } catch (IOException | UsageException refused) {
             err.println("aplomb config: " + refused.getMessage());
             return FAILED;
         } finally {
@@ -85,9 +73,9 @@ public final class ConfigurationCommand {
         }
     }
 
-    private int execute(ParseResult command, List<String> operands) throws IOException {
-        List<String> on = command.matchedOptionValue(ConfigurationSpec.ON, List.of());
-        return switch (command.commandSpec().name()) {
+    private int execute(Arguments command, List<String> operands) throws IOException {
+        List<String> on = command.list(ConfigurationSpec.ON);
+        return switch (command.name()) {
             case ConfigurationSpec.LIST -> list();
             case ConfigurationSpec.SHOW -> {
                 Optional<Integer> version = version(operands);
@@ -105,7 +93,7 @@ public final class ConfigurationCommand {
             case ConfigurationSpec.CHECK -> check(on, operands);
             case ConfigurationSpec.APPLY -> {
                 String file = operands.removeFirst();
-                String why = command.matchedOptionValue(ConfigurationSpec.WHY, "");
+                String why = command.value(ConfigurationSpec.WHY, "");
                 String text = read(file);
                 yield change(
                         command, documents.selectOrAdd(name(operands), file, on), text, 0, why);
@@ -184,7 +172,7 @@ public final class ConfigurationCommand {
         return code;
     }
 
-    private int rollBack(ParseResult command, List<String> on, List<String> operands)
+    private int rollBack(Arguments command, List<String> on, List<String> operands)
             throws IOException {
         Optional<Integer> named = version(operands);
         ConfigDocuments.Selection selection = documents.select(name(operands), "", on);
@@ -196,31 +184,30 @@ public final class ConfigurationCommand {
         if (version == 0) {
             throw new IOException("there is no such version");
         }
-        String why = command.matchedOptionValue(ConfigurationSpec.WHY, "");
+        String why = command.value(ConfigurationSpec.WHY, "");
         String reason = "back to version " + version + (why.isEmpty() ? "" : ": " + why);
         return change(command, selection, "", version, reason);
     }
 
     private int change(
-            ParseResult command,
+            Arguments command,
             ConfigDocuments.Selection selection,
             String text,
             int version,
             String why)
             throws IOException {
         int watchS =
-                command.matchedOptionValue(
+                command.number(
                         ConfigurationSpec.WATCH,
                         (int) (ChangeRequest.Options.DEFAULT_WATCH_MS / 1000));
-        if (watchS < 0 || watchS > MAX_WATCH_S) {
+        if (watchS > MAX_WATCH_S) {
             throw new IOException(
                     "%s takes 0 to %d seconds".formatted(ConfigurationSpec.WATCH, MAX_WATCH_S));
         }
         ChangeRequest.Options options =
                 new ChangeRequest.Options(
-                        command.matchedOptionValue(ConfigurationSpec.SEEN, 0),
-                        command.matchedOptionValue(ConfigurationSpec.CONFIRM, "")
-                                .equals("modified"),
+                        command.number(ConfigurationSpec.SEEN, 0),
+                        command.confirms("modified"),
                         watchS * 1000L);
         ChangeRequest request =
                 new ChangeRequest(text, version, selection.targets(), options, user, why);

@@ -1,5 +1,6 @@
 package io.aplomb.daemon.console;
 
+import io.aplomb.base.command.Arguments;
 import io.aplomb.daemon.platform.AplombPlatform;
 import io.aplomb.host.process.ListenAddress;
 import io.aplomb.host.process.ProcessSignals;
@@ -8,12 +9,9 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
 
 /** The {@code aplomb console} command, which serves the web console and manages its tokens. */
 public final class ConsoleCommand {
@@ -44,18 +42,13 @@ public final class ConsoleCommand {
         this.err = err;
     }
 
-    /** Returns the command-line syntax. */
-    public static CommandSpec spec() {
-        return ConsoleSpec.console();
-    }
-
     /** Runs the command; the server runs until it receives a signal. Returns 1 on failure. */
-    public int run(ParseResult command) {
+    public int run(Arguments command) {
         try {
-            if (command.hasSubcommand()) {
+            if (!command.name().equals(NAME)) {
                 new TokenCommandRunner(ConsoleServer.directory(environment), userName(), out)
-                        .run(command.subcommand());
-            } else if (command.hasMatchedOption(ConsoleSpec.SNAPSHOT_OPTION)) {
+                        .run(command);
+            } else if (command.has(ConsoleSpec.SNAPSHOT_OPTION)) {
                 out.println(Json.write(new AplombPlatform(environment).snapshot()));
                 out.flush();
             } else {
@@ -76,15 +69,15 @@ public final class ConsoleCommand {
                 "SUDO_USER", environment.getOrDefault("USER", System.getProperty("user.name", "")));
     }
 
-    private void serve(ParseResult command) throws IOException, InterruptedException {
+    private void serve(Arguments command) throws IOException, InterruptedException {
         ProcessSignals requests = signals.get();
         ConsoleOptions options =
                 new ConsoleOptions(
                         address(command),
-                        Optional.of(command.matchedOptionValue(ConsoleSpec.CERTIFICATE, ""))
+                        Optional.of(command.value(ConsoleSpec.CERTIFICATE, ""))
                                 .filter(file -> !file.isEmpty())
                                 .map(Path::of),
-                        command.matchedOptionValue(ConsoleSpec.HOST, List.of()));
+                        command.list(ConsoleSpec.HOST));
         try (ConsoleServer server =
                 ConsoleServer.prepare(options, environment)
                         .start(new AplombPlatform(environment))) {
@@ -96,8 +89,8 @@ public final class ConsoleCommand {
         }
     }
 
-    private static InetSocketAddress address(ParseResult command) throws IOException {
-        String listen = command.matchedOptionValue(ConsoleSpec.LISTEN, ConsoleSpec.DEFAULT_ADDRESS);
+    private static InetSocketAddress address(Arguments command) throws IOException {
+        String listen = command.value(ConsoleSpec.LISTEN, ConsoleSpec.DEFAULT_ADDRESS);
         return ListenAddress.parse(listen)
                 .orElseThrow(
                         () ->

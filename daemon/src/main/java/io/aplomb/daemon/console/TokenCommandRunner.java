@@ -1,5 +1,6 @@
 package io.aplomb.daemon.console;
 
+import io.aplomb.base.command.Arguments;
 import io.aplomb.console.access.Role;
 import io.aplomb.console.access.TokenStore;
 import io.aplomb.console.audit.AuditEntry;
@@ -11,8 +12,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParseResult;
 
 /**
  * The {@code aplomb console token} subcommands. Changes are written to the audit log, and a running
@@ -42,14 +41,9 @@ final class TokenCommandRunner {
      *
      * @throws IOException with a message for the operator
      */
-    void run(ParseResult token) throws IOException {
-        if (!token.hasSubcommand()) {
-            throw new ParameterException(
-                    token.commandSpec().commandLine(), "Name a command, one of those below.");
-        }
-        ParseResult command = token.subcommand();
+    void run(Arguments command) throws IOException {
         TokenStore tokens = new TokenStore(directory);
-        switch (command.commandSpec().name()) {
+        switch (command.name()) {
             case ConsoleSpec.ADD -> add(tokens, command);
             case ConsoleSpec.REMOVE -> remove(tokens, name(command));
             default -> list(tokens);
@@ -57,18 +51,25 @@ final class TokenCommandRunner {
         out.flush();
     }
 
-    private static String name(ParseResult command) {
-        return command.matchedPositionalValue(0, "");
+    private static String name(Arguments command) {
+        return command.operand(0, "");
     }
 
-    private void add(TokenStore tokens, ParseResult command) throws IOException {
+    private void add(TokenStore tokens, Arguments command) throws IOException {
         String name = name(command);
         if (!TokenStore.isValidName(name)) {
             throw new IOException(
                     "'%s' is not a valid name: use at most 64 letters, digits and . _ @ -"
                             .formatted(name));
         }
-        Role role = command.matchedOptionValue(ConsoleSpec.ROLE, Role.VIEWER);
+        String label = command.value(ConsoleSpec.ROLE, Role.VIEWER.label());
+        Role role =
+                Role.of(label)
+                        .orElseThrow(
+                                () ->
+                                        new IOException(
+                                                "'%s' is not a role; use viewer, operator or admin"
+                                                        .formatted(label)));
         AuditEntry entry = begin("token add %s --role %s".formatted(name, role.label()));
         Optional<String> text = tokens.add(name, role);
         end(entry, text.isPresent());

@@ -1,13 +1,10 @@
 package io.aplomb.daemon.platform;
 
-import io.aplomb.host.text.CliOptions;
+import io.aplomb.base.command.Arguments;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParseResult;
 
 /** The {@code aplomb logs} command, which prints the recent log lines of a machine's processes. */
 public final class LogsCommand {
@@ -33,35 +30,15 @@ public final class LogsCommand {
         this.err = err;
     }
 
-    /** Returns the command-line syntax. */
-    public static CommandSpec spec() {
-        CommandSpec command = CommandSpec.create().name(NAME);
-        command.usageMessage()
-                .description(
-                        "Print the recent log lines of Aplomb's processes on a machine in"
-                                + " time order, whatever their log destination.");
-        command.addOption(
-                OptionSpec.builder("-n", LINES)
-                        .type(int.class)
-                        .arity("1")
-                        .paramLabel("LINES")
-                        .description("Number of lines (default: 100).")
-                        .build());
-        command.addPositional(
-                CliOptions.operand(
-                        "MACHINE", "0..1", String.class, "The machine (default: this one)."));
-        return command;
-    }
-
     /** Prints the lines. Returns 1 if the machine does not respond. */
-    public int run(ParseResult command) {
+    public int run(Arguments command) {
         AplombPlatform platform = new AplombPlatform(environment);
         try {
-            String machine = command.matchedPositionalValue(0, "");
+            String machine = command.operand(0, "");
             List<String> lines =
                     platform.log(
                             machine.isEmpty() ? platform.self() : machine,
-                            command.matchedOptionValue(LINES, DEFAULT_LINES));
+                            command.number(LINES, DEFAULT_LINES));
             lines.forEach(out::println);
             out.flush();
             return OK;

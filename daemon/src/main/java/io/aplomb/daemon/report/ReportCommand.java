@@ -1,9 +1,9 @@
 package io.aplomb.daemon.report;
 
+import io.aplomb.base.command.Arguments;
 import io.aplomb.console.backend.Platform;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.process.ProgramVersion;
-import io.aplomb.host.text.CliOptions;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -19,8 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
 
 /** The {@code aplomb report} command, which writes a ZIP archive for a request for support. */
 public final class ReportCommand {
@@ -51,22 +49,6 @@ public final class ReportCommand {
         this.err = err;
     }
 
-    /** Returns the command-line syntax. */
-    public static CommandSpec spec() {
-        CommandSpec command = CommandSpec.create().name(NAME);
-        command.usageMessage()
-                .description(
-                        "Collects the logs, status and configuration of all machines in a ZIP"
-                                + " archive, with passwords, tokens and private keys removed.");
-        command.addPositional(
-                CliOptions.operand(
-                        "FILE",
-                        "0..1",
-                        String.class,
-                        "The archive (default: aplomb-report-DATE-TIME.zip)."));
-        return command;
-    }
-
     /** Returns the name of an archive for which the command line gives none. */
     public static String defaultFile() {
         return name() + ".zip";
@@ -77,9 +59,9 @@ public final class ReportCommand {
     }
 
     /** Writes the archive, readable only by its owner. Returns 1 if it cannot be written. */
-    public int run(ParseResult command) {
+    public int run(Arguments command) {
         String name = name();
-        Path file = Path.of(command.matchedPositionalValue(0, name + ".zip")).toAbsolutePath();
+        Path file = Path.of(command.operand(0, name + ".zip")).toAbsolutePath();
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             err.printf("aplomb report: %s exists; remove it or name another file%n", file);
             return 1;

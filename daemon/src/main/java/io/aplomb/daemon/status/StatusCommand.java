@@ -24,18 +24,6 @@ import java.util.function.ToIntFunction;
  * subcommand or an option of {@code pcs status}, it is that command.
  */
 public final class StatusCommand {
-    /** Description for the list of commands. */
-    public static final String ABOUT =
-            "Shows machines, addresses, balancers, resources and probes.";
-
-    private static final String USAGE =
-            """
-            Usage: aplomb status [--json] [--state DIR]
-            Shows machines, addresses, balancers, resources and probes.
-              --json        Print JSON.
-              --state DIR   The daemon's state directory (default: $APLOMB_STATE, else /var/lib/aplomb/cluster).
-            Other arguments, such as --full or nodes, select the output of pcs: see aplomb pcs status --help.
-            """;
 
     /** Long enough to connect to another machine, and short enough for a person to wait. */
     private static final Duration MACHINE_TIMEOUT = Duration.ofSeconds(10);
@@ -63,10 +51,6 @@ public final class StatusCommand {
     public int run(List<String> arguments) {
         List<String> rest = new ArrayList<>(arguments);
         boolean json = rest.remove("--json");
-        if (rest.equals(List.of("--help")) || rest.equals(List.of("-h"))) {
-            out.print(USAGE);
-            return 0;
-        }
         if (rest.size() == 2 && rest.getFirst().equals(StateDirectory.OPTION)) {
             environment.put(StateDirectory.VARIABLE, rest.getLast());
         } else if (!rest.isEmpty()) {

@@ -3,6 +3,8 @@ package io.aplomb.daemon.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.aplomb.base.command.CommandTable;
+import io.aplomb.base.command.UsageException;
 import io.aplomb.console.access.Role;
 import io.aplomb.console.access.TokenStore;
 import io.aplomb.console.access.TokenStore.Token;
@@ -13,17 +15,17 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 class TokenCommandRunnerTest {
 
     @TempDir private Path state;
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
-    private int run(String... arguments) {
+    private int run(String... arguments) throws UsageException {
         var out = new PrintStream(output, true, StandardCharsets.UTF_8);
         Map<String, String> environment =
                 Map.of("APLOMB_STATE", state.toString(), "SUDO_USER", "marie");
@@ -35,13 +37,11 @@ class TokenCommandRunnerTest {
                         },
                         out,
                         out);
-        CommandLine line = new CommandLine(ConsoleCommand.spec());
-        line.setCaseInsensitiveEnumValuesAllowed(true); // As the main program configures it.
-        return command.run(line.parseArgs(arguments));
+        return command.run(CommandTable.get("console").parse(List.of(arguments)));
     }
 
     @Test
-    void token_addedAndRemoved_isAuditedWithTheUser() throws IOException {
+    void token_addedAndRemoved_isAuditedWithTheUser() throws IOException, UsageException {
         Path directory = state.resolve("console");
         assertThat(run("token", "add", "backup", "--role", "operator")).isZero();
         assertThat(output.toString(StandardCharsets.UTF_8)).startsWith("aplomb_").endsWith("\n");

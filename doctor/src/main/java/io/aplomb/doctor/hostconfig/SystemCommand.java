@@ -1,9 +1,9 @@
 package io.aplomb.doctor.hostconfig;
 
+import io.aplomb.base.command.Arguments;
 import io.aplomb.base.text.Messages;
 import io.aplomb.doctor.RemoteMachines;
 import io.aplomb.doctor.hostconfig.HostConfigurator.Verb;
-import io.aplomb.host.text.CliOptions;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,10 +12,8 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParseResult;
 
 /** The command {@code aplomb system diff|apply|undo [--on MACHINE]... [--all]}. */
 public final class SystemCommand {
@@ -58,35 +56,11 @@ public final class SystemCommand {
         this.err = err;
     }
 
-    /** Returns the command-line syntax. */
-    public static CommandSpec spec() {
-        CommandSpec command = CommandSpec.create().name(NAME);
-        command.usageMessage()
-                .description(
-                        "Configures the operating system for high availability: kernel"
-                                + " settings, limits, host names, firewall rules and users. 'diff'"
-                                + " shows the changes, 'apply' makes them, 'undo' reverts the last"
-                                + " apply.");
-        command.addPositional(
-                CliOptions.operand("diff|apply|undo", "1", Verb.class, "What to do."));
-        command.addOption(
-                OptionSpec.builder(ON)
-                        .type(List.class)
-                        .auxiliaryTypes(String.class)
-                        .arity("1")
-                        .paramLabel("MACHINE")
-                        .description(
-                                "A machine of the cluster, instead of this one; may be repeated.")
-                        .build());
-        command.addOption(CliOptions.flag(ALL, "All machines of the cluster."));
-        return command;
-    }
-
     /** Runs the command. Returns 1 if a machine fails or does not respond. */
-    public int run(ParseResult command) {
-        Verb verb = command.matchedPositionalValue(0, Verb.DIFF);
-        List<String> machines = new ArrayList<>(command.matchedOptionValue(ON, List.<String>of()));
-        if (command.hasMatchedOption(ALL)) {
+    public int run(Arguments command) {
+        Verb verb = Verb.valueOf(command.name().toUpperCase(Locale.ROOT));
+        List<String> machines = new ArrayList<>(command.list(ON));
+        if (command.has(ALL)) {
             machines.add(self);
             try {
                 machines.addAll(others.names());

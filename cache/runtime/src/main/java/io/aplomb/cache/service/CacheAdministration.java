@@ -90,7 +90,7 @@ final class CacheAdministration {
             List<String> urls = withSchemes(rest.getFirst());
             return section -> explain(section, known(section, urls));
         }
-        throw new IllegalArgumentException(CacheCommand.USAGE);
+        throw new IllegalArgumentException("invalid arguments; see: aplomb cache --help");
     }
 
     /** A URL without a scheme stands for both. */

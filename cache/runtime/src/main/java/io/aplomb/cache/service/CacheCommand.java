@@ -1,6 +1,9 @@
 package io.aplomb.cache.service;
 
 import io.aplomb.api.platform.ActionOutcome;
+import io.aplomb.base.command.Arguments;
+import io.aplomb.base.command.CommandTable;
+import io.aplomb.base.command.UsageException;
 import io.aplomb.host.control.ControlSocketDirectory;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -12,16 +15,6 @@ import java.util.concurrent.locks.LockSupport;
 
 /** The subcommands of {@code aplomb cache} that inspect and invalidate this machine's caches. */
 public final class CacheCommand {
-    static final String USAGE =
-            """
-            Usage: aplomb cache stat
-                   aplomb cache top
-                   aplomb cache log [--count LINES]
-                   aplomb cache list [--tag TAG]
-                   aplomb cache explain URL
-                   aplomb cache purge [--soft] URL...
-                   aplomb cache purge [--soft] --tag TAG...
-                   aplomb cache ban EXPRESSION""";
 
     private static final Set<String> NAMES =
             Set.of("stat", "top", "log", "list", "explain", "purge", "ban");
@@ -43,28 +36,26 @@ public final class CacheCommand {
         return !arguments.isEmpty() && NAMES.contains(arguments.getFirst());
     }
 
-    /** Runs a subcommand in every process that has a cache. Returns 0 if it succeeded in all. */
+    /**
+     * Runs a subcommand that this class {@link #accepts}, in every process that has a cache.
+     * Returns 0 if it succeeded in all.
+     */
     public int run(List<String> arguments) {
-        if (arguments.contains("--help") || arguments.contains("-h")) {
-            out.println(USAGE);
-            return 0;
-        } else if (!accepts(arguments)) {
-            err.println(USAGE);
+        Arguments command;
+        try {
+            command = CommandTable.get("cache").parse(arguments);
+        } catch (UsageException invalid) {
+            err.println("Error: " + invalid.getMessage());
             return 1;
         }
         return arguments.getFirst().equals("log")
-                ? followLog(arguments)
+                ? followLog(command)
                 : print(new ControlSocketDirectory(environment).cache(arguments));
     }
 
     /** Prints requests as they are answered, until there are enough or the output is closed. */
-    private int followLog(List<String> arguments) {
-        if (!String.join(" ", arguments).matches("log( --count \\d{1,9})?")) {
-            err.println(USAGE);
-            return 1;
-        }
-        long remaining =
-                arguments.size() == 1 ? Long.MAX_VALUE : Long.parseLong(arguments.getLast());
+    private int followLog(Arguments command) {
+        long remaining = command.value("--count").map(Long::parseLong).orElse(Long.MAX_VALUE);
         List<String> request = List.of("log", UUID.randomUUID().toString());
         while (remaining > 0 && !out.checkError() && !Thread.currentThread().isInterrupted()) {
             Map<Long, ActionOutcome> outcomes =

@@ -93,8 +93,8 @@ class CacheAdministrationTest {
     @CsvSource({
         "ban req.url = a, expected conditional",
         "purge /a, expected a URL with a host",
-        "purge --tag, Usage",
-        "list x, Usage"
+        "purge --tag, aplomb cache --help",
+        "list x, aplomb cache --help"
     })
     void malformedCommand_failsWithAReason(String command, String reason) {
         ActionOutcome outcome = proxy.caches().command(List.of(command.split(" "))).orElseThrow();

@@ -27,7 +27,7 @@ final class ClusterCommands implements CommandSet {
             "run 'aplomb cluster node add NAME' on a node of the cluster; the new"
                     + " node then joins automatically";
 
-    private static final Router ROUTER =
+    static final Router ROUTER =
             new Router(
                     "cluster",
                     Map.ofEntries(

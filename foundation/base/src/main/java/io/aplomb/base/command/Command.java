@@ -104,6 +104,14 @@ public final class Command {
         return options.stream().filter(option -> !option.isHidden()).map(Option::name).toList();
     }
 
+    /** Returns the names of the options that take no value. */
+    public List<String> flagNames() {
+        return options.stream()
+                .filter(option -> option.label().isEmpty())
+                .map(Option::name)
+                .toList();
+    }
+
     /** Returns the direct subcommands. */
     public List<Command> subcommands() {
         return subcommands;
@@ -116,7 +124,21 @@ public final class Command {
 
     /** Returns the help, which ends with a line break. */
     public String help() {
-        return HelpText.of(this, options, texts);
+        return help(Map.of());
+    }
+
+    /**
+     * Returns the help with options that are removed before this parser sees them.
+     *
+     * @param moreOptions the descriptions by their terms, such as {@code --file FILE}
+     */
+    public String help(Map<String, String> moreOptions) {
+        return HelpText.of(this, options, texts, moreOptions);
+    }
+
+    /** Returns whether the command does nothing without a subcommand. */
+    public boolean needsSubcommand() {
+        return runnableForms().findAny().isEmpty();
     }
 
     /** Returns the innermost command that the first arguments name, which may be this one. */
@@ -252,7 +274,7 @@ public final class Command {
 
     /** The message does not repeat the operands, because a user may have put a secret there. */
     private UsageException wrongOperands(int count) {
-        if (runnableForms().findAny().isEmpty()) {
+        if (needsSubcommand()) {
             List<String> names = subcommands.stream().map(Command::name).toList();
             return new UsageException(
                     "'aplomb %s' needs a subcommand as its first argument"

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The layout of the help of every native command. */
-final class HelpText {
+public final class HelpText {
     private static final int COLUMNS = 80;
 
     /** The description of a longer term begins on the next line. */
@@ -16,7 +16,11 @@ final class HelpText {
 
     private HelpText() {}
 
-    static String of(Command command, List<Option> options, Command.Texts texts) {
+    static String of(
+            Command command,
+            List<Option> options,
+            Command.Texts texts,
+            Map<String, String> moreOptions) {
         StringBuilder text = new StringBuilder();
         for (String synopsis : command.synopses()) {
             String start = text.isEmpty() ? "Usage: aplomb " : "   or: aplomb ";
@@ -26,9 +30,11 @@ final class HelpText {
 
         Map<String, String> subcommands = new LinkedHashMap<>();
         command.subcommands().forEach(each -> subcommands.put(each.name(), each.summary()));
+        Map<String, String> allOptions = terms(options);
+        allOptions.putAll(moreOptions);
         text.append(section("Commands", rows(subcommands)))
-                .append(section("Options", rows(options)))
-                .append(section("Settings", rows(texts.settings())))
+                .append(section("Options", rows(allOptions)))
+                .append(section("Settings", rows(terms(texts.settings()))))
                 .append(section("Example", String.join("\n", texts.examples()).indent(2)));
         if (!subcommands.isEmpty()) {
             text.append(
@@ -60,12 +66,12 @@ final class HelpText {
         return text.toString();
     }
 
-    private static String rows(List<Option> options) {
+    private static Map<String, String> terms(List<Option> options) {
         Map<String, String> descriptions = new LinkedHashMap<>();
         options.stream()
                 .filter(option -> !option.isHidden())
                 .forEach(option -> descriptions.put(option.term(), option.description()));
-        return rows(descriptions);
+        return descriptions;
     }
 
     private static String section(String title, String body) {

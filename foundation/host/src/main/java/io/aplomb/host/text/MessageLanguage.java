@@ -1,16 +1,15 @@
 package io.aplomb.host.text;
 
+import io.aplomb.base.command.Arguments;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParseResult;
 
 /** Selects English or French for messages, from the {@code --lang} option or the environment. */
 public final class MessageLanguage {
 
-    /** The name of {@link #option}. */
+    /** The option of the commands that support both languages. */
     public static final String OPTION = "--lang";
 
     /** LC_ALL is ignored, because the launcher sets it for the JVM. */
@@ -18,14 +17,9 @@ public final class MessageLanguage {
 
     private MessageLanguage() {}
 
-    /** Returns the option for commands that support both languages. */
-    public static OptionSpec option() {
-        return CliOptions.text(OPTION, "en|fr", "The language (default: from the environment).");
-    }
-
     /** Returns the option's value, unvalidated; see {@link #problem}. */
-    public static Optional<String> requested(ParseResult command) {
-        return Optional.ofNullable(command.matchedOptionValue(OPTION, null));
+    public static Optional<String> requested(Arguments command) {
+        return command.value(OPTION);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.aplomb.lab.cli;
 
 import io.aplomb.base.Suggestions;
+import io.aplomb.base.command.Arguments;
 import io.aplomb.lab.IsolationMode;
 import io.aplomb.lab.cli.LabControlProtocol.LabReply;
 import io.aplomb.linux.ProcessImage;
@@ -10,10 +11,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.PositionalParamSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParseResult;
 
 /** The {@code aplomb lab} command and the entry point of a lab's supervisor process. */
 public final class LabCommand {
@@ -38,29 +35,9 @@ public final class LabCommand {
         this.err = err;
     }
 
-    /** Returns the command-line syntax. */
-    public static CommandSpec spec() {
-        return LabSpec.lab();
-    }
-
-    /** Returns the syntax of the supervisor command. */
-    public static CommandSpec supervisorSpec() {
-        CommandSpec command = CommandSpec.create().name(SUPERVISOR);
-        command.usageMessage().hidden(true);
-        command.addPositional(
-                PositionalParamSpec.builder()
-                        .index("0..3")
-                        .arity("4")
-                        .type(List.class)
-                        .auxiliaryTypes(String.class)
-                        .paramLabel("DIRECTORY MODE TOPOLOGY DISKS")
-                        .build());
-        return command;
-    }
-
     /** Runs a lab until it is asked to stop. */
-    public int supervise(ParseResult command) {
-        List<String> arguments = command.matchedPositionalValue(0, List.of());
+    public int supervise(Arguments command) {
+        List<String> arguments = command.operands();
         return new LabSupervisor(
                         Path.of(arguments.get(0)), IsolationMode.valueOf(arguments.get(1)), out)
                 .run(
@@ -70,13 +47,8 @@ public final class LabCommand {
     }
 
     /** Runs the subcommand after {@code lab}. */
-    public int run(ParseResult lab) {
-        if (!lab.hasSubcommand()) {
-            throw new ParameterException(
-                    lab.commandSpec().commandLine(), "Name a command, one of those below.");
-        }
-        ParseResult command = lab.subcommand();
-        List<String> arguments = command.matchedPositionalValue(0, List.of());
+    public int run(Arguments command) {
+        List<String> arguments = command.operands();
         try {
             return execute(LabDirectories.of(environment), command, arguments);
         } catch (IOException failure) {
@@ -85,31 +57,31 @@ public final class LabCommand {
         }
     }
 
-    private int execute(LabDirectories labs, ParseResult command, List<String> arguments)
+    private int execute(LabDirectories labs, Arguments command, List<String> arguments)
             throws IOException {
-        String request = command.commandSpec().name();
+        String request = command.name();
         return switch (request) {
             case "up" ->
                     new LabStart(labs, new LabPlatforms(environment, out, err), out, err)
                             .start(
                                     arguments.getFirst(),
-                                    command.matchedOptionValue(LabSpec.NAME, ""),
-                                    command.hasMatchedOption(LabSpec.LOOPBACK),
-                                    command.hasMatchedOption(LabSpec.DISKS));
+                                    command.value(LabSpec.NAME, ""),
+                                    command.has(LabSpec.LOOPBACK),
+                                    command.has(LabSpec.DISKS));
             case "down" ->
                     down(labs, selectLab(labs, arguments.isEmpty() ? "" : arguments.getFirst()));
-            case "status" -> status(labs, arguments, command.hasMatchedOption(LabSpec.JSON));
+            case "status" -> status(labs, arguments, command.has(LabSpec.JSON));
             default -> runOnLab(labs.directory(selectLab(labs, lab(command))), command, arguments);
         };
     }
 
-    private static String lab(ParseResult command) {
-        return command.matchedOptionValue(LabSpec.LAB, "");
+    private static String lab(Arguments command) {
+        return command.value(LabSpec.LAB, "");
     }
 
-    private int runOnLab(Path directory, ParseResult command, List<String> arguments)
+    private int runOnLab(Path directory, Arguments command, List<String> arguments)
             throws IOException {
-        String request = command.commandSpec().name();
+        String request = command.name();
         return switch (request) {
             case "exec" -> exec(directory, arguments);
             case "logs" -> {
@@ -121,7 +93,7 @@ public final class LabCommand {
                 for (String file : files.text().split("\0", -1)) {
                     paths.add(Path.of(file));
                 }
-                new LogReader(paths, out).read(command.hasMatchedOption(LabSpec.FOLLOW));
+                new LogReader(paths, out).read(command.has(LabSpec.FOLLOW));
                 yield OK;
             }
             case "slow" ->
@@ -131,7 +103,7 @@ public final class LabCommand {
                                     request,
                                     arguments.getFirst(),
                                     LabSpec.DELAY,
-                                    command.matchedOptionValue(LabSpec.DELAY, "100ms")));
+                                    command.value(LabSpec.DELAY, "100ms")));
             case "cut" ->
                     print(
                             LabControlProtocol.ask(
@@ -149,14 +121,14 @@ public final class LabCommand {
         return request;
     }
 
-    private static List<String> cut(ParseResult command, List<String> arguments) {
+    private static List<String> cut(Arguments command, List<String> arguments) {
         List<String> request = request("cut", arguments);
-        if (command.hasMatchedOption(LabSpec.ONE_WAY)) {
+        if (command.has(LabSpec.ONE_WAY)) {
             request.add(LabSpec.ONE_WAY);
         }
-        if (command.hasMatchedOption(LabSpec.NETWORK)) {
+        if (command.has(LabSpec.NETWORK)) {
             request.add(LabSpec.NETWORK);
-            request.add(command.matchedOptionValue(LabSpec.NETWORK, ""));
+            request.add(command.value(LabSpec.NETWORK, ""));
         }
         return request;
     }

@@ -1,5 +1,6 @@
 package io.aplomb.lab.cli;
 
+import io.aplomb.base.command.Arguments;
 import io.aplomb.lab.IsolationMode;
 import io.aplomb.lab.topology.Topology;
 import io.aplomb.platform.apply.Applier;
@@ -15,7 +16,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import picocli.CommandLine.ParseResult;
 
 /**
  * The command {@code aplomb rebuild --lab}. The machines of a lab can reach nothing outside it, so
@@ -29,7 +29,7 @@ record RebuildRehearsal(LabPlatforms platforms, LabDirectories labs) {
 
     /** Runs the command, and returns its exit code. The lab stays up. */
     int run(Invocation invocation) throws IOException, InterruptedException {
-        ParseResult command = PlatformSpec.parse(invocation);
+        Arguments command = PlatformSpec.parse(invocation);
         long startMs = System.currentTimeMillis();
         String name = invocation.lab().filter(named -> !named.isEmpty()).orElse(DEFAULT_LAB);
         if (!Topology.isName(name)) {
@@ -80,7 +80,7 @@ record RebuildRehearsal(LabPlatforms platforms, LabDirectories labs) {
         }
     }
 
-    private static List<String> arguments(ParseResult command, Path work, Path file)
+    private static List<String> arguments(Arguments command, Path work, Path file)
             throws IOException {
         Path used =
                 Files.exists(file)
@@ -95,9 +95,8 @@ record RebuildRehearsal(LabPlatforms platforms, LabDirectories labs) {
                                 work.resolve("key").toString(),
                                 PlatformSpec.CONFIRM,
                                 Rebuild.CONFIRMATION));
-        if (command.hasMatchedOption(PlatformSpec.TIME)) {
-            arguments.addAll(
-                    List.of(PlatformSpec.TIME, command.matchedOptionValue(PlatformSpec.TIME, "")));
+        if (command.has(PlatformSpec.TIME)) {
+            arguments.addAll(List.of(PlatformSpec.TIME, command.value(PlatformSpec.TIME, "")));
         }
         return arguments;
     }

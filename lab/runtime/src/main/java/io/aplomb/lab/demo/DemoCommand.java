@@ -1,14 +1,11 @@
 package io.aplomb.lab.demo;
 
-import io.aplomb.host.text.CliOptions;
+import io.aplomb.base.command.Arguments;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.PositionalParamSpec;
-import picocli.CommandLine.ParseResult;
 
 /** The {@code aplomb demo [--once]} command and the hidden commands for its child processes. */
 public final class DemoCommand {
@@ -33,29 +30,10 @@ public final class DemoCommand {
         this.err = err;
     }
 
-    /** Returns the command-line syntax. */
-    public static CommandSpec spec() {
-        CommandSpec command = CommandSpec.create().name(NAME);
-        command.usageMessage()
-                .description(
-                        "Starts a whole platform on this machine (load balancers, application"
-                                + " servers, a database), injects failures while students register, and"
-                                + " reports the impact of each.");
-        command.addOption(
-                CliOptions.flag(
-                        ONCE, "Run once and exit: 0 if everything went as expected, otherwise 1."));
-        return command;
-    }
-
-    /** Returns the syntax of {@link #SERVER}. */
-    public static CommandSpec serverSpec() {
-        return hidden(SERVER, "NAME ADDRESS:PORT", 2);
-    }
-
     /** Runs the demo. Returns 0 if everything went as expected. */
-    public int run(ParseResult command) {
+    public int run(Arguments command) {
         try {
-            return PlatformDemo.start(command.hasMatchedOption(ONCE));
+            return PlatformDemo.start(command.has(ONCE));
         } catch (IOException failure) {
             err.println("aplomb demo: " + failure.getMessage());
             return FAILED;
@@ -65,14 +43,9 @@ public final class DemoCommand {
         }
     }
 
-    /** Returns the syntax of {@link #PLATFORM}. */
-    public static CommandSpec platformSpec() {
-        return hidden(PLATFORM, "DIRECTORY ONCE", 2);
-    }
-
     /** Runs the demo in this process, which must be allowed to create namespaces. */
-    public int runInLab(ParseResult command) {
-        List<String> arguments = command.matchedPositionalValue(0, List.of());
+    public int runInLab(Arguments command) {
+        List<String> arguments = command.operands();
         try {
             return PlatformDemo.run(
                             Path.of(arguments.get(0)), Boolean.parseBoolean(arguments.get(1)), out)
@@ -87,23 +60,9 @@ public final class DemoCommand {
         }
     }
 
-    private static CommandSpec hidden(String name, String arguments, int count) {
-        CommandSpec command = CommandSpec.create().name(name);
-        command.usageMessage().hidden(true);
-        command.addPositional(
-                PositionalParamSpec.builder()
-                        .index("0.." + (count - 1))
-                        .arity(Integer.toString(count))
-                        .type(List.class)
-                        .auxiliaryTypes(String.class)
-                        .paramLabel(arguments)
-                        .build());
-        return command;
-    }
-
     /** Runs a web server until the process is terminated. */
-    public int serve(ParseResult command) {
-        List<String> arguments = command.matchedPositionalValue(0, List.of());
+    public int serve(Arguments command) {
+        List<String> arguments = command.operands();
         try {
             String endpoint = arguments.get(1);
             int colon = endpoint.lastIndexOf(':');

@@ -1,6 +1,6 @@
 package io.aplomb.monitoring.report;
 
-import io.aplomb.host.text.CliOptions;
+import io.aplomb.base.command.Arguments;
 import io.aplomb.host.text.MessageLanguage;
 import io.aplomb.monitoring.mon.TimeValue;
 import io.aplomb.monitoring.node.MonitorFiles;
@@ -13,8 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
 
 /** The command {@code aplomb availability [--since 30d] [--classes] [--json] [--state DIR]}. */
 public final class AvailabilityCommand {
@@ -55,31 +53,10 @@ public final class AvailabilityCommand {
         this.err = err;
     }
 
-    /** Returns the command-line specification. */
-    public static CommandSpec spec() {
-        CommandSpec command = CommandSpec.create().name(NAME);
-        command.usageMessage()
-                .description("Reports the availability of the services that aplomb mon monitors.");
-        command.addOption(
-                CliOptions.text(SINCE, "TIME", "How far back: 12h, 30d (default), 365d."));
-        command.addOption(
-                CliOptions.flag(
-                        CLASSES,
-                        "List the availability classes and the downtime that each allows."));
-        command.addOption(CliOptions.flag(JSON, "Print JSON."));
-        command.addOption(
-                CliOptions.text(
-                        STATE,
-                        "DIR",
-                        "Use only the measurements of the aplomb mon with this state directory."));
-        command.addOption(MessageLanguage.option());
-        return command;
-    }
-
     /**
      * Prints the report. Returns 1 if the arguments are invalid or the ledgers cannot be obtained.
      */
-    public int run(ParseResult command) {
+    public int run(Arguments command) {
         Optional<String> language = MessageLanguage.requested(command);
         Optional<String> error = language.flatMap(MessageLanguage::problem);
         if (error.isPresent()) {
@@ -88,17 +65,17 @@ public final class AvailabilityCommand {
         AvailabilityText formatter =
                 new AvailabilityText(
                         MessageLanguage.isFrench(language, environment), ZoneId.systemDefault());
-        if (command.hasMatchedOption(CLASSES)) {
+        if (command.has(CLASSES)) {
             out.print(formatter.classes());
             return OK;
         }
-        String since = command.matchedOptionValue(SINCE, MONTH);
+        String since = command.value(SINCE, MONTH);
         OptionalLong sinceMs = TimeValue.ms(since);
         if (sinceMs.isEmpty()) {
             return failed("'%s' is not a valid time: write 12h or 30d".formatted(since));
         }
         try {
-            String state = command.matchedOptionValue(STATE, "");
+            String state = command.value(STATE, "");
             List<String> ledgers =
                     state.isEmpty()
                             ? platform.ledgers()
@@ -106,7 +83,7 @@ public final class AvailabilityCommand {
             long nowMs = System.currentTimeMillis();
             Duration time = Duration.ofMillis(sinceMs.getAsLong());
             out.print(
-                    command.hasMatchedOption(JSON)
+                    command.has(JSON)
                             ? AvailabilityReports.json(ledgers, time, nowMs) + "\n"
                             : formatter.of(AvailabilityReports.report(ledgers, time, nowMs)));
             out.flush();

@@ -3,9 +3,9 @@ package io.aplomb.monitoring.timeline;
 import io.aplomb.api.event.Event;
 import io.aplomb.api.event.EventKind;
 import io.aplomb.api.event.Measurement;
+import io.aplomb.base.command.Arguments;
 import io.aplomb.base.time.Intervals;
 import io.aplomb.host.events.EventJournal;
-import io.aplomb.host.text.CliOptions;
 import io.aplomb.host.text.MessageLanguage;
 import java.io.PrintStream;
 import java.time.ZoneId;
@@ -13,9 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParseResult;
 
 /**
  * The command {@code aplomb probe URL|HOST:PORT}, which polls a service continuously and records
@@ -52,33 +49,8 @@ public final class ProbeCommand {
         this.err = err;
     }
 
-    /** Returns the command-line syntax. */
-    public static CommandSpec spec() {
-        CommandSpec command = CommandSpec.create().name(NAME);
-        command.usageMessage()
-                .description(
-                        "Requests a page or opens a connection continuously, and measures how"
-                                + " long the service is unavailable. 'aplomb timeline' includes the"
-                                + " results.");
-        command.addPositional(
-                CliOptions.operand(
-                        "URL|HOST:PORT",
-                        "1",
-                        String.class,
-                        "Success is a status below 500, or an established connection."));
-        command.addOption(time(EVERY, "The interval between attempts (default: 10ms)."));
-        command.addOption(time(TIMEOUT, "Slower responses count as failures (default: 900ms)."));
-        command.addOption(time(DURATION, "Stop after this time (default: on INT or TERM)."));
-        command.addOption(MessageLanguage.option());
-        return command;
-    }
-
-    private static OptionSpec time(String name, String description) {
-        return CliOptions.text(name, "TIME", description);
-    }
-
     /** Probes until the duration elapses or a signal arrives. Returns 1 for invalid arguments. */
-    public int run(ParseResult command) {
+    public int run(Arguments command) {
         Optional<String> language = MessageLanguage.requested(command);
         try {
             language.flatMap(MessageLanguage::problem)
@@ -86,7 +58,7 @@ public final class ProbeCommand {
                             problem -> {
                                 throw new IllegalArgumentException(problem);
                             });
-            ProbeTarget target = ProbeTarget.parse(command.matchedPositionalValue(0, ""));
+            ProbeTarget target = ProbeTarget.parse(command.operand(0, ""));
             long everyMs = ms(command, EVERY, EVERY_MS, MAX_MS);
             long timeoutMs = ms(command, TIMEOUT, TIMEOUT_MS, MAX_MS);
             long durationMs = ms(command, DURATION, Long.MAX_VALUE, Long.MAX_VALUE);
@@ -107,8 +79,8 @@ public final class ProbeCommand {
         }
     }
 
-    private static long ms(ParseResult command, String option, long defaultMs, long maxMs) {
-        String typed = command.matchedOptionValue(option, "");
+    private static long ms(Arguments command, String option, long defaultMs, long maxMs) {
+        String typed = command.value(option, "");
         if (typed.isEmpty()) {
             return defaultMs;
         }

@@ -1,11 +1,11 @@
 package io.aplomb.monitoring.timeline;
 
 import io.aplomb.api.event.EventKind;
+import io.aplomb.base.command.Arguments;
 import io.aplomb.base.time.Intervals;
 import io.aplomb.base.time.IsoTimes;
 import io.aplomb.host.events.EventHistory;
 import io.aplomb.host.events.EventJournal;
-import io.aplomb.host.text.CliOptions;
 import io.aplomb.host.text.MessageLanguage;
 import io.aplomb.monitoring.incident.Timeline;
 import java.io.IOException;
@@ -20,9 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.PositionalParamSpec;
-import picocli.CommandLine.ParseResult;
 
 /** The command {@code aplomb timeline [--last] [--since TIME] [--json|--html] [FILE...]}. */
 public final class TimelineCommand {
@@ -70,73 +67,35 @@ public final class TimelineCommand {
         this.err = err;
     }
 
-    /** Returns the command-line syntax. */
-    public static CommandSpec spec() {
-        CommandSpec command = CommandSpec.create().name(NAME);
-        command.usageMessage()
-                .description(
-                        "Shows the phases of each failover across all layers, and how long"
-                                + " clients were without service.");
-        command.addOption(CliOptions.flag(LAST, "Show only the last incident."));
-        command.addOption(
-                CliOptions.text(
-                        SINCE,
-                        "TIME",
-                        "Show incidents that started after this: 30min, 2h, or an ISO 8601 time."));
-        command.addOption(CliOptions.flag(EVENTS, "Show all events, not only the phases."));
-        command.addOption(
-                CliOptions.text(
-                        NOTE,
-                        "TEXT",
-                        "Record what you are about to do, as the cause of what follows, and"
-                                + " print nothing."));
-        command.addOption(CliOptions.flag(JSON, "Print JSON."));
-        command.addOption(CliOptions.flag(HTML, "Print a self-contained HTML page."));
-        command.addOption(MessageLanguage.option());
-        command.addPositional(
-                PositionalParamSpec.builder()
-                        .index("0..*")
-                        .arity("0..*")
-                        .type(List.class)
-                        .auxiliaryTypes(Path.class)
-                        .paramLabel("FILE|DIR")
-                        .description(
-                                "Event files of any machines, instead of those of this machine and its cluster.")
-                        .build());
-        return command;
-    }
-
     /** Prints the timelines. Returns 1 for invalid arguments or an unreadable file. */
-    public int run(ParseResult command) {
+    public int run(Arguments command) {
         Optional<String> language = MessageLanguage.requested(command);
         Optional<String> usageError = language.flatMap(MessageLanguage::problem);
-        if (usageError.isEmpty()
-                && command.hasMatchedOption(JSON)
-                && command.hasMatchedOption(HTML)) {
+        if (usageError.isEmpty() && command.has(JSON) && command.has(HTML)) {
             usageError = Optional.of("--json and --html exclude each other");
         }
         if (usageError.isPresent()) {
             return failed(usageError.get());
         }
-        String note = command.matchedOptionValue(NOTE, "");
+        String note = command.value(NOTE, "");
         if (!note.isBlank()) {
             try (EventJournal journal = EventJournal.open(environment, "note")) {
                 journal.emit(EventKind.NOTE, note.strip(), "");
             }
             return 0;
         }
-        String since = command.matchedOptionValue(SINCE, "");
+        String since = command.value(SINCE, "");
         OptionalLong fromMs = since.isEmpty() ? OptionalLong.of(Long.MIN_VALUE) : fromMs(since);
         if (fromMs.isEmpty()) {
             return failed(
                     "'%s' is not a time: write 30min, 2h or 2026-12-31T18:00".formatted(since));
         }
         try {
-            List<Path> paths = command.matchedPositionalValue(0, List.of());
+            List<Path> paths = command.operands().stream().map(Path::of).toList();
             List<Timeline> timelines =
                     (paths.isEmpty() ? allTimelines() : Timeline.of(EventHistory.read(paths)))
                             .stream().filter(each -> each.beginMs() >= fromMs.getAsLong()).toList();
-            if (command.hasMatchedOption(LAST) && !timelines.isEmpty()) {
+            if (command.has(LAST) && !timelines.isEmpty()) {
                 timelines = List.of(timelines.getLast());
             }
             TimelineMessages messages =
@@ -152,14 +111,14 @@ public final class TimelineCommand {
     }
 
     private static String text(
-            ParseResult command, List<Timeline> timelines, TimelineMessages messages) {
-        if (command.hasMatchedOption(JSON)) {
+            Arguments command, List<Timeline> timelines, TimelineMessages messages) {
+        if (command.has(JSON)) {
             return TimelineJson.of(timelines);
         }
-        if (command.hasMatchedOption(HTML)) {
+        if (command.has(HTML)) {
             return TimelineHtml.of(timelines, messages);
         }
-        boolean events = command.hasMatchedOption(EVENTS);
+        boolean events = command.has(EVENTS);
         List<String> texts = new ArrayList<>();
         timelines.forEach(each -> texts.add(TimelineText.of(each, messages, events)));
         return timelines.isEmpty() ? messages.format("nothing") + "\n" : String.join("\n", texts);

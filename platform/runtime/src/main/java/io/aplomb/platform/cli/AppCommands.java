@@ -2,6 +2,7 @@ package io.aplomb.platform.cli;
 
 import io.aplomb.base.Suggestions;
 import io.aplomb.base.TextTable;
+import io.aplomb.base.command.Arguments;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.platform.apply.Cluster;
 import io.aplomb.platform.apply.Observer;
@@ -22,27 +23,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import picocli.CommandLine.ParseResult;
 
 /**
- * The commands of {@link AppSpec}. They need no platform file, because the cluster has the
+ * The subcommands of {@code aplomb app}. They need no platform file, because the cluster has the
  * definitions.
  */
 record AppCommands(
         Cluster cluster, Map<String, String> environment, PrintStream out, PrintStream err) {
-    int run(ParseResult app) throws IOException, InterruptedException {
-        if (!app.hasSubcommand()) {
-            app.commandSpec().commandLine().usage(err);
-            return 1;
-        }
-        ParseResult command = app.subcommand();
-        String name = command.matchedPositionalValue(0, "");
+    int run(Arguments command) throws IOException, InterruptedException {
+        String name = command.operand(0, "");
         Element cib = new Observer(cluster).cib();
         List<Instance> instances = instances(cib, name);
-        switch (command.commandSpec().name()) {
+        switch (command.name()) {
             case "run" -> {
                 return new AppRun(cluster, environment)
-                        .run(instances, command.matchedPositionalValue(1, List.of()));
+                        .run(instances, command.operands().stream().skip(1).toList());
             }
             case "logs" -> new AppLogs(cluster, out, err).print(name, command);
             case "jobs" -> jobs(cib, name);
@@ -74,16 +69,28 @@ record AppCommands(
                 .toList();
     }
 
-    private void rollOut(ParseResult command, String name)
-            throws IOException, InterruptedException {
+    private void rollOut(Arguments command, String name) throws IOException, InterruptedException {
         Rollout rollout = new Rollout(cluster, name, out::println);
         try (ApplyLock _ = PlatformCommands.lock(environment)) {
-            if (command.commandSpec().name().equals("restart")) {
+            if (command.name().equals("restart")) {
                 rollout.restart();
             } else {
-                rollout.rollBack(Optional.ofNullable(command.matchedPositionalValue(1, null)));
+                rollout.rollBack(release(command));
             }
         }
+    }
+
+    private static Optional<Integer> release(Arguments command) throws IOException {
+        if (command.operands().size() < 2) {
+            return Optional.empty();
+        }
+        String number = command.operands().getLast();
+        if (!number.matches("[0-9]{1,9}")) {
+            throw new IOException(
+                    "'%s' is not the number of a release; see: aplomb app releases %s"
+                            .formatted(number, command.operands().getFirst()));
+        }
+        return Optional.of(Integer.valueOf(number));
     }
 
     private void releases(Element cib, String name) throws IOException {

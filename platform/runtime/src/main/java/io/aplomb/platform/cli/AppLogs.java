@@ -2,6 +2,7 @@ package io.aplomb.platform.cli;
 
 import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.base.Suggestions;
+import io.aplomb.base.command.Arguments;
 import io.aplomb.platform.apply.Cluster;
 import io.aplomb.platform.node.LogLine;
 import io.aplomb.platform.node.LogQuery;
@@ -17,7 +18,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import picocli.CommandLine.ParseResult;
 
 /** One run of {@code aplomb app logs}. Not thread-safe. */
 final class AppLogs {
@@ -43,8 +43,8 @@ final class AppLogs {
         this.err = err;
     }
 
-    void print(String application, ParseResult command) throws IOException, InterruptedException {
-        String source = command.matchedOptionValue(AppSpec.SOURCE, "");
+    void print(String application, Arguments command) throws IOException, InterruptedException {
+        String source = command.value(AppSpec.SOURCE, "");
         if (!source.isEmpty() && !SOURCES.contains(source.split("-", 2)[0])) {
             throw new IOException(
                     "there is no source '%s'; %s"
@@ -52,7 +52,7 @@ final class AppLogs {
         }
         long sinceUs = sinceUs(command);
         print(new LogQuery(application, source, sinceUs, lines(command)));
-        while (command.hasMatchedOption(AppSpec.FOLLOW) && !out.checkError()) {
+        while (command.has(AppSpec.FOLLOW) && !out.checkError()) {
             Thread.sleep(FOLLOW_PAUSE_MS);
             print(new LogQuery(application, source, sinceUs, LogQuery.MAX_LINES));
         }
@@ -96,11 +96,11 @@ final class AppLogs {
         return List.of();
     }
 
-    private static long sinceUs(ParseResult command) throws IOException {
-        if (!command.hasMatchedOption(AppSpec.SINCE)) {
+    private static long sinceUs(Arguments command) throws IOException {
+        if (!command.has(AppSpec.SINCE)) {
             return 0;
         }
-        String age = command.matchedOptionValue(AppSpec.SINCE, "");
+        String age = command.value(AppSpec.SINCE, "");
         if (!age.matches("[0-9]{1,4}[smhd]")) {
             throw new IOException(
                     "'%s' is not valid for --since; write an age such as 10m".formatted(age));
@@ -110,9 +110,9 @@ final class AppLogs {
                 Instant.now().minus(Duration.parse((age.endsWith("d") ? "P" : "PT") + age)));
     }
 
-    private static int lines(ParseResult command) throws IOException {
-        int usual = command.hasMatchedOption(AppSpec.SINCE) ? LogQuery.MAX_LINES : DEFAULT_LINES;
-        String count = command.matchedOptionValue(AppSpec.LINES, Integer.toString(usual));
+    private static int lines(Arguments command) throws IOException {
+        int usual = command.has(AppSpec.SINCE) ? LogQuery.MAX_LINES : DEFAULT_LINES;
+        String count = command.value(AppSpec.LINES, Integer.toString(usual));
         if (!count.matches("[1-9][0-9]{0,4}") || Integer.parseInt(count) > LogQuery.MAX_LINES) {
             throw new IOException(
                     "'%s' is not valid for --lines; write a number from 1 to %d"

@@ -1,5 +1,6 @@
 package io.aplomb.platform.cli;
 
+import io.aplomb.base.command.Arguments;
 import io.aplomb.platform.apply.Cluster;
 import io.aplomb.platform.apply.MaintenanceSwitch;
 import io.aplomb.platform.compile.MaintenancePages;
@@ -9,21 +10,20 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
-import picocli.CommandLine.ParseResult;
 
 /** The command {@code aplomb app maintenance}. The caller holds the lock of {@code apply}. */
 record AppMaintenance(Cluster cluster, PrintStream out) {
     private static final String STANDARD_INPUT = "-";
 
-    void run(String application, ParseResult command) throws IOException {
+    void run(String application, Arguments command) throws IOException {
         MaintenanceSwitch maintenance = new MaintenanceSwitch(cluster, application);
-        String state = command.matchedPositionalValue(1, "");
+        String state = command.operand(1, "");
         if (state.equals("on")) {
             maintenance.on(page(command));
             out.printf("The balancers show the maintenance page of %s.%n", application);
         } else if (!state.equals("off")) {
             throw new IOException("'%s' is not valid; write on or off".formatted(state));
-        } else if (command.hasMatchedOption(AppSpec.PAGE)) {
+        } else if (command.has(AppSpec.PAGE)) {
             throw new IOException("--content has no effect with off; remove it");
         } else {
             maintenance.off();
@@ -32,8 +32,8 @@ record AppMaintenance(Cluster cluster, PrintStream out) {
     }
 
     /** Returns the page that a command line names, cut one byte after the greatest size. */
-    private static byte[] page(ParseResult command) throws IOException {
-        try (InputStream page = open(command.matchedOptionValue(AppSpec.PAGE, ""))) {
+    private static byte[] page(Arguments command) throws IOException {
+        try (InputStream page = open(command.value(AppSpec.PAGE, ""))) {
             return page.readNBytes(MaintenancePages.MAX_PAGE_BYTES + 1);
         }
     }

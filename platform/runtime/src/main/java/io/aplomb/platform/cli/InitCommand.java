@@ -1,6 +1,7 @@
 package io.aplomb.platform.cli;
 
 import io.aplomb.base.Suggestions;
+import io.aplomb.base.command.Arguments;
 import io.aplomb.platform.apply.Source;
 import io.aplomb.platform.file.Answers;
 import io.aplomb.platform.file.Schema;
@@ -19,7 +20,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import picocli.CommandLine.ParseResult;
 
 /** The command {@code aplomb init}. It never replaces a file. Not thread-safe. */
 final class InitCommand {
@@ -42,8 +42,8 @@ final class InitCommand {
         this.out = out;
     }
 
-    int run(ParseResult command) throws IOException {
-        if (command.hasMatchedOption(PlatformSpec.SCHEMA)) {
+    int run(Arguments command) throws IOException {
+        if (command.has(PlatformSpec.SCHEMA)) {
             out.print(Schema.json());
             return 0;
         }
@@ -51,9 +51,8 @@ final class InitCommand {
         if (Files.exists(Path.of(file))) {
             throw new IOException(file + " exists; edit it, or name another file");
         }
-        if (command.hasMatchedOption(PlatformSpec.TEMPLATE)) {
-            Files.writeString(
-                    Path.of(file), template(command.matchedOptionValue(PlatformSpec.TEMPLATE, "")));
+        if (command.has(PlatformSpec.TEMPLATE)) {
+            Files.writeString(Path.of(file), template(command.value(PlatformSpec.TEMPLATE, "")));
             out.printf(
                     "Wrote %s. Put your own names and addresses into it, and then run: aplomb plan %s%n",
                     file, file);

@@ -3,7 +3,9 @@ package io.aplomb.platform.cli;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -77,19 +79,22 @@ public record Invocation(
         return invocation;
     }
 
-    /** Returns the lines that describe a command's options for the target, for its help. */
-    public static String help(String command) {
-        String on = "  --on MACHINE   Run it on this machine (default: the first that answers).\n";
-        return """
-
-                Where it runs:
-                  --file FILE    The platform file (default: platform.yaml). On a computer that
-                                 is not one of its machines, the command runs through ssh.
-                """
-                + (command.equals("rebuild")
-                        ? "  --lab [NAME]   Rehearse it in a new lab of this name (default: rebuild).\n"
-                        : "  --lab [NAME]   Run it in the lab of 'aplomb lab up FILE', or in this lab.\n")
-                + (takesOn(command) ? on : "");
+    /** Returns the descriptions of a command's options for the target, for its help. */
+    public static Map<String, String> help(String command) {
+        Map<String, String> options = new LinkedHashMap<>();
+        options.put(
+                FILE + " FILE",
+                "The platform file (default: platform.yaml). On a computer that is not one of its machines, the command runs through ssh.");
+        options.put(
+                LAB + " [NAME]",
+                command.equals("rebuild")
+                        ? "Rehearse it in a new lab of this name (default: rebuild)."
+                        : "Run it in the lab of 'aplomb lab up FILE', or in this lab.");
+        if (takesOn(command)) {
+            options.put(
+                    ON + " MACHINE", "Run it on this machine (default: the first that answers).");
+        }
+        return options;
     }
 
     /** The command {@code volume} has an option {@code --on} of its own. */

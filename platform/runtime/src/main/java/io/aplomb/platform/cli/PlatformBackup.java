@@ -2,6 +2,7 @@ package io.aplomb.platform.cli;
 
 import io.aplomb.api.admin.ReplicaSetSpec;
 import io.aplomb.api.notify.NotificationFormatter;
+import io.aplomb.base.command.Arguments;
 import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.process.SystemPrograms;
@@ -35,7 +36,6 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import picocli.CommandLine.ParseResult;
 
 /**
  * The backups of a platform, as the options of {@code aplomb rebuild} select them. It reads the
@@ -71,10 +71,10 @@ public final class PlatformBackup implements AutoCloseable {
      *
      * @param purpose a name that no other process of this machine uses meanwhile
      */
-    public static PlatformBackup open(ParseResult command, String purpose, PrintStream out)
+    public static PlatformBackup open(Arguments command, String purpose, PrintStream out)
             throws IOException, InterruptedException {
         Repository repository = key(command);
-        String time = command.matchedOptionValue(PlatformSpec.TIME, "");
+        String time = command.value(PlatformSpec.TIME, "");
         OptionalLong targetMs = JobReport.parseTime(time);
         if (!time.isEmpty() && targetMs.isEmpty()) {
             throw new IOException(JobReport.TIME_FORM);
@@ -89,15 +89,15 @@ public final class PlatformBackup implements AutoCloseable {
         }
     }
 
-    private static Repository key(ParseResult command) throws IOException {
-        String file = command.matchedOptionValue(PlatformSpec.KEY, "");
+    private static Repository key(Arguments command) throws IOException {
+        String file = PlatformSpec.key(command);
         if (!Files.exists(Path.of(file))) {
             throw new IOException(
                     "there is no file %s; --key takes the output of aplomb backup export-key"
                             .formatted(file));
         }
         Repository key = Repository.parse(file, Files.readString(Path.of(file)));
-        String location = command.matchedOptionValue(PlatformSpec.FROM, key.location());
+        String location = command.value(PlatformSpec.FROM, key.location());
         Location parsed =
                 Location.parse(location).orElseThrow(() -> new IOException(Location.FORM));
         return parsed instanceof Location.Mounted

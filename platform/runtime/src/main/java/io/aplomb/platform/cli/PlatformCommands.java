@@ -1,6 +1,7 @@
 package io.aplomb.platform.cli;
 
 import io.aplomb.base.Suggestions;
+import io.aplomb.base.command.Arguments;
 import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.process.StateDirectory;
 import io.aplomb.host.rpc.Json;
@@ -33,7 +34,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import picocli.CommandLine.ParseResult;
 
 /**
  * The commands of {@link PlatformSpec}, on this machine.
@@ -50,14 +50,14 @@ public record PlatformCommands(
     private static final int FAILED = 1;
 
     /** Runs a command, and returns its exit code. */
-    public int run(ParseResult command) {
+    public int run(Arguments command) {
         try {
-            return switch (command.commandSpec().name()) {
+            return switch (command.name()) {
                 case "init" -> new InitCommand(in, out).run(command);
                 case "plan" -> plan(command);
                 case "apply" -> apply(command, Set.of());
                 case "app" -> new AppCommands(cluster(), environment, out, err).run(command);
-                case "machine" -> replace(command);
+                case "machine" -> apply(command, Set.copyOf(command.operands()));
                 case "maintain" -> maintain(command);
                 case "rebuild" -> rebuild(command);
                 default -> drill(command);
@@ -85,19 +85,19 @@ public record PlatformCommands(
         return source.compile(isInLab() ? site.inLab() : site);
     }
 
-    private Source source(ParseResult command) throws IOException {
-        return command.hasMatchedOption(PlatformSpec.BUNDLE)
+    private Source source(Arguments command) throws IOException {
+        return command.has(PlatformSpec.BUNDLE)
                 ? bundle(command)
                 : Source.read(PlatformSpec.file(command));
     }
 
-    static Source bundle(ParseResult command) throws IOException {
-        return Source.readBundle(Path.of(command.matchedOptionValue(PlatformSpec.BUNDLE, "")));
+    static Source bundle(Arguments command) throws IOException {
+        return Source.readBundle(Path.of(command.value(PlatformSpec.BUNDLE, "")));
     }
 
-    private int plan(ParseResult command) throws IOException, InterruptedException {
+    private int plan(Arguments command) throws IOException, InterruptedException {
         Source source = source(command);
-        boolean offline = command.hasMatchedOption(PlatformSpec.OFFLINE);
+        boolean offline = command.has(PlatformSpec.OFFLINE);
         int code = OK;
         for (Platform site :
                 offline ? source.contents().sites() : List.of(requireOwnSite(source))) {
@@ -132,21 +132,12 @@ public record PlatformCommands(
                                                 .formatted(self)));
     }
 
-    private int replace(ParseResult machine) throws IOException, InterruptedException {
-        ParseResult command = machine.subcommand();
-        if (command == null) {
-            throw new IOException("specify what to do: aplomb machine replace NAME");
-        }
-        List<String> names = command.matchedPositionalValue(0, List.of());
-        return apply(command, Set.copyOf(names));
-    }
-
-    private int maintain(ParseResult command) throws IOException, InterruptedException {
+    private int maintain(Arguments command) throws IOException, InterruptedException {
         DaemonCluster cluster = cluster();
         MaintainCommand maintain = new MaintainCommand(cluster, out);
-        List<String> program = command.matchedPositionalValue(0, List.of());
-        boolean reboot = command.hasMatchedOption(PlatformSpec.REBOOT);
-        if (command.hasMatchedOption(PlatformSpec.CANCEL)) {
+        List<String> program = command.operands();
+        boolean reboot = command.has(PlatformSpec.REBOOT);
+        if (command.has(PlatformSpec.CANCEL)) {
             maintain.cancel();
             return OK;
         }
@@ -158,14 +149,14 @@ public record PlatformCommands(
                         desired,
                         program.isEmpty() ? List.of("true") : program,
                         reboot,
-                        PlatformSpec.values(command, PlatformSpec.PAGE));
+                        command.list(PlatformSpec.PAGE));
             }
         }
         maintain.follow();
         return OK;
     }
 
-    private int apply(ParseResult command, Set<String> replaced)
+    private int apply(Arguments command, Set<String> replaced)
             throws IOException, InterruptedException {
         Source source = source(command);
         Platform site = requireOwnSite(source);
@@ -178,7 +169,7 @@ public record PlatformCommands(
         return OK;
     }
 
-    private int rebuild(ParseResult command) throws IOException, InterruptedException {
+    private int rebuild(Arguments command) throws IOException, InterruptedException {
         try {
             requireDaemon(environment);
         } catch (IOException absent) {
@@ -193,15 +184,15 @@ public record PlatformCommands(
         return OK;
     }
 
-    static Applier.Options options(ParseResult command) {
+    static Applier.Options options(Arguments command) {
         return new Applier.Options(
                 each ->
                         isConfirmed(
-                                PlatformSpec.values(command, PlatformSpec.CONFIRM),
+                                command.list(PlatformSpec.CONFIRM),
                                 each.name(),
                                 "With this change, " + each.consequence() + "."),
-                PlatformSpec.values(command, PlatformSpec.CONFIRM),
-                !command.hasMatchedOption(PlatformSpec.NO_ROLLBACK),
+                command.list(PlatformSpec.CONFIRM),
+                !command.has(PlatformSpec.NO_ROLLBACK),
                 isInLab());
     }
 
@@ -217,16 +208,16 @@ public record PlatformCommands(
                         .equals(Optional.of(name));
     }
 
-    private int drill(ParseResult command) throws IOException, InterruptedException {
+    private int drill(Arguments command) throws IOException, InterruptedException {
         Optional<RandomOptions> random = RandomOptions.of(command);
         Source source = source(command);
-        Set<Fault.Kind> kinds = kinds(PlatformSpec.values(command, PlatformSpec.ONLY));
+        Set<Fault.Kind> kinds = kinds(command.list(PlatformSpec.ONLY));
         Drill drill = prepareDrill(command, source);
-        List<String> pages = PlatformSpec.values(command, PlatformSpec.PAGE);
+        List<String> pages = command.list(PlatformSpec.PAGE);
         random.ifPresent(each -> out.println("Seed " + each.seed()));
         Report report =
                 random.isEmpty()
-                        ? drill.run(kinds, PlatformSpec.values(command, PlatformSpec.SKIP), pages)
+                        ? drill.run(kinds, command.list(PlatformSpec.SKIP), pages)
                         : new RandomDrill(drill, source)
                                 .run(
                                         random.get().seed(),
@@ -234,24 +225,20 @@ public record PlatformCommands(
                                         random.get().last(),
                                         pages);
         out.print("\n" + ReportText.of(report));
-        if (command.hasMatchedOption(PlatformSpec.JSON)) {
+        if (command.has(PlatformSpec.JSON)) {
             Files.writeString(
-                    Path.of(command.matchedOptionValue(PlatformSpec.JSON, "")),
-                    Json.write(report) + "\n");
+                    Path.of(command.value(PlatformSpec.JSON, "")), Json.write(report) + "\n");
         }
-        if (command.hasMatchedOption(PlatformSpec.HTML)) {
-            Files.writeString(
-                    Path.of(command.matchedOptionValue(PlatformSpec.HTML, "")),
-                    ReportHtml.of(report));
+        if (command.has(PlatformSpec.HTML)) {
+            Files.writeString(Path.of(command.value(PlatformSpec.HTML, "")), ReportHtml.of(report));
         }
         return report.passed() ? OK : FAILED;
     }
 
-    private Drill prepareDrill(ParseResult command, Source source)
+    private Drill prepareDrill(Arguments command, Source source)
             throws IOException, InterruptedException {
-        if (command.hasMatchedOption(PlatformSpec.LAB_DIRECTORY)) {
-            LabControl power =
-                    labs.apply(Path.of(command.matchedOptionValue(PlatformSpec.LAB_DIRECTORY, "")));
+        if (command.has(PlatformSpec.LAB_DIRECTORY)) {
+            LabControl power = labs.apply(Path.of(command.value(PlatformSpec.LAB_DIRECTORY, "")));
             Platform site = source.contents().main();
             Optional<Platform> recovery = source.contents().recovery();
             return new Drill(
@@ -268,7 +255,7 @@ public record PlatformCommands(
         requireDaemon(environment);
         SwitchoverWarnings.print(cluster, out);
         if (!isConfirmed(
-                PlatformSpec.values(command, PlatformSpec.CONFIRM),
+                command.list(PlatformSpec.CONFIRM),
                 site.name(),
                 "The drill kills the servers of the real platform, and its users will notice.")) {
             throw new IOException(

@@ -1,5 +1,6 @@
 package io.aplomb.platform.cli;
 
+import io.aplomb.base.command.Arguments;
 import io.aplomb.platform.apply.Applier;
 import io.aplomb.platform.apply.DaemonCluster;
 import io.aplomb.platform.apply.Observer;
@@ -14,17 +15,16 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import picocli.CommandLine.ParseResult;
 
 /** The command {@code aplomb rebuild}, on one of the new machines. */
 record RebuildCommand(DaemonCluster cluster, PrintStream out) {
     /** Runs the command. The caller holds the {@link ApplyLock}. */
-    void run(ParseResult command) throws IOException, InterruptedException {
+    void run(Arguments command) throws IOException, InterruptedException {
         long startMs = System.currentTimeMillis();
         Platform site;
         try (PlatformBackup backup = PlatformBackup.open(command, "rebuild", out)) {
             Source source =
-                    command.hasMatchedOption(PlatformSpec.BUNDLE)
+                    command.has(PlatformSpec.BUNDLE)
                             ? source(backup, PlatformCommands.bundle(command))
                             : source(backup, PlatformSpec.file(command));
             site = source.contents().main();

@@ -27,9 +27,7 @@ public record RotateCommand(Map<String, String> environment, PrintStream out, Pr
 
     /** Returns whether the arguments after {@code secret} name this command. */
     public static boolean handles(List<String> arguments) {
-        return !arguments.isEmpty()
-                && arguments.getFirst().equals("rotate")
-                && !Arguments.asksForHelp(arguments);
+        return !arguments.isEmpty() && arguments.getFirst().equals("rotate");
     }
 
     /** Runs the command with the arguments after {@code secret}, and returns its exit code. */

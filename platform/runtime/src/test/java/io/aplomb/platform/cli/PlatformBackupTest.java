@@ -2,6 +2,7 @@ package io.aplomb.platform.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.base.command.CommandTable;
 import io.aplomb.host.rpc.Json;
 import io.aplomb.platform.apply.Source;
 import io.aplomb.storage.backup.Backup;
@@ -25,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 /** Reads a platform from a real repository, without a cluster. */
 @SystemTest
@@ -107,7 +107,7 @@ class PlatformBackupTest {
 
     private PlatformBackup open(Path key) throws Exception {
         return PlatformBackup.open(
-                new CommandLine(PlatformSpec.of("rebuild")).parseArgs("--key", key.toString()),
+                CommandTable.get("rebuild").parse(List.of("--key", key.toString())),
                 "test-" + directory.getFileName(),
                 new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8));
     }

@@ -2,6 +2,10 @@ package io.aplomb.platform.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.base.command.Arguments;
+import io.aplomb.base.command.CommandTable;
+import io.aplomb.base.command.UsageException;
+import io.aplomb.platform.drill.Fault;
 import io.aplomb.testkit.ProjectDirectory;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -13,9 +17,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 /** Tests the commands on a computer that is not a machine of the platform. */
 class PlatformCommandsTest {
@@ -45,9 +50,24 @@ class PlatformCommandsTest {
                         new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
                         out,
                         out)
-                .run(
-                        new CommandLine(PlatformSpec.of(command))
-                                .parseArgs(arguments.toArray(String[]::new)));
+                .run(parse(command, arguments));
+    }
+
+    private static Arguments parse(String command, List<String> arguments) {
+        try {
+            return CommandTable.get(command).parse(arguments);
+        } catch (UsageException invalid) {
+            throw new AssertionError(invalid);
+        }
+    }
+
+    @Test
+    void helpOfDrill_listsEveryKindOfFault() {
+        assertThat(CommandTable.get("drill").help().replaceAll("\\s+", " "))
+                .contains(
+                        Stream.of(Fault.Kind.values())
+                                .map(Fault.Kind::label)
+                                .collect(Collectors.joining(", ", "these: ", ".")));
     }
 
     private String printed() {

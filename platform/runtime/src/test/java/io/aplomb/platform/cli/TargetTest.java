@@ -3,6 +3,8 @@ package io.aplomb.platform.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aplomb.base.command.Arguments;
+import io.aplomb.base.command.CommandTable;
 import io.aplomb.platform.apply.Source;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,7 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import picocli.CommandLine.Model.OptionSpec;
 
 /** Tests the choice of the place where a command runs. */
 class TargetTest {
@@ -155,9 +156,8 @@ class TargetTest {
     void flags_areThoseOfTheParser() {
         assertThat(
                         Invocation.WITH_FILE_OPERAND.stream()
-                                .flatMap(name -> PlatformSpec.of(name).options().stream())
-                                .filter(option -> option.arity().max() == 0)
-                                .map(OptionSpec::longestName))
+                                .flatMap(name -> CommandTable.get(name).flagNames().stream())
+                                .filter(name -> !name.equals(Arguments.HELP)))
                 .hasSameElementsAs(Invocation.FLAGS);
     }
 }

@@ -1,6 +1,6 @@
 package io.aplomb.cluster.cli.command;
 
-import java.util.List;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
@@ -13,33 +13,24 @@ public final class ClusterUsage {
     private static final Map<String, String> PCS_SUBCOMMANDS =
             Map.ofEntries(
                     Map.entry("alert", "Alerts about cluster events and their recipients."),
-                    Map.entry("cluster", "Sets up, starts, stops and joins the cluster."),
-                    Map.entry(
-                            "config",
-                            "Configuration files and the cluster's configuration: history and changes."),
                     Map.entry("constraint", "Location, ordering and colocation constraints."),
                     Map.entry("host", "Authenticates other machines before they join the cluster."),
                     Map.entry("node", "Nodes: standby, maintenance, attributes."),
                     Map.entry("property", "Properties of the cluster."),
                     Map.entry("quorum", "Votes and majorities."),
                     Map.entry("resource", "The resources that the cluster keeps running."),
-                    Map.entry("status", "Status of nodes and resources."),
                     Map.entry("stonith", "Fence devices, which isolate a lost node."),
                     Map.entry("tag", "Sets of resources under one name."),
                     Map.entry(
                             "ticket", "Grants and revokes the tickets that constraints require."));
 
+    /** The programs that the table of commands describes. */
+    private static final Set<String> NATIVE =
+            Set.of("db", "volume", "mirror", "backup", "site", "secret", "top");
+
     private static final Map<String, String> PROGRAMS =
             Map.ofEntries(
-                    Map.entry("pcs", "The commands above, for scripts that call pcs."),
-                    Map.entry("db", "Replicated databases: setup, status, switchover."),
-                    Map.entry("volume", "Replicated file volumes: create, status, grow, heal."),
-                    Map.entry(
-                            "mirror", "One-way copies of directories: create, status, switchover."),
-                    Map.entry("backup", "Verified backups: schedule, list, verify, restore."),
-                    Map.entry("site", "The recovery site: status, switchover, failover, drill."),
-                    Map.entry("secret", "Passwords that the cluster keeps encrypted."),
-                    Map.entry("top", "Live view of the cluster status; q quits."),
+                    Map.entry("pcs", "The cluster's commands, for scripts that call pcs."),
                     Map.entry("crm_mon", "Cluster status in the format of Pacemaker's crm_mon."),
                     Map.entry("crm_verify", "Checks a configuration for errors."),
                     Map.entry("crm_node", "Names and numbers of nodes."),
@@ -62,15 +53,19 @@ public final class ClusterUsage {
 
     /** Returns the pcs subcommands. */
     public static Set<String> pcsSubcommands() {
-        return PCS_SUBCOMMANDS.keySet();
+        Set<String> names = new HashSet<>(PCS_SUBCOMMANDS.keySet());
+        names.addAll(Set.of("cluster", "config", "status"));
+        return names;
     }
 
     /** Returns the names of the standalone programs. */
     public static Set<String> programs() {
-        return PROGRAMS.keySet();
+        Set<String> names = new HashSet<>(PROGRAMS.keySet());
+        names.addAll(NATIVE);
+        return names;
     }
 
-    /** Returns the one-line description of a command. */
+    /** Returns the one-line description of a command that is not in the table of commands. */
     public static String description(String command) {
         return PCS_SUBCOMMANDS.getOrDefault(command, PROGRAMS.getOrDefault(command, ""));
     }
@@ -80,8 +75,6 @@ public final class ClusterUsage {
      * and agents.
      */
     public static boolean isHidden(String command) {
-        return PROGRAMS.containsKey(command)
-                && !List.of("top", "secret", "db", "volume", "mirror", "backup", "site")
-                        .contains(command);
+        return PROGRAMS.containsKey(command);
     }
 }

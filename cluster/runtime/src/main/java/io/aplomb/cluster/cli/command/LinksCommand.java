@@ -1,14 +1,12 @@
 package io.aplomb.cluster.cli.command;
 
+import io.aplomb.base.command.Arguments;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.PositionalParamSpec;
-import picocli.CommandLine.ParseResult;
 
 /**
  * The command {@code aplomb links DIR}, which creates symbolic links to this program under the
@@ -55,30 +53,11 @@ public final class LinksCommand {
         this.err = err;
     }
 
-    /** Returns the command-line specification. */
-    public static CommandSpec spec() {
-        CommandSpec command = CommandSpec.create().name(NAME);
-        command.usageMessage()
-                .description(
-                        "Creates links in a directory, so that scripts that call pcs,"
-                                + " crm_mon, haproxy ... run this program.");
-        command.addPositional(
-                PositionalParamSpec.builder()
-                        .index("0")
-                        .arity("1")
-                        .required(true)
-                        .type(String.class)
-                        .paramLabel("DIR")
-                        .description("The directory; created if it does not exist.")
-                        .build());
-        return command;
-    }
-
     /**
      * Creates the links. An existing file that is not a link is left unchanged, and the exit code
      * is then 1.
      */
-    public int run(ParseResult command) {
+    public int run(Arguments command) {
         String launcher = System.getProperty(LAUNCHER, "");
         if (launcher.isEmpty()) {
             err.println(
@@ -86,7 +65,7 @@ public final class LinksCommand {
             return 1;
         }
         try {
-            return createLinks(Path.of(command.matchedPositionalValue(0, ".")), Path.of(launcher));
+            return createLinks(Path.of(command.operand(0, ".")), Path.of(launcher));
         } catch (IOException | InvalidPathException refused) {
             err.println("Error: " + refused.getMessage());
             return 1;

@@ -1,5 +1,6 @@
 package io.aplomb.cluster.cli.simulate;
 
+import io.aplomb.base.command.Arguments;
 import io.aplomb.cluster.explain.Explanation;
 import io.aplomb.cluster.explain.Language;
 import io.aplomb.host.text.MessageLanguage;
@@ -9,10 +10,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Model.PositionalParamSpec;
-import picocli.CommandLine.ParseResult;
 
 /** The command {@code aplomb explain RESOURCE|NODE -x cib.xml [-t TIME] [--lang fr]}. */
 public final class ExplainCommand {
@@ -21,8 +18,8 @@ public final class ExplainCommand {
 
     private static final int OK = 0;
     private static final int FAILED = 1;
-    private static final String FILE = "-x";
-    private static final String TIME = "-t";
+    private static final String FILE = "--xml-file";
+    private static final String TIME = "--set-datetime";
 
     private final PrintStream out;
     private final PrintStream err;
@@ -45,54 +42,18 @@ public final class ExplainCommand {
         this.live = live;
     }
 
-    /** Returns the command-line specification. */
-    public static CommandSpec spec() {
-        CommandSpec command = CommandSpec.create().name(NAME);
-        command.usageMessage()
-                .description(
-                        "Explains why a resource runs where it does, or what may run on a"
-                                + " node, and what would change that.");
-        command.addPositional(
-                PositionalParamSpec.builder()
-                        .index("0")
-                        .arity("1")
-                        .type(String.class)
-                        .paramLabel("RESOURCE|NODE")
-                        .build());
-        command.addOption(
-                text(
-                                FILE,
-                                "CIB.XML",
-                                "--xml-file",
-                                "The cluster information base (CIB); default: that of the running cluster.")
-                        .build());
-        command.addOption(
-                text(TIME, "TIME", "--set-datetime", "Evaluate as of this ISO 8601 time.").build());
-        command.addOption(MessageLanguage.option());
-        return command;
-    }
-
-    private static OptionSpec.Builder text(
-            String letter, String label, String longName, String description) {
-        return OptionSpec.builder(letter, longName)
-                .type(String.class)
-                .arity("1")
-                .paramLabel(label)
-                .description(description);
-    }
-
     /** Prints the explanation. Returns 1 if the state or the name is invalid. */
-    public int run(ParseResult command) {
+    public int run(Arguments command) {
         try {
             Optional<byte[]> cib = Optional.empty();
-            if (command.matchedOptionValue(FILE, "").isEmpty()) {
+            if (command.value(FILE, "").isEmpty()) {
                 cib = live.read();
                 if (cib.isEmpty()) {
                     return FAILED;
                 }
             }
             Simulator.State state = state(command, cib);
-            String name = command.matchedPositionalValue(0, "");
+            String name = command.operand(0, "");
             Optional<String> explanation =
                     Explanation.of(state.cib(), state.time().now(), name, language(command));
             if (explanation.isEmpty()) {
@@ -106,12 +67,12 @@ public final class ExplainCommand {
         }
     }
 
-    private static Simulator.State state(ParseResult command, Optional<byte[]> cib)
+    private static Simulator.State state(Arguments command, Optional<byte[]> cib)
             throws SimulateArguments.UsageException, Simulator.SimulationException {
         List<String> arguments = new ArrayList<>();
         cib.ifPresent(_ -> arguments.add("-p"));
         for (String option : List.of(FILE, TIME, MessageLanguage.OPTION)) {
-            String value = command.matchedOptionValue(option, "");
+            String value = command.value(option, "");
             if (!value.isEmpty()) {
                 arguments.add(option);
                 arguments.add(value);
@@ -128,7 +89,7 @@ public final class ExplainCommand {
         return FAILED;
     }
 
-    private static Language language(ParseResult command) {
+    private static Language language(Arguments command) {
         Optional<String> requested = MessageLanguage.requested(command);
         return MessageLanguage.isFrench(requested, System.getenv())
                 ? Language.FRENCH
