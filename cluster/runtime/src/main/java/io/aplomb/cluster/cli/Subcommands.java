@@ -1,5 +1,6 @@
 package io.aplomb.cluster.cli;
 
+import io.aplomb.base.command.UsageException;
 import io.aplomb.base.Check;
 import io.aplomb.base.RefusedException;
 import io.aplomb.base.command.Arguments;
@@ -21,6 +22,8 @@ public final class Subcommands<C extends CommandCall> {
     public static final String JSON = "--json";
 
     private final Command syntax;
+    private final String kind;
+    private final Names<C> names;
     private final Map<String, Body<C>> bodies = new HashMap<>();
 
     /**
@@ -37,9 +40,26 @@ public final class Subcommands<C extends CommandCall> {
         C create(Arguments arguments) throws CommandFailure, IOException, InterruptedException;
     }
 
-    /** Creates an instance without any code. */
+    /** The source of the names that a first operand can have. */
+    public interface Names<C> {
+        /** Returns those that exist now. */
+        List<String> of(C call) throws CommandFailure, InterruptedException;
+    }
+
+    /** Creates an instance without any code, for a command whose operands imply no name. */
     public Subcommands(Command syntax) {
+        this(syntax, "", _ -> List.of());
+    }
+
+    /**
+     * Creates an instance without any code.
+     *
+     * @param kind what the names stand for, such as {@code volume}
+     */
+    public Subcommands(Command syntax, String kind, Names<C> names) {
         this.syntax = syntax;
+        this.kind = kind;
+        this.names = names;
     }
 
     /** Adds the code of a subcommand, which the table of commands must have. */
@@ -66,7 +86,12 @@ public final class Subcommands<C extends CommandCall> {
         Arguments arguments = call.parse(syntax);
         Body<C> body = Check.present(bodies.get(arguments.name()), arguments.name());
         try {
+            if (arguments.lacksName()) {
+                arguments = arguments.withOnlyName(kind, names.of(context.create(arguments)));
+            }
             return body.run(context.create(arguments));
+        } catch (UsageException invalid) {
+            throw CommandFailure.because(invalid);
         } catch (RefusedException | IOException failed) {
             throw CommandFailure.because(String.valueOf(failed.getMessage()));
         }

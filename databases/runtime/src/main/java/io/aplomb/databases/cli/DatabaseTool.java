@@ -28,7 +28,7 @@ public final class DatabaseTool implements Tool {
                             Stream.of(Option.values()).filter(Option::isChangeable).toList());
 
     private static final Subcommands<DatabaseCall> COMMANDS =
-            new Subcommands<DatabaseCall>(SYNTAX)
+            new Subcommands<DatabaseCall>(SYNTAX, "replica set", call -> call.admin().names())
                     .add("create", SetupCommands::create)
                     .add("adopt", SetupCommands::adopt)
                     .add("status", StatusCommands::status)

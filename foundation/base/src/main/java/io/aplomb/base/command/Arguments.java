@@ -28,6 +28,9 @@ public record Arguments(List<String> command, List<String> operands, Map<String,
     /** The option that every command takes. */
     public static final String HELP = "--help";
 
+    /** The operand in the place of a name that was left out. No command line can contain it. */
+    private static final String LEFT_OUT = "\0";
+
     /** Makes unmodifiable copies. */
     public Arguments {
         command = List.copyOf(command);
@@ -68,6 +71,36 @@ public record Arguments(List<String> command, List<String> operands, Map<String,
     /** Returns an operand, or a default if it was left out. */
     public String operand(int index, String otherwise) {
         return index < operands.size() ? operands.get(index) : otherwise;
+    }
+
+    /** Returns whether the first operand was {@linkplain Command.Trait#IMPLIED left out}. */
+    public boolean lacksName() {
+        return operand(0, "").equals(LEFT_OUT);
+    }
+
+    /**
+     * Returns these arguments, which {@link #lacksName lack a name}, with the only one that exists.
+     *
+     * @param kind what the names stand for, such as {@code volume}
+     * @throws UsageException if there is none, or there are several
+     */
+    public Arguments withOnlyName(String kind, List<String> names) throws UsageException {
+        if (names.isEmpty()) {
+            throw new UsageException("there is no " + kind, List.of("see: aplomb status"));
+        } else if (names.size() > 1) {
+            throw new UsageException(
+                    "there is more than one " + kind,
+                    List.of("name one of " + String.join(", ", names)));
+        }
+        List<String> all = new ArrayList<>(operands);
+        all.set(0, names.getFirst());
+        return new Arguments(command, all, options);
+    }
+
+    Arguments withoutName() {
+        List<String> all = new ArrayList<>(operands);
+        all.addFirst(LEFT_OUT);
+        return new Arguments(command, all, options);
     }
 
     /** Returns whether an option is present. */

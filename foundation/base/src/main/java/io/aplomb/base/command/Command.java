@@ -25,6 +25,8 @@ public final class Command {
     public enum Trait {
         /** Only Aplomb itself runs the command, so no list has it. */
         HIDDEN,
+        /** The first operand names an object, and can be left out if only one exists. */
+        IMPLIED,
         /** The arguments after the first operand belong to another program. */
         VERBATIM,
         /** The parser of pcs reads the arguments, and the table only describes them. */
@@ -211,6 +213,20 @@ public final class Command {
         int count = arguments.operands().size();
         if (command.runnableForms().noneMatch(form -> form.takesOperands(count))) {
             throw command.wrongOperands(count);
+        }
+        return command.is(Trait.IMPLIED) ? command.markMissingName(arguments, line) : arguments;
+    }
+
+    private Arguments markMissingName(Arguments arguments, List<String> line)
+            throws UsageException {
+        int count = arguments.operands().size();
+        boolean fewest = runnableForms().noneMatch(form -> form.takesOperands(count - 1));
+        boolean allAfterDashes =
+                line.contains("--") && count == line.size() - line.indexOf("--") - 1;
+        if (hasWord("--") ? allAfterDashes : fewest) {
+            return arguments.withoutName();
+        } else if (fewest) {
+            throw wrongOperands(count);
         }
         return arguments;
     }

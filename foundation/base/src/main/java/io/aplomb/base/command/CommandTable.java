@@ -99,6 +99,10 @@ public final class CommandTable {
         if (!paragraph.traits.contains(Command.Trait.PCS)) {
             inherited.forEach(labels::putIfAbsent);
         }
+        if (paragraph.traits.contains(Command.Trait.IMPLIED)) {
+            String label = forms.getFirst().words().getFirst().replaceAll("\\W", "");
+            paragraph.description.add(label + " can be left out if there is only one.");
+        }
         labels.put(Arguments.HELP, "");
         List<Option> options = new ArrayList<>();
         labels.forEach((name, label) -> options.add(paragraph.option(name, label)));

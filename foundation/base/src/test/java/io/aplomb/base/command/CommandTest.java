@@ -51,6 +51,25 @@ class CommandTest {
                             """)
                     .withSettings(SETTINGS, SETTINGS);
 
+    private static final Command IMPLYING =
+            CommandTable.parse(
+                    """
+                    tool COMMAND
+                        Operates things.
+
+                    tool add [NAME] MACHINE
+                        Adds one.
+                        implied
+
+                    tool restart [NAME [MACHINE]]
+                        Restarts it.
+                        implied
+
+                    tool run [NAME] -- PROGRAM...
+                        Runs a program.
+                        implied
+                    """);
+
     private static Arguments parse(String line) throws UsageException {
         return TOOL.parse(ShellTokenizer.of(line));
     }
@@ -165,5 +184,35 @@ class CommandTest {
     void table_optionWithoutADescription_isABug() {
         assertThatThrownBy(() -> CommandTable.parse("tool [--new]\n    Does it.\n"))
                 .hasMessageContaining("--new");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "add n1, only n1",
+        "add x n1, x n1",
+        "restart, only",
+        "restart x, x",
+        "run -- ls -l, only ls -l",
+        "run x -- ls, x ls",
+        "run x ls, x ls"
+    })
+    void nameThatIsLeftOut_isTheOnlyOne(String line, String operands) throws UsageException {
+        Arguments parsed = IMPLYING.parse(ShellTokenizer.of(line));
+
+        Arguments named = parsed.lacksName() ? parsed.withOnlyName("set", List.of("only")) : parsed;
+
+        assertThat(String.join(" ", named.operands())).isEqualTo(operands);
+    }
+
+    @Test
+    void nameThatIsLeftOut_isRefusedUnlessItIsObvious() throws UsageException {
+        Arguments parsed = IMPLYING.parse(List.of("restart"));
+
+        assertThatThrownBy(() -> parsed.withOnlyName("set", List.of("a", "b")))
+                .hasMessageContaining("name one of a, b");
+        assertThatThrownBy(() -> parsed.withOnlyName("set", List.of()))
+                .hasMessageContaining("there is no set");
+        assertThatThrownBy(() -> IMPLYING.parse(List.of("run", "x")))
+                .isInstanceOf(UsageException.class);
     }
 }

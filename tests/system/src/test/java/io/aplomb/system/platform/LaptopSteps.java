@@ -29,11 +29,14 @@ record LaptopSteps(PlatformLab lab, Path directory) {
     void run() throws Exception {
         assertThat(lab.must("aplomb app releases payroll --lab")).contains("RELEASE");
         assertThat(lab.must("cd /; aplomb db status --lab")).contains("n1", "n2");
+        assertThat(lab.must("aplomb volume heal --lab")).contains("files");
         lab.must(START_SSHD.formatted(RequiredTool.path("ssh"), RequiredTool.path("sshd")));
 
         assertThat(lab.must(onLaptop("aplomb status")))
                 .contains("Running on n2 of separation", "payroll");
         assertThat(lab.must(onLaptop("aplomb apply"))).contains("No changes");
+        assertThat(lab.must(onLaptop("python3 answer.py 'aplomb db switchover' 'Move the primary from n2 to n1' y")))
+                .containsPattern("n1 +primary");
         checkInputAndExitCode();
         checkReport();
         checkInterruption();

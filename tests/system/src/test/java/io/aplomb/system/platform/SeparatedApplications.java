@@ -49,7 +49,7 @@ record SeparatedApplications(PlatformLab lab, Path directory) {
                 "payroll",
                 own
                         + " 'CREATE TABLE salaries (amount integer PRIMARY KEY); INSERT INTO salaries VALUES (1000)'");
-        lab.must("aplomb db switchover database --to n2 --lab");
+        lab.must("aplomb db switchover --to n2 --lab");
 
         assertThat(as("payroll", own + select)).isEqualTo("1000\n");
         assertThat(as("blog", own + " 'SELECT 7'")).isEqualTo("7\n");

@@ -32,6 +32,10 @@ record BackupCall(
         local.store().commit(change);
     }
 
+    List<String> jobNames() {
+        return catalog().jobs().stream().map(Job::name).toList();
+    }
+
     /** Returns the job that the first operand names. */
     Job job() throws CommandFailure {
         return job(operand(0));
@@ -45,7 +49,7 @@ record BackupCall(
                                 missing(
                                         "job",
                                         name,
-                                        catalog().jobs().stream().map(Job::name).toList(),
+                                        jobNames(),
                                         "create"));
     }
 

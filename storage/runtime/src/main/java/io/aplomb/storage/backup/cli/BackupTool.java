@@ -28,7 +28,7 @@ public final class BackupTool implements Tool {
                     .withSettings(List.of(JobOption.values()), List.of(JobOption.values()));
 
     private static final Subcommands<BackupCall> COMMANDS =
-            new Subcommands<BackupCall>(SYNTAX)
+            new Subcommands<BackupCall>(SYNTAX, "job", BackupCall::jobNames)
                     .add("add-destination", DestinationCommands::create)
                     .add("remove-destination", DestinationCommands::remove)
                     .add("export-key", DestinationCommands::exportKey)

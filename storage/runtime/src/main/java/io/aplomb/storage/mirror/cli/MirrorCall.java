@@ -43,9 +43,13 @@ record MirrorCall(ResourceSetup resources, Arguments arguments, MirrorClient pee
                 .toList();
     }
 
+    List<String> names() throws CommandFailure, InterruptedException {
+        return stores().stream().map(MirrorStore::name).toList();
+    }
+
     /** Returns the mirror that the first operand names. */
     MirrorStore store() throws CommandFailure, InterruptedException {
-        List<String> names = stores().stream().map(MirrorStore::name).toList();
+        List<String> names = names();
         if (!names.contains(operand(0))) {
             throw CommandFailure.noSuch(
                     "mirror", operand(0), names, "create one: aplomb mirror create");

@@ -18,7 +18,7 @@ public final class MirrorTool implements Tool {
                     .withSettings(List.of(MirrorOption.values()), List.of(MirrorOption.values()));
 
     private static final Subcommands<MirrorCall> COMMANDS =
-            new Subcommands<MirrorCall>(SYNTAX)
+            new Subcommands<MirrorCall>(SYNTAX, "mirror", MirrorCall::names)
                     .add("create", SetupCommands::create)
                     .add("status", ReportCommands::status)
                     .add("history", ReportCommands::history)

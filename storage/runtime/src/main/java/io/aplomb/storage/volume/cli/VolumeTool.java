@@ -20,7 +20,7 @@ public final class VolumeTool implements Tool {
     private static final Command SYNTAX = CommandTable.get("volume");
 
     private static final Subcommands<VolumeCall> GLUSTER =
-            new Subcommands<VolumeCall>(SYNTAX.limitedTo("GlusterFS"))
+            new Subcommands<VolumeCall>(SYNTAX.limitedTo("GlusterFS"), "volume", VolumeCall::names)
                     .add("create", CreateCommand::run)
                     .add("adopt", AdoptCommand::run)
                     .add("status", VolumeText::run)
@@ -34,7 +34,7 @@ public final class VolumeTool implements Tool {
                     .complete();
 
     private static final Subcommands<VolumeCall> DRBD =
-            new Subcommands<VolumeCall>(SYNTAX.limitedTo("DRBD"))
+            new Subcommands<VolumeCall>(SYNTAX.limitedTo("DRBD"), "volume", VolumeCall::names)
                     .add("create", DrbdCreateCommand::run)
                     .add("adopt", DrbdAdoptCommand::run)
                     .add("grow", DrbdRepairCommands::grow)
@@ -90,7 +90,11 @@ public final class VolumeTool implements Tool {
             return false;
         }
         call.cluster().committedState(); // lets this node catch up
+        DrbdStore volumes = new DrbdStore(call.cluster().node());
+        if (arguments.lacksName()) {
+            return !volumes.all().isEmpty();
+        }
         return arguments.value("--engine", "").equals(VolumeEngine.DRBD.label())
-                || new DrbdStore(call.cluster().node()).find(arguments.operand(0, "")).isPresent();
+                || volumes.find(arguments.operand(0, "")).isPresent();
     }
 }
