@@ -86,13 +86,13 @@ class AdvisedCommandsTest {
                 failover --force` takes over.
 
                 ```sh
-                db1# aplomb db clone main    # lacks the machine
+                db1# aplomb mirror mark home    # lacks the machine
                 aplomb db status --file shop.yaml | grep primary
                 ```
                 """;
         assertThat(problems(Advice.inMarkdown(page)))
                 .containsExactly(
                         "site failover --force: 'aplomb site failover' has no option '--force'",
-                        "db clone main: an operand is missing");
+                        "mirror mark home: an operand is missing");
     }
 }

@@ -34,20 +34,23 @@ final class RoleCommands {
         call.admin()
                 .switchOver(
                         call.operand(0),
-                        new Change.Switchover(target(call, store.set()), drainMs, arguments.has("--cut")));
+                        new Change.Switchover(
+                                target(call, store.set()), drainMs, arguments.has("--cut")));
         return call.finish(store);
     }
 
     /**
      * Returns the new primary, or an empty text. The only replica is offered at a terminal, but not
-     * assumed, because a command that is repeated after an interruption would move the primary back.
+     * assumed, because a command that is repeated after an interruption would move the primary
+     * back.
      */
     private static String target(DatabaseCall call, ReplicaSet set) throws IOException {
         if (call.arguments().has("--to") || set.replicas().size() != 1) {
             return node(call.arguments());
         }
         String replica = set.replicas().getFirst().node();
-        String question = "Move the primary from %s to %s (y/N): ".formatted(set.primary(), replica);
+        String question =
+                "Move the primary from %s to %s (y/N): ".formatted(set.primary(), replica);
         String answer = call.tool().caller().ask(question, false).orElse("").strip();
         return answer.matches("(?i)y(es)?") ? replica : "";
     }

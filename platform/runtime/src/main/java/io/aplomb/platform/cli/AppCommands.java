@@ -3,6 +3,7 @@ package io.aplomb.platform.cli;
 import io.aplomb.base.Suggestions;
 import io.aplomb.base.TextTable;
 import io.aplomb.base.command.Arguments;
+import io.aplomb.base.command.UsageException;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.platform.apply.Cluster;
 import io.aplomb.platform.apply.Observer;
@@ -30,9 +31,10 @@ import java.util.Optional;
  */
 record AppCommands(
         Cluster cluster, Map<String, String> environment, PrintStream out, PrintStream err) {
-    int run(Arguments command) throws IOException, InterruptedException {
-        String name = command.operand(0, "");
+    int run(Arguments typed) throws IOException, InterruptedException {
         Element cib = new Observer(cluster).cib();
+        Arguments command = named(typed, cib);
+        String name = command.operand(0, "");
         List<Instance> instances = instances(cib, name);
         switch (command.name()) {
             case "run" -> {
@@ -52,9 +54,20 @@ record AppCommands(
         return 0;
     }
 
+    private static Arguments named(Arguments command, Element cib) throws IOException {
+        try {
+            return command.lacksName() ? command.withOnlyName("application", names(cib)) : command;
+        } catch (UsageException invalid) {
+            throw new IOException(invalid.getMessage(), invalid);
+        }
+    }
+
+    private static List<String> names(Element cib) {
+        return Instance.all(cib).stream().map(Instance::application).distinct().toList();
+    }
+
     private static List<Instance> instances(Element cib, String name) throws IOException {
-        List<Instance> all = Instance.all(cib);
-        List<String> names = all.stream().map(Instance::application).distinct().toList();
+        List<String> names = names(cib);
         if (!names.contains(name)) {
             throw new IOException(
                     "there is no application '%s'; %s"
@@ -64,7 +77,7 @@ record AppCommands(
                                             ? "run aplomb apply first"
                                             : Suggestions.advice(name, names)));
         }
-        return all.stream()
+        return Instance.all(cib).stream()
                 .filter(each -> each.application().equals(name) && !each.isFileServer())
                 .toList();
     }

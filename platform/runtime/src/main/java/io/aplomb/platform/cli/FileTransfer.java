@@ -15,7 +15,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * A command line for {@code ssh}, with the files of this computer that it names. The command gets
@@ -58,7 +57,7 @@ record FileTransfer(
      */
     static FileTransfer of(Invocation typed, PrintStream err) throws IOException {
         boolean needsName =
-                typed.command().equals(ReportCommand.NAME) && typed.operands(Set.of()).isEmpty();
+                typed.command().equals(ReportCommand.NAME) && typed.operands().isEmpty();
         Invocation line = needsName ? typed.with(ReportCommand.defaultFile()) : typed;
         List<LocalFile> files = new ArrayList<>();
         switch (line.command()) {
@@ -99,7 +98,7 @@ record FileTransfer(
     }
 
     private static List<LocalFile> operand(Invocation line, int position, Use use) {
-        return line.operands(Set.of("--json")).stream()
+        return line.operands().stream()
                 .skip(position)
                 .limit(1)
                 .map(index -> new LocalFile(index, "", Path.of(line.words().get(index)), use))

@@ -1,8 +1,9 @@
 package io.aplomb.platform.cli;
 
+import io.aplomb.base.command.Arguments;
+import io.aplomb.base.command.CommandTable;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,9 +32,6 @@ public record Invocation(
 
     /** The option that names the machine that runs a command. */
     public static final String ON = "--on";
-
-    /** The options without a value, of the commands whose operand is the platform file. */
-    static final Set<String> FLAGS = Set.of("--show", "--offline", "--no-rollback", "--random");
 
     /** The commands whose operand is the platform file. */
     static final Set<String> WITH_FILE_OPERAND = Set.of("plan", "apply", "drill", "rebuild");
@@ -158,13 +156,13 @@ public record Invocation(
 
     private Optional<String> fileOperand() {
         return WITH_FILE_OPERAND.contains(command())
-                ? operands(FLAGS).stream().findFirst().map(words::get)
+                ? operands().stream().findFirst().map(words::get)
                 : Optional.empty();
     }
 
     /** Returns whether the command is to print its help. */
     public boolean asksForHelp() {
-        return has("--help") || has("-h");
+        return Arguments.asksForHelp(words);
     }
 
     boolean has(String option) {
@@ -176,8 +174,9 @@ public record Invocation(
         return words.subList(1, end(words));
     }
 
-    /** Returns the indexes of the operands, given the options that take no value. */
-    List<Integer> operands(Set<String> flags) {
+    /** Returns the indexes of the subcommand and of the operands. */
+    List<Integer> operands() {
+        List<String> flags = CommandTable.get(command()).select(arguments()).flagNames();
         List<Integer> operands = new ArrayList<>();
         for (int i = 1; i < words.size(); i++) {
             String word = words.get(i);
@@ -188,23 +187,6 @@ public record Invocation(
             }
         }
         return operands;
-    }
-
-    /** Returns the values of an option that can be repeated, and can have a list with commas. */
-    List<String> values(String option) {
-        List<String> values = new ArrayList<>();
-        for (int i = 1; i < end(words); i++) {
-            if (words.get(i).startsWith(option + "=")) {
-                values.addAll(split(words.get(i).substring(option.length() + 1)));
-            } else if (words.get(i - 1).equals(option)) {
-                values.addAll(split(words.get(i)));
-            }
-        }
-        return values;
-    }
-
-    private static List<String> split(String list) {
-        return Arrays.asList(list.split(",", -1));
     }
 
     /** Returns this command line with another argument, at the end of its options. */

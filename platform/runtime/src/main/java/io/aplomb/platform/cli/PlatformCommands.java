@@ -52,7 +52,7 @@ public record PlatformCommands(
     /** Runs a command, and returns its exit code. */
     public int run(Arguments command) {
         try {
-            return switch (command.name()) {
+            return switch (command.command().getFirst()) {
                 case "init" -> new InitCommand(in, out).run(command);
                 case "plan" -> plan(command);
                 case "apply" -> apply(command, Set.of());

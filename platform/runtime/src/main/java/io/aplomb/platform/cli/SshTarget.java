@@ -1,5 +1,6 @@
 package io.aplomb.platform.cli;
 
+import io.aplomb.base.command.Arguments;
 import io.aplomb.platform.apply.Source;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.model.Platform;
@@ -14,7 +15,6 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * The {@link Target} of a computer that is not a machine of the platform. It passes the words of a
@@ -32,15 +32,15 @@ public record SshTarget(Map<String, String> environment, PrintStream out, PrintS
             return transfer.run(firstRunning(invocation, Source.describe(invocation.file())));
         }
         // A mistake must be reported before anything is installed.
-        var _ = PlatformSpec.parse(invocation);
+        Arguments command = PlatformSpec.parse(invocation);
         Source source = Source.read(invocation.file());
         PlatformFile file = source.contents();
         transfer = transfer.withBundle(source);
         return switch (invocation.command()) {
-            case "plan" -> plan(invocation, source, transfer);
-            case "apply" -> build(invocation, source, file.sites(), transfer);
+            case "plan" -> plan(command, source, transfer);
+            case "apply" -> build(command, source, file.sites(), transfer);
             case "machine", "rebuild" ->
-                    build(invocation, source, List.of(Target.site(invocation, file)), transfer);
+                    build(command, source, List.of(Target.site(invocation, file)), transfer);
             default -> transfer.run(firstRunning(invocation, file));
         };
     }
@@ -54,7 +54,7 @@ public record SshTarget(Map<String, String> environment, PrintStream out, PrintS
         return ssh;
     }
 
-    private int plan(Invocation invocation, Source source, FileTransfer transfer)
+    private int plan(Arguments command, Source source, FileTransfer transfer)
             throws IOException, InterruptedException {
         int code = 0;
         for (Platform platform : source.contents().sites()) {
@@ -65,26 +65,23 @@ public record SshTarget(Map<String, String> environment, PrintStream out, PrintS
                 code = Math.max(code, transfer.run(site.coordinator().ssh()));
             } else {
                 Plan plan = Plan.of(desired, Observed.nothing(""), false);
-                Optional<Desired> shown =
-                        invocation.has(PlatformSpec.SHOW) ? Optional.of(desired) : Optional.empty();
-                out.print("\n" + PlanText.of(platform, plan, shown));
+                out.print("\n" + PlanText.of(platform, plan, PlatformSpec.shown(command, desired)));
             }
         }
         return code;
     }
 
-    private int build(
-            Invocation invocation, Source source, List<Platform> sites, FileTransfer transfer)
+    private int build(Arguments command, Source source, List<Platform> sites, FileTransfer transfer)
             throws IOException, InterruptedException {
         for (Platform platform : sites) {
             RemoteSite site = examine(source.compile(platform));
             Ssh coordinator = site.coordinator().ssh();
-            FileTransfer command = transfer;
-            for (String empty : install(invocation, site)) {
-                command = command.with(PlatformSpec.CONFIRM + "=" + empty);
+            FileTransfer confirmed = transfer;
+            for (String empty : install(command, site)) {
+                confirmed = confirmed.with(PlatformSpec.CONFIRM + "=" + empty);
             }
             site.introduce(out::println);
-            int code = command.run(coordinator);
+            int code = confirmed.run(coordinator);
             if (code != 0) {
                 return code;
             }
@@ -113,12 +110,12 @@ public record SshTarget(Map<String, String> environment, PrintStream out, PrintS
     }
 
     /** Returns the empty databases that the packages have created, which a replica may replace. */
-    private List<String> install(Invocation invocation, RemoteSite site)
+    private List<String> install(Arguments command, RemoteSite site)
             throws IOException, InterruptedException {
         for (Installation each : site.installations()) {
             each.check();
         }
-        List<String> confirmed = invocation.values(PlatformSpec.CONFIRM);
+        List<String> confirmed = command.list(PlatformSpec.CONFIRM);
         if (printInstallations(site)
                 && !PlatformCommands.isConfirmed(
                         confirmed, INSTALL, "These change the machines.")) {

@@ -1,6 +1,7 @@
 package io.aplomb.platform.cli;
 
 import io.aplomb.base.Suggestions;
+import io.aplomb.base.command.CommandTable;
 import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.process.StateDirectory;
 import io.aplomb.platform.apply.Source;
@@ -13,7 +14,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The place where a command that acts on a platform runs. It is decided once, before the command is
@@ -29,9 +29,6 @@ public enum Target {
     /** A machine of a lab. */
     LAB;
 
-    private static final Set<String> WITH_SUBCOMMANDS =
-            Set.of("app", "machine", "db", "volume", "mirror", "backup", "site", "secret");
-
     /**
      * Returns the target of a command line.
      *
@@ -40,9 +37,7 @@ public enum Target {
      */
     public static Target of(Invocation invocation, Map<String, String> environment, Path directory)
             throws IOException {
-        if (invocation.asksForHelp()
-                || (WITH_SUBCOMMANDS.contains(invocation.command())
-                        && invocation.arguments().isEmpty())) {
+        if (invocation.asksForHelp() || lacksSubcommand(invocation)) {
             return HERE;
         } else if (invocation.lab().isPresent()) {
             return LAB;
@@ -59,6 +54,11 @@ public enum Target {
                         && invocation.machine().orElse(self).equals(self)
                         && (!invocation.readsFile() || own.get().nodes().contains(self));
         return here ? HERE : SSH;
+    }
+
+    private static boolean lacksSubcommand(Invocation invocation) {
+        return invocation.arguments().isEmpty()
+                && CommandTable.get(invocation.command()).needsSubcommand();
     }
 
     /** Returns whether a command runs here, whichever machines the platform file has. */
@@ -82,8 +82,7 @@ public enum Target {
     }
 
     private static boolean examinesFiles(Invocation invocation) {
-        return invocation.command().equals("doctor")
-                && !invocation.operands(Set.of("--json", "--fix")).isEmpty();
+        return invocation.command().equals("doctor") && !invocation.operands().isEmpty();
     }
 
     /** Returns the site of the first machine that a command line names, or else the main site. */

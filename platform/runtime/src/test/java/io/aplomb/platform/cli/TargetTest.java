@@ -3,8 +3,6 @@ package io.aplomb.platform.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.aplomb.base.command.Arguments;
-import io.aplomb.base.command.CommandTable;
 import io.aplomb.platform.apply.Source;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -150,14 +148,5 @@ class TargetTest {
 
         assertThat(Target.machines(invocation(line), Source.describe(file)))
                 .containsExactly(machines.split(" ", -1));
-    }
-
-    @Test
-    void flags_areThoseOfTheParser() {
-        assertThat(
-                        Invocation.WITH_FILE_OPERAND.stream()
-                                .flatMap(name -> CommandTable.get(name).flagNames().stream())
-                                .filter(name -> !name.equals(Arguments.HELP)))
-                .hasSameElementsAs(Invocation.FLAGS);
     }
 }

@@ -35,7 +35,10 @@ record LaptopSteps(PlatformLab lab, Path directory) {
         assertThat(lab.must(onLaptop("aplomb status")))
                 .contains("Running on n2 of separation", "payroll");
         assertThat(lab.must(onLaptop("aplomb apply"))).contains("No changes");
-        assertThat(lab.must(onLaptop("python3 answer.py 'aplomb db switchover' 'Move the primary from n2 to n1' y")))
+        assertThat(
+                        lab.must(
+                                onLaptop(
+                                        "python3 answer.py 'aplomb db switchover' 'Move the primary from n2 to n1' y")))
                 .containsPattern("n1 +primary");
         checkInputAndExitCode();
         checkReport();

@@ -42,15 +42,7 @@ record BackupCall(
     }
 
     Job job(String name) throws CommandFailure {
-        return catalog()
-                .job(name)
-                .orElseThrow(
-                        () ->
-                                missing(
-                                        "job",
-                                        name,
-                                        jobNames(),
-                                        "create"));
+        return catalog().job(name).orElseThrow(() -> missing("job", name, jobNames(), "create"));
     }
 
     /** Returns the job that the first operand names, or all jobs if there is none. */
