@@ -29,7 +29,6 @@ import io.aplomb.daemon.rpc.LocalNodeClient;
 import io.aplomb.daemon.rpc.NodeRpcRouter;
 import io.aplomb.daemon.rpc.PooledTransport;
 import io.aplomb.host.process.StateDirectory;
-import io.aplomb.host.rpc.AdminRequest;
 import io.aplomb.host.rpc.AdminServer;
 import io.aplomb.host.rpc.Caller;
 import io.aplomb.host.rpc.Operations;
@@ -92,19 +91,7 @@ final class ClusterDaemon implements AutoCloseable {
                 new JoinTokens(state.path(), settings.provisioned(), settings.environment(), clock);
         LocalMachine machine = new LocalMachine(settings, lifecycle);
         RemoteMachineClient others = new RemoteMachineClient(settings.name(), state.path(), tokens);
-        MachineCommands commands =
-                new MachineCommands(
-                        state,
-                        lifecycle,
-                        nodes,
-                        tokens,
-                        Map.of(
-                                "cluster join",
-                                new JoinCommand(machine, others, lifecycle),
-                                "cluster rotate",
-                                new RotateCommand(machine, others, state.path(), clock),
-                                "cluster events",
-                                new EventsCommand(settings.environment(), others, lifecycle)));
+        MachineCommands commands = machineCommands(settings, nodes, tokens, machine, others);
         ClusterMachines machines =
                 new ClusterMachines(machine, others, state, lifecycle, commands, clock);
         this.documents =
@@ -123,10 +110,13 @@ final class ClusterDaemon implements AutoCloseable {
                         platform,
                         documents,
                         others::authenticatedForeign,
-                        platform::snapshot);
+                        platform::snapshot,
+                        caller -> toolCall(caller, List.of()));
+        Operations admin = platform.adminOperations();
         ClusterPrograms all = ClusterPrograms.of(machines, agents, clock);
         for (DaemonService each : capabilities) {
             each.addHandlers(services, context);
+            each.addAdminHandlers(admin, all, context);
             all = each.addCommands(all, context);
         }
         this.programs = all;
@@ -140,12 +130,31 @@ final class ClusterDaemon implements AutoCloseable {
                         new RemoteRequestHandler(
                                 machine, machines.membershipChanges(), platform, capabilities));
         try {
-            this.server =
-                    AdminServer.open(state.socket(), this::execute, platform.adminOperations());
+            this.server = AdminServer.open(state.socket(), this::execute, admin);
         } catch (IOException refused) {
             enrolment.close();
             throw refused;
         }
+    }
+
+    private MachineCommands machineCommands(
+            DaemonSettings settings,
+            ClusterNodeFactory nodes,
+            JoinTokens tokens,
+            LocalMachine machine,
+            RemoteMachineClient others) {
+        return new MachineCommands(
+                settings.state(),
+                lifecycle,
+                nodes,
+                tokens,
+                Map.of(
+                        "cluster join",
+                        new JoinCommand(machine, others, lifecycle),
+                        "cluster rotate",
+                        new RotateCommand(machine, others, settings.state().path(), clock),
+                        "cluster events",
+                        new EventsCommand(settings.environment(), others, lifecycle)));
     }
 
     private static HostServer enrolment(
@@ -249,24 +258,26 @@ final class ClusterDaemon implements AutoCloseable {
     }
 
     private int execute(Caller caller) throws InterruptedException {
-        AdminRequest request = caller.request();
-        List<String> arguments = request.arguments();
-
+        List<String> arguments = caller.request().arguments();
         if (arguments.isEmpty() || !ClusterPrograms.names().contains(arguments.getFirst())) {
             caller.err().println("Error: the daemon does not know this program");
             return 1;
         }
         return Tool.execute(
                 programs.find(arguments.getFirst()),
-                new ToolCall(
-                        caller,
-                        arguments.subList(1, arguments.size()),
-                        new LiveCluster(
-                                lifecycle::node,
-                                saved,
-                                LiveCluster.author(request, lifecycle.node()),
-                                clock,
-                                warning -> caller.err().println(warning))));
+                toolCall(caller, arguments.subList(1, arguments.size())));
+    }
+
+    private ToolCall toolCall(Caller caller, List<String> arguments) {
+        return new ToolCall(
+                caller,
+                arguments,
+                new LiveCluster(
+                        lifecycle::node,
+                        saved,
+                        LiveCluster.author(caller.request(), lifecycle.node()),
+                        clock,
+                        warning -> caller.err().println(warning)));
     }
 
     /** Leaves the cluster gracefully and shuts down. */

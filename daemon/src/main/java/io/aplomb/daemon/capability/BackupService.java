@@ -1,10 +1,13 @@
 package io.aplomb.daemon.capability;
 
 import io.aplomb.api.platform.ClusterOverview;
+import io.aplomb.cluster.cli.AdminHandlers;
 import io.aplomb.cluster.cli.command.ClusterPrograms;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.databases.node.Databases;
 import io.aplomb.host.rpc.Operations;
+import io.aplomb.storage.backup.cli.BackupTool;
+import io.aplomb.storage.backup.node.BackupAdminClient;
 import io.aplomb.storage.backup.node.BackupClient;
 import io.aplomb.storage.backup.node.Backups;
 import io.aplomb.storage.backup.node.CatalogStore;
@@ -17,6 +20,13 @@ record BackupService(Backups backups, Databases databases, Path configuration)
     @Override
     public void addHandlers(Operations operations, DaemonContext daemon) {
         backups.addHandlers(operations);
+    }
+
+    @Override
+    public void addAdminHandlers(Operations admin, ClusterPrograms programs, DaemonContext daemon) {
+        BackupTool tool = new DataTools(backups, programs, daemon).backupTool();
+        BackupAdminClient.addHandlers(
+                new AdminHandlers<>(admin, caller -> tool.admin(daemon.calls().apply(caller))));
     }
 
     @Override

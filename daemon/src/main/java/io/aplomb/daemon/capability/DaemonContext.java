@@ -7,10 +7,12 @@ import io.aplomb.cluster.join.HostChannel;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.daemon.config.ClusterDocuments;
 import io.aplomb.host.control.MachineStreams;
+import io.aplomb.host.rpc.Caller;
 import io.aplomb.host.rpc.Transport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -18,9 +20,10 @@ import java.util.function.Supplier;
  *
  * @param state the state directory
  * @param node supplies this machine's node while it runs
- * @param transport opens a connection for each request, and waits long enough for slow work
- * @param pooled keeps its connections, for frequent short requests
+ * @param transport waits long enough for slow work
+ * @param pooled has a short timeout, for frequent requests
  * @param documents the cluster's configuration files
+ * @param calls gives the client of an interactive operation access to the cluster
  */
 public record DaemonContext(
         Path state,
@@ -30,7 +33,8 @@ public record DaemonContext(
         MachineStreams streams,
         ClusterDocuments documents,
         ForeignEnrolment enrolment,
-        Snapshots snapshots) {
+        Snapshots snapshots,
+        Function<Caller, ToolCall> calls) {
     /** The source of the status of all machines. */
     public interface Snapshots {
         /** Returns a status that can be a second old. It blocks while it asks the machines. */

@@ -44,6 +44,15 @@ public interface DaemonService extends AutoCloseable {
         return Optional.empty();
     }
 
+    /**
+     * Adds the handlers that only root and the daemon's user may call, on this machine's admin
+     * socket. They can be {@linkplain Operations#onInteractive interactive}.
+     *
+     * @param programs those that {@link #addCommands} receives
+     */
+    default void addAdminHandlers(
+            Operations admin, ClusterPrograms programs, DaemonContext daemon) {}
+
     /** Returns the daemon's programs with this capability's commands. */
     default ClusterPrograms addCommands(ClusterPrograms programs, DaemonContext daemon) {
         return programs;

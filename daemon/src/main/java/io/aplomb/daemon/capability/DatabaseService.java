@@ -1,9 +1,12 @@
 package io.aplomb.daemon.capability;
 
 import io.aplomb.cluster.agent.ResourceAgent;
+import io.aplomb.cluster.cli.AdminHandlers;
 import io.aplomb.cluster.cli.command.ClusterPrograms;
 import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.databases.admin.DatabaseAdminClient;
 import io.aplomb.databases.admin.SetStatus;
+import io.aplomb.databases.cli.DatabaseTool;
 import io.aplomb.databases.node.Databases;
 import io.aplomb.databases.node.MemberClient;
 import io.aplomb.host.rpc.Operations;
@@ -22,6 +25,13 @@ record DatabaseService(Databases databases, Backups backups) implements DaemonSe
     @Override
     public void addHandlers(Operations operations, DaemonContext daemon) {
         databases.addHandlers(operations);
+    }
+
+    @Override
+    public void addAdminHandlers(Operations admin, ClusterPrograms programs, DaemonContext daemon) {
+        DatabaseTool tool = new DataTools(backups, programs, daemon).databaseTool();
+        DatabaseAdminClient.addHandlers(
+                new AdminHandlers<>(admin, caller -> tool.admin(daemon.calls().apply(caller))));
     }
 
     @Override

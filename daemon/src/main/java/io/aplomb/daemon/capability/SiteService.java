@@ -1,6 +1,7 @@
 package io.aplomb.daemon.capability;
 
 import io.aplomb.cluster.agent.ResourceAgent;
+import io.aplomb.cluster.cli.AdminHandlers;
 import io.aplomb.cluster.cli.command.ClusterPrograms;
 import io.aplomb.cluster.join.ForeignMachines;
 import io.aplomb.cluster.node.ClusterNode;
@@ -9,6 +10,7 @@ import io.aplomb.host.rpc.Operations;
 import io.aplomb.host.rpc.Transport;
 import io.aplomb.sites.cli.SiteTool;
 import io.aplomb.sites.node.Services;
+import io.aplomb.sites.node.SiteAdminClient;
 import io.aplomb.sites.node.Sites;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +30,13 @@ record SiteService(Sites sites, Databases databases) implements DaemonService {
     @Override
     public Optional<ForeignMachines> foreignMachines() {
         return Optional.of(sites);
+    }
+
+    @Override
+    public void addAdminHandlers(Operations admin, ClusterPrograms programs, DaemonContext daemon) {
+        SiteTool tool = new SiteTool(sites, daemon.enrolment()::authenticate, programs.find("pcs"));
+        SiteAdminClient.addHandlers(
+                new AdminHandlers<>(admin, caller -> tool.admin(daemon.calls().apply(caller))));
     }
 
     @Override

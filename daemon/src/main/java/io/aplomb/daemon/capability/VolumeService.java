@@ -2,6 +2,7 @@ package io.aplomb.daemon.capability;
 
 import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.cluster.agent.ResourceAgent;
+import io.aplomb.cluster.cli.AdminHandlers;
 import io.aplomb.cluster.cli.Tool;
 import io.aplomb.cluster.cli.command.ClusterPrograms;
 import io.aplomb.cluster.node.ClusterNode;
@@ -11,6 +12,7 @@ import io.aplomb.storage.drbd.node.DrbdVolumes;
 import io.aplomb.storage.volume.cli.StopGuard;
 import io.aplomb.storage.volume.cli.VolumeTool;
 import io.aplomb.storage.volume.node.ServerClient;
+import io.aplomb.storage.volume.node.VolumeAdminClient;
 import io.aplomb.storage.volume.node.VolumeStore;
 import io.aplomb.storage.volume.node.Volumes;
 import java.util.List;
@@ -27,6 +29,14 @@ record VolumeService(Volumes volumes, DrbdVolumes drbd) implements DaemonService
     public void addHandlers(Operations operations, DaemonContext daemon) {
         volumes.addHandlers(operations);
         drbd.addHandlers(operations);
+    }
+
+    @Override
+    public void addAdminHandlers(Operations admin, ClusterPrograms programs, DaemonContext daemon) {
+        VolumeTool tool =
+                new VolumeTool(new ServerClient(daemon.transport()), programs.find("pcs"));
+        VolumeAdminClient.addHandlers(
+                new AdminHandlers<>(admin, caller -> tool.admin(daemon.calls().apply(caller))));
     }
 
     @Override

@@ -11,7 +11,6 @@ import io.aplomb.cluster.join.HostRequest;
 import io.aplomb.cluster.join.JoinTokens;
 import io.aplomb.cluster.join.KnownHosts;
 import io.aplomb.host.rpc.Call;
-import io.aplomb.host.rpc.CallFailedException;
 import io.aplomb.host.rpc.Caller;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -32,7 +31,7 @@ import java.util.Optional;
  */
 public final class RemoteMachineClient {
     /** Request timeout. It allows a stopping node to move its resources first. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(100);
+    public static final Duration TIMEOUT = Duration.ofSeconds(100);
 
     private static final String STANDARD_INPUT = "-";
 
@@ -195,22 +194,6 @@ public final class RemoteMachineClient {
         } catch (IOException failed) {
             throw failure(channel.host(), failed);
         }
-    }
-
-    /**
-     * Calls an operation on a connection, and returns the response as JSON.
-     *
-     * @throws CommandFailure if the machine does not answer
-     */
-    public static String invoke(HostChannel channel, Call call)
-            throws CallFailedException, CommandFailure {
-        HostReply reply;
-        try {
-            reply = channel.call(new HostRequest.Invoke(call), TIMEOUT);
-        } catch (IOException failed) {
-            throw failure(channel.host(), failed);
-        }
-        return reply.response();
     }
 
     /** Sends a single request on a new connection. */

@@ -193,7 +193,7 @@ public final class AplombPlatform implements Platform {
         if (node.isPresent() && nodes().noneMatch(node.get()::equals)) {
             return new ActionOutcome(false, "there is no node '%s'".formatted(node.get()));
         }
-        return cluster.execute(action, author);
+        return cluster.execute(action, snapshot(), author);
     }
 
     private Stream<String> nodes() throws IOException {

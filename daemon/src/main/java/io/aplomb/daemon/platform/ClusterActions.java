@@ -4,15 +4,17 @@ import io.aplomb.api.platform.Action;
 import io.aplomb.api.platform.Action.NodeVerb;
 import io.aplomb.api.platform.Action.ResourceVerb;
 import io.aplomb.api.platform.ActionOutcome;
-import io.aplomb.cluster.cli.AdminCalls;
-import io.aplomb.cluster.cli.CommandFailure;
-import io.aplomb.databases.admin.DatabaseAdmin;
-import io.aplomb.databases.failover.Change;
+import io.aplomb.api.platform.ClusterOverview;
+import io.aplomb.api.platform.ClusterOverview.NodeState;
+import io.aplomb.api.platform.ClusterOverview.NodeStatus;
+import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.host.control.BufferingCaller;
 import io.aplomb.host.rpc.AdminClient.NotListeningException;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Executes node and resource actions as pcs commands, so that they appear in the cluster's history.
@@ -67,33 +69,31 @@ final class ClusterActions {
     }
 
     /** Carries out a resource action. */
-    ActionOutcome execute(Action.OfResource action, String author) throws IOException {
+    ActionOutcome execute(Action.OfResource action, PlatformSnapshot now, String author)
+            throws IOException {
         if (action.verb() != ResourceVerb.SWITCHOVER) {
             return execute(arguments(action), author);
         }
-        List<String> lines = new ArrayList<>();
-        DatabaseAdmin databases =
-                AdminCalls.client(
-                        DatabaseAdmin.class,
-                        DatabaseAdmin.PROGRAM,
-                        call -> {
-                            BufferingCaller.CommandResult result = daemon.pcs(call, author);
-                            result.errors().lines().forEach(lines::add);
-                            return result.output();
-                        });
-        String target = action.toNode().orElse("");
-        try {
-            databases.switchOver(
-                    action.resource(),
-                    new Change.Switchover(target, DatabaseAdmin.DRAIN.toMillis(), false));
-            lines.add("%s is the primary of %s".formatted(target, action.resource()));
-            return new ActionOutcome(true, String.join("\n", lines));
-        } catch (CommandFailure refused) {
-            return new ActionOutcome(false, refused.reason());
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new IOException("the switchover was interrupted", interrupted);
+        Optional<String> node = nodeForDatabases(now);
+        if (node.isEmpty()) {
+            return new ActionOutcome(false, "no node that could move the primary is online");
         }
+        return Switchovers.request(
+                daemon, node.get(), action.resource(), action.toNode().orElse(""), author);
+    }
+
+    /** Returns the machine of the snapshot, or an online node if that machine is a witness. */
+    private static Optional<String> nodeForDatabases(PlatformSnapshot now) {
+        ClusterOverview cluster = now.cluster();
+        return (cluster == null ? List.<NodeStatus>of() : cluster.nodes())
+                .stream()
+                        .filter(node -> !node.witness())
+                        .filter(
+                                node ->
+                                        node.name().equals(now.self())
+                                                || node.state() == NodeState.ONLINE)
+                        .map(NodeStatus::name)
+                        .min(Comparator.comparing(name -> !name.equals(now.self())));
     }
 
     /** Runs the pcs command. */

@@ -55,7 +55,7 @@ final class DaemonNodeClient implements NodeClient {
 
     @Override
     public String send(String machine, Call call) throws IOException {
-        return RpcClient.of(socket).call(FORWARD, new Forward(machine, call));
+        return RpcClient.pooled(socket).call(FORWARD, new Forward(machine, call));
     }
 
     @Override

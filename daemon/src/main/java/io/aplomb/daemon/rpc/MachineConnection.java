@@ -8,6 +8,7 @@ import io.aplomb.daemon.cache.Peers;
 import io.aplomb.host.rpc.Call;
 import io.aplomb.host.rpc.CallFailedException;
 import io.aplomb.host.rpc.CallFailedException.Code;
+import io.aplomb.host.rpc.ConnectionPool;
 import io.aplomb.host.time.SystemClock;
 import java.io.IOException;
 import java.time.Duration;
@@ -24,7 +25,7 @@ final class MachineConnection implements Peers.Connection {
     private static final Duration TEST_AFTER_IDLE = Duration.ofMillis(1_500);
 
     private final Connector connector;
-    private final Duration testAfterIdle;
+    private final ReuseTest test;
     private final Duration timeout;
     private volatile @Nullable HostChannel channel;
     private volatile long answeredMs;
@@ -34,17 +35,27 @@ final class MachineConnection implements Peers.Connection {
         /** Opens a connection, or returns null if this machine does not know the other. */
         @Nullable HostChannel open() throws IOException, CommandFailure;
 
-        /** Sends a request through a third machine. */
-        String relayed(Call request) throws IOException;
+        /** Sends a request through a third machine, if {@link #open} has returned null. */
+        default String relayed(Call request) throws IOException {
+            throw CallFailedException.unavailable("the machine is not known");
+        }
     }
+
+    /**
+     * The test of a connection before a request is sent on it. A new connection replaces one that
+     * fails it.
+     *
+     * @param afterIdle the time after a response from which the test is made
+     */
+    record ReuseTest(Duration afterIdle, Duration timeout) {}
 
     MachineConnection(Connector connector, Duration timeout) {
-        this(connector, timeout, TEST_AFTER_IDLE);
+        this(connector, timeout, new ReuseTest(TEST_AFTER_IDLE, timeout));
     }
 
-    MachineConnection(Connector connector, Duration timeout, Duration testAfterIdle) {
+    MachineConnection(Connector connector, Duration timeout, ReuseTest test) {
         this.connector = connector;
-        this.testAfterIdle = testAfterIdle;
+        this.test = test;
         this.timeout = timeout;
     }
 
@@ -72,22 +83,23 @@ final class MachineConnection implements Peers.Connection {
             }
             channel = open;
         }
-        return exchange(open, new HostRequest.Invoke(request)).response();
+        return exchange(open, request, timeout).response();
     }
 
     /** Tests an idle connection with a request that has no effect, and closes it if that fails. */
     private boolean isUsable(HostChannel open) {
         try {
-            return SystemClock.nowMs() - answeredMs < testAfterIdle.toMillis()
-                    || !(exchange(open, new HostRequest.Status()) instanceof HostReply.Refused);
+            return SystemClock.nowMs() - answeredMs < test.afterIdle().toMillis()
+                    || !(exchange(open, ConnectionPool.TEST, test.timeout())
+                            instanceof HostReply.Refused);
         } catch (IOException _) {
             return false;
         }
     }
 
-    private HostReply exchange(HostChannel open, HostRequest request) throws IOException {
+    private HostReply exchange(HostChannel open, Call request, Duration limit) throws IOException {
         try {
-            HostReply reply = open.call(request, timeout);
+            HostReply reply = open.call(new HostRequest.Invoke(request), limit);
             answeredMs = SystemClock.nowMs();
             if (reply instanceof HostReply.Refused) {
                 close(); // the certificate of this connection may have been replaced
@@ -95,7 +107,7 @@ final class MachineConnection implements Peers.Connection {
             return reply;
         } catch (IOException failed) {
             close();
-            throw failed;
+            throw new IOException(open.host() + ": " + failed.getMessage(), failed);
         }
     }
 

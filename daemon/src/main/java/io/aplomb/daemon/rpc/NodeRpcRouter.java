@@ -21,6 +21,7 @@ import io.aplomb.daemon.machine.NodeLifecycle;
 import io.aplomb.daemon.machine.RemoteMachineClient;
 import io.aplomb.daemon.platform.ConsoleRpcServices;
 import io.aplomb.daemon.platform.NodeClient;
+import io.aplomb.daemon.platform.Switchovers;
 import io.aplomb.host.control.BufferingCaller;
 import io.aplomb.host.control.LocalStatusCache;
 import io.aplomb.host.control.MachineStreams;
@@ -28,6 +29,7 @@ import io.aplomb.host.rpc.AdminHandler;
 import io.aplomb.host.rpc.Call;
 import io.aplomb.host.rpc.CallFailedException;
 import io.aplomb.host.rpc.CallFailedException.Code;
+import io.aplomb.host.rpc.ConnectionPool;
 import io.aplomb.host.rpc.Json;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.host.rpc.Transport;
@@ -63,6 +65,15 @@ public final class NodeRpcRouter implements Transport, Peers, MachineStreams, Au
     /** The timeout of a request on a {@link #connection}. */
     private static final Duration PEER_TIMEOUT = Duration.ofSeconds(10);
 
+    /** A machine that does not answer a test this soon gets a new connection. */
+    private static final Duration TEST_TIMEOUT = Duration.ofSeconds(1);
+
+    /** As many as {@code apply} has steps in progress. */
+    private static final int MAX_IDLE_CONNECTIONS = 4;
+
+    /** Short, because an idle connection counts against the other machine's limit. */
+    private static final Duration IDLE_LIMIT = Duration.ofSeconds(10);
+
     private static final long FRESH_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final String self;
@@ -75,8 +86,14 @@ public final class NodeRpcRouter implements Transport, Peers, MachineStreams, Au
     private final LocalStatusCache machine;
     private final InstantSource clock;
     private final Map<String, RemoteMachineStatus> remotes = new ConcurrentHashMap<>();
+    private final Switchovers switchovers;
+    private final ConnectionPool<Destination, MachineConnection> direct =
+            new ConnectionPool<>(this::directConnection, MAX_IDLE_CONNECTIONS, IDLE_LIMIT);
     private @Nullable PlatformSnapshot snapshot;
     private long snapshotNs;
+
+    /** A machine as it is known now. A connection is not reused once any of this has changed. */
+    private record Destination(String name, List<String> addresses, @Nullable String fingerprint) {}
 
     public NodeRpcRouter(
             DaemonSettings settings,
@@ -95,7 +112,9 @@ public final class NodeRpcRouter implements Transport, Peers, MachineStreams, Au
         this.capabilities = capabilities;
         this.machine = new LocalStatusCache(self, settings.environment());
         this.clock = clock;
+        this.switchovers = new Switchovers(settings.state().socket());
         services.on(MachineReport.REQUEST, this::localReport)
+                .on(Switchovers.OPERATION, switchovers::handle)
                 .on(NodeClient.FORWARD, this::relay)
                 .on(
                         NodeClient.RUN_PCS,
@@ -181,13 +200,15 @@ public final class NodeRpcRouter implements Transport, Peers, MachineStreams, Au
                 .isPresent();
     }
 
-    /** Runs a pcs command, or {@code aplomb db}, in this daemon, on behalf of a user. */
+    /** Runs a pcs command in this daemon, on behalf of a user. */
     BufferingCaller.CommandResult runPcsLocally(List<String> arguments, String author)
             throws IOException {
-        List<String> command = new ArrayList<>(arguments);
-        if (arguments.indexOf("db") != 0) {
-            command.addFirst("pcs");
+        NodeClient.PcsCommand request = new NodeClient.PcsCommand(arguments, author);
+        if (Switchovers.isFromRc1(request)) {
+            return switchovers.handleRc1(request);
         }
+        List<String> command = new ArrayList<>(arguments);
+        command.addFirst("pcs");
         return BufferingCaller.run(commands, command, Map.of("USER", author));
     }
 
@@ -337,11 +358,24 @@ public final class NodeRpcRouter implements Transport, Peers, MachineStreams, Au
     }
 
     private String sendDirectly(String name, Call request) throws IOException {
-        try (HostChannel channel = others.connect(name, addresses(name))) {
-            return RemoteMachineClient.invoke(channel, request);
-        } catch (CommandFailure unreachable) {
-            throw new CallFailedException(Code.UNAVAILABLE, unreachable.reason(), unreachable);
+        try {
+            Destination destination =
+                    new Destination(name, addresses(name), others.fingerprints().get(name));
+            return direct.use(destination, connection -> connection.send(request));
+        } catch (CommandFailure unreadable) {
+            throw new CallFailedException(Code.UNAVAILABLE, unreadable.reason(), unreadable);
         }
+    }
+
+    /**
+     * Returns a connection that is tested before every reuse. A request to a machine that has lost
+     * power would otherwise wait for the whole timeout.
+     */
+    private MachineConnection directConnection(Destination destination) {
+        return new MachineConnection(
+                () -> others.connect(destination.name(), destination.addresses()),
+                RemoteMachineClient.TIMEOUT,
+                new MachineConnection.ReuseTest(Duration.ZERO, TEST_TIMEOUT));
     }
 
     /**
@@ -382,5 +416,6 @@ public final class NodeRpcRouter implements Transport, Peers, MachineStreams, Au
     @Override
     public void close() {
         remotes.values().forEach(NodeRpcRouter::close);
+        direct.close();
     }
 }

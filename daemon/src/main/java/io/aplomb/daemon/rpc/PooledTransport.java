@@ -2,19 +2,20 @@ package io.aplomb.daemon.rpc;
 
 import io.aplomb.daemon.cache.Peers;
 import io.aplomb.host.rpc.Call;
+import io.aplomb.host.rpc.ConnectionPool;
 import io.aplomb.host.rpc.Transport;
 import java.io.IOException;
-import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.ConcurrentHashMap;
+import java.time.Duration;
 
 /** Requests to the machines of the cluster, on one lasting connection for each. Thread-safe. */
 public final class PooledTransport implements Transport {
 
+    /** Less than the two minutes after which the other machine closes an idle connection. */
+    private static final Duration IDLE_LIMIT = Duration.ofMinutes(1);
+
     private final String self;
     private final Transport local;
-    private final Peers peers;
-    private final Map<String, Peers.Connection> connections = new ConcurrentHashMap<>();
+    private final ConnectionPool<String, Peers.Connection> connections;
 
     /**
      * Creates the pool.
@@ -24,7 +25,7 @@ public final class PooledTransport implements Transport {
     public PooledTransport(String self, Transport local, Peers peers) {
         this.self = self;
         this.local = local;
-        this.peers = peers;
+        this.connections = new ConnectionPool<>(peers::connection, 1, IDLE_LIMIT);
     }
 
     @Override
@@ -32,16 +33,6 @@ public final class PooledTransport implements Transport {
         if (machine.equals(self)) {
             return local.send(machine, call);
         }
-        // A connection that is in use is not in the map, so a slow request delays no other.
-        Peers.Connection connection =
-                Objects.requireNonNullElseGet(
-                        connections.remove(machine), () -> peers.connection(machine));
-        try {
-            return connection.send(call);
-        } finally {
-            if (connections.putIfAbsent(machine, connection) != null) {
-                connection.close();
-            }
-        }
+        return connections.use(machine, connection -> connection.send(call));
     }
 }

@@ -15,6 +15,7 @@ import io.aplomb.cluster.pki.HostIdentity;
 import io.aplomb.host.rpc.Call;
 import io.aplomb.host.rpc.CallFailedException;
 import io.aplomb.host.rpc.CallFailedException.Code;
+import io.aplomb.host.rpc.ConnectionPool;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -46,6 +47,7 @@ class MachineConnectionTest implements MachineConnection.Connector {
     private final List<HostChannel> opened = new ArrayList<>();
     private final CompletableFuture<HostReply> late = new CompletableFuture<>();
     private HostServer server;
+    private volatile boolean silent;
 
     @BeforeEach
     void start() throws IOException {
@@ -63,8 +65,11 @@ class MachineConnectionTest implements MachineConnection.Connector {
     }
 
     private HostReply handle(HostRequest request) {
-        if (!(request instanceof HostRequest.Invoke(Call call))) {
-            return new HostReply.Status("two", "1", "", "", 0, true, true);
+        Call call = ((HostRequest.Invoke) request).call();
+        if (call.equals(ConnectionPool.TEST)) {
+            return silent
+                    ? late.join()
+                    : new HostReply.Failure(Code.UNSUPPORTED, "unknown request");
         }
         handled.add(call.operation());
         return switch (call.operation()) {
@@ -123,9 +128,41 @@ class MachineConnectionTest implements MachineConnection.Connector {
         }
     }
 
+    private MachineConnection alwaysTested(Duration testTimeout) {
+        return new MachineConnection(
+                this, LIMIT, new MachineConnection.ReuseTest(Duration.ZERO, testTimeout));
+    }
+
+    @Test
+    void pool_sends100Megabytes_onOneConnection() throws IOException {
+        Call chunk = new Call("append", "x".repeat(1 << 20));
+        try (var pool =
+                new ConnectionPool<String, MachineConnection>(_ -> alwaysTested(LIMIT), 4, LIMIT)) {
+            for (int i = 0; i < 100; i++) {
+                pool.use("two", connection -> connection.send(chunk));
+            }
+        }
+        assertThat(handled).hasSize(100);
+        assertThat(opened).hasSize(1);
+    }
+
+    @Test
+    @Timeout(30)
+    void connection_thatHasBecomeSilent_isReplacedBeforeTheRequestTimesOut() throws IOException {
+        try (MachineConnection connection = alwaysTested(Duration.ofMillis(100))) {
+            connection.send(new Call("first", ""));
+            silent = true;
+            connection.send(new Call("second", ""));
+        } finally {
+            late.complete(new HostReply.Done());
+        }
+        assertThat(handled).containsExactly("first", "second");
+        assertThat(opened).hasSize(2);
+    }
+
     @Test
     void idleConnection_isReplacedOnlyIfThePeerHasRestarted() throws IOException {
-        try (MachineConnection connection = new MachineConnection(this, LIMIT, Duration.ZERO)) {
+        try (MachineConnection connection = alwaysTested(LIMIT)) {
             connection.send(new Call("first", ""));
             connection.send(new Call("second", ""));
             stop();

@@ -75,7 +75,7 @@ public interface CommandCall extends Progress {
 
     /** Fails on a conflict, and reports a request that had nothing to do. */
     default void accept(Outcome outcome) throws CommandFailure {
-        if (AdminCalls.withoutConflict(outcome).kind() == Outcome.Kind.UNCHANGED) {
+        if (CommandFailure.requireNoConflict(outcome).kind() == Outcome.Kind.UNCHANGED) {
             progress("nothing was changed, because it exists as requested");
         }
     }

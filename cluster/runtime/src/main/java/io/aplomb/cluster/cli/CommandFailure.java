@@ -1,5 +1,6 @@
 package io.aplomb.cluster.cli;
 
+import io.aplomb.api.admin.Outcome;
 import io.aplomb.base.Suggestions;
 import io.aplomb.base.command.UsageException;
 import java.util.Collection;
@@ -52,6 +53,14 @@ public final class CommandFailure extends Exception {
         return because(
                 "there is no %s '%s'".formatted(kind, name),
                 "  " + (known.isEmpty() ? ifNone : Suggestions.advice(name, known)));
+    }
+
+    /** Returns an outcome, or fails with its reason if it is a conflict. */
+    public static Outcome requireNoConflict(Outcome outcome) throws CommandFailure {
+        if (outcome.isConflict()) {
+            throw because(outcome.message());
+        }
+        return outcome;
     }
 
     /** Returns the lines for standard error. */

@@ -16,9 +16,6 @@ import java.util.Map;
  * can be repeated after an interruption.
  */
 public interface DatabaseAdmin {
-    /** The program that serves this interface. */
-    String PROGRAM = "db";
-
     /**
      * The time that transactions get in a switchover by default. Balancers hold new connections for
      * 30 s.

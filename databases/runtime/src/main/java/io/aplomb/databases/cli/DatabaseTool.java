@@ -4,7 +4,6 @@ import io.aplomb.api.admin.ReplicaSetSpec;
 import io.aplomb.base.command.Arguments;
 import io.aplomb.base.command.Command;
 import io.aplomb.base.command.CommandTable;
-import io.aplomb.cluster.cli.AdminCalls;
 import io.aplomb.cluster.cli.CommandCall;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.ResourceSetup;
@@ -81,10 +80,6 @@ public final class DatabaseTool implements Tool {
 
     @Override
     public int run(ToolCall call) throws CommandFailure, InterruptedException {
-        if (AdminCalls.isCall(call)) {
-            return AdminCalls.serve(
-                    call, DatabaseAdmin.class, context(call, Arguments.NONE).admin());
-        }
         return COMMANDS.run(call, arguments -> context(call, arguments));
     }
 
@@ -98,6 +93,11 @@ public final class DatabaseTool implements Tool {
         call.accept(call.admin().replace(spec, List.of()));
         call.admin().resetUsedPasswords(spec.name());
         call.finish(call.store(spec.name()));
+    }
+
+    /** Returns the administration that reports to the caller. */
+    public DatabaseAdmin admin(ToolCall call) {
+        return context(call, Arguments.NONE).admin();
     }
 
     private DatabaseCall context(ToolCall call, Arguments arguments) {

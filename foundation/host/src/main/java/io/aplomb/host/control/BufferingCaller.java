@@ -36,6 +36,16 @@ public final class BufferingCaller implements Caller {
      */
     public record CommandResult(int code, String output, String errors) {}
 
+    /** Returns a caller for interactive operations, with the variables to pass to them. */
+    public static BufferingCaller of(Map<String, String> environment) {
+        return new BufferingCaller(new AdminRequest(List.of(), environment, 0, 0));
+    }
+
+    /** Returns what has been printed on standard error. */
+    public String errors() {
+        return errorBuffer.toString(StandardCharsets.UTF_8);
+    }
+
     /**
      * Runs a command in the process behind a socket.
      *
@@ -69,10 +79,7 @@ public final class BufferingCaller implements Caller {
     }
 
     private CommandResult result(int code) {
-        return new CommandResult(
-                code,
-                outputBuffer.toString(StandardCharsets.UTF_8),
-                errorBuffer.toString(StandardCharsets.UTF_8));
+        return new CommandResult(code, outputBuffer.toString(StandardCharsets.UTF_8), errors());
     }
 
     @Override

@@ -14,12 +14,14 @@ import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Daemon side of one admin connection: reads the command line, runs it and streams the output back.
+ * Daemon side of one admin connection. It answers any number of calls. A command line or an
+ * interactive call, which can use the client's streams and terminal, ends the connection.
  */
 final class AdminCall {
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.admin");
@@ -67,16 +69,50 @@ final class AdminCall {
         }
     }
 
-    void run() throws IOException {
+    /** Serves the connection until the client closes it, or the server is no longer open. */
+    void run(BooleanSupplier isOpen) throws IOException {
         InputStream in = new BufferedInputStream(Channels.newInputStream(channel));
-        Frame first = Frame.read(in);
-        if (first == null) {
+        for (Frame frame = Frame.read(in);
+                frame != null && isOpen.getAsBoolean();
+                frame = Frame.read(in)) {
+            if (frame.kind() != Frame.Kind.CALL) {
+                runCommand(frame, in);
+                return;
+            }
+            if (operations.isInteractive(frame)) {
+                runInteractive(frame, in);
+                return;
+            }
+            operations.answer(frame, List.of()).frame().write(toCaller);
+        }
+    }
+
+    private void runInteractive(Frame call, InputStream in) throws IOException {
+        Frame.of(Frame.Kind.REQUEST, "").write(toCaller);
+        Frame environment = Frame.read(in);
+        if (environment == null) {
             return;
         }
-        if (first.kind() == Frame.Kind.CALL) {
-            operations.answer(first, List.of()).frame().write(toCaller);
-            return;
+        Caller caller = new RemoteCaller(environment.request());
+        AtomicReference<@Nullable Thread> toInterrupt = watchClient(in);
+        Frame answer;
+        try {
+            answer = operations.answerInteractive(call, caller);
+        } finally {
+            toInterrupt.set(null);
         }
+        answer.write(toCaller);
+    }
+
+    /** Interrupts this thread when the client disconnects, until the result is set to null. */
+    private AtomicReference<@Nullable Thread> watchClient(InputStream in) {
+        AtomicReference<@Nullable Thread> toInterrupt =
+                new AtomicReference<>(Thread.currentThread());
+        Thread.ofVirtual().name("admin-answers").start(() -> readReplies(in, toInterrupt));
+        return toInterrupt;
+    }
+
+    private void runCommand(Frame first, InputStream in) throws IOException {
         AdminRequest request;
         try {
             request = first.request();
@@ -85,9 +121,7 @@ final class AdminCall {
             Frame.of(Frame.Kind.EXIT, "1").write(toCaller);
             return;
         }
-        Thread worker = Thread.currentThread();
-        AtomicReference<@Nullable Thread> toInterrupt = new AtomicReference<>(worker);
-        Thread.ofVirtual().name("admin-answers").start(() -> readReplies(in, toInterrupt));
+        AtomicReference<@Nullable Thread> toInterrupt = watchClient(in);
         RemoteCaller caller = new RemoteCaller(request);
         int code;
         try {

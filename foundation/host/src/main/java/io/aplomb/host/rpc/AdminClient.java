@@ -37,20 +37,27 @@ public final class AdminClient {
      * @throws IOException if the connection is lost
      */
     public static int execute(Path socket, Caller caller) throws IOException {
+        Frame last = converse(socket, Frame.request(caller.request()), caller);
+        if (last.kind() != Frame.Kind.EXIT) {
+            throw unexpected(last);
+        }
+        return Integer.parseInt(last.text());
+    }
+
+    /** Sends a command line or a call, serves the daemon's requests, and returns its last frame. */
+    static Frame converse(Path socket, Frame first, Caller caller) throws IOException {
         try (SocketChannel channel = connect(socket)) {
             // The two directions of one channel must not share a lock.
             OutputStream out = Channels.newOutputStream(channel);
             InputStream in = new BufferedInputStream(Channels.newInputStream(channel));
-            Frame.request(caller.request()).write(out);
-            Optional<Integer> code = Optional.empty();
-            while (code.isEmpty()) {
-                Frame frame = Frame.read(in);
-                if (frame == null) {
-                    throw new IOException("the daemon closed the connection before replying");
+            first.write(out);
+            for (Frame frame = Frame.read(in); frame != null; frame = Frame.read(in)) {
+                if (frame.kind() == Frame.Kind.EXIT || frame.endsCall()) {
+                    return frame;
                 }
-                code = handleFrame(frame, caller, in, out);
+                handleFrame(frame, caller, in, out);
             }
-            return code.get();
+            throw new IOException("the daemon closed the connection before replying");
         }
     }
 
@@ -93,8 +100,8 @@ public final class AdminClient {
         }
     }
 
-    private static Optional<Integer> handleFrame(
-            Frame frame, Caller caller, InputStream in, OutputStream out) throws IOException {
+    private static void handleFrame(Frame frame, Caller caller, InputStream in, OutputStream out)
+            throws IOException {
         switch (frame.kind()) {
             case OUT -> {
                 caller.out().writeBytes(frame.content());
@@ -104,9 +111,7 @@ public final class AdminClient {
                 caller.err().writeBytes(frame.content());
                 caller.err().flush();
             }
-            case EXIT -> {
-                return Optional.of(Integer.valueOf(frame.text()));
-            }
+            case REQUEST -> Frame.request(caller.request()).write(out);
             case READ -> reply(out, () -> caller.readFile(frame.text()));
             case WRITE -> {
                 Frame content = Frame.read(in);
@@ -136,10 +141,12 @@ public final class AdminClient {
                                     encode(
                                             caller.key(Long.parseLong(frame.text()))
                                                     .map(String::valueOf)));
-            case REQUEST, CONTENT, FAILED, CALL, RESULT, DESCRIPTORS ->
-                    throw new IOException("unexpected message from the daemon: " + frame.kind());
+            case EXIT, CONTENT, FAILED, CALL, RESULT, DESCRIPTORS -> throw unexpected(frame);
         }
-        return Optional.empty();
+    }
+
+    private static IOException unexpected(Frame frame) {
+        return new IOException("unexpected message from the daemon: " + frame.kind());
     }
 
     private static byte[] encode(Optional<String> text) {

@@ -171,7 +171,7 @@ public final class AdminServer implements AutoCloseable {
     private void handleConnection(SocketChannel caller) {
         try (caller) {
             if (isAuthorized(caller)) {
-                new AdminCall(caller, handler, operations).run();
+                new AdminCall(caller, handler, operations).run(listener::isOpen);
             } else {
                 new Frame(Frame.Kind.ERR, "Error: permission denied\n".getBytes(UTF_8))
                         .write(java.nio.channels.Channels.newOutputStream(caller));

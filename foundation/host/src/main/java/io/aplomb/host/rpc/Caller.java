@@ -5,12 +5,13 @@ import java.io.PrintStream;
 import java.util.Optional;
 
 /**
- * The client that issued a command line, giving access to its output streams, files and terminal.
+ * The client of a command line or an interactive operation, giving access to its output streams,
+ * files and terminal.
  *
  * <p>Not thread-safe.
  */
 public interface Caller {
-    /** Returns the command line. */
+    /** Returns the command line and its environment. An operation has no arguments. */
     AdminRequest request();
 
     /** Returns the client's standard output. */

@@ -33,7 +33,10 @@ record Frame(Kind kind, byte[] content) {
 
     /** Message type. The ordinal is the value on the wire. */
     enum Kind {
-        /** Client to server, always first: the command line. */
+        /**
+         * Client to server: the command line and its environment. A server sends it empty, to ask
+         * for the environment of an interactive call.
+         */
         REQUEST,
         /** Server to client: standard output. */
         OUT,
@@ -121,7 +124,16 @@ record Frame(Kind kind, byte[] content) {
     }
 
     static <Q> Frame call(Operation<Q, ?> operation, Q request) {
-        return of(Kind.CALL, VERSION + " " + operation.name() + " " + Json.write(request));
+        return call(Call.of(operation, request));
+    }
+
+    static Frame call(Call call) {
+        return of(Kind.CALL, VERSION + " " + call.operation() + " " + call.json());
+    }
+
+    /** Returns whether this frame of a server is the last one of a call. */
+    boolean endsCall() {
+        return kind == Kind.RESULT || kind == Kind.FAILED;
     }
 
     Call call() throws IOException {

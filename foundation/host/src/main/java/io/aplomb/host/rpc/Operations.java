@@ -4,6 +4,7 @@ import io.aplomb.host.rpc.CallFailedException.Code;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,6 +14,9 @@ public final class Operations {
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.admin");
 
     private final Map<String, Handler<Message<String>, Message<String>>> handlers =
+            new ConcurrentHashMap<>();
+
+    private final Map<String, InteractiveHandler<String, String>> interactive =
             new ConcurrentHashMap<>();
 
     /** The implementation of an operation. */
@@ -30,6 +34,16 @@ public final class Operations {
     public interface VoidHandler<Q> {
         /** Carries out the request. May block. */
         void handle(Q request) throws IOException, InterruptedException;
+    }
+
+    /** The implementation of an operation that reports progress or asks questions. */
+    public interface InteractiveHandler<Q, R> {
+        /** Like {@link Handler#handle}. Its thread is interrupted if the client disconnects. */
+        R handle(Q request, Caller caller) throws IOException, InterruptedException;
+    }
+
+    private interface Work<R> {
+        R run() throws IOException, InterruptedException;
     }
 
     /** The response frame, and descriptors that the transport sends and then closes. */
@@ -53,6 +67,19 @@ public final class Operations {
                     handler.handle(request);
                     return Operation.EMPTY;
                 });
+    }
+
+    /**
+     * Adds a handler that uses its client's streams and terminal, and returns this object. Only an
+     * {@link AdminServer} serves it, to {@link RpcClient#interactive}; no {@link Transport} does.
+     */
+    public <Q, R> Operations onInteractive(
+            Operation<Q, R> operation, InteractiveHandler<Q, R> handler) {
+        interactive.put(
+                operation.name(),
+                (json, caller) ->
+                        Json.write(handler.handle(Json.read(json, operation.request()), caller)));
+        return this;
     }
 
     /**
@@ -96,6 +123,26 @@ public final class Operations {
         }
     }
 
+    boolean isInteractive(Frame frame) {
+        try {
+            return !interactive.isEmpty() && interactive.containsKey(frame.call().operation());
+        } catch (IOException _) {
+            return false; // answer() reports the invalid frame
+        }
+    }
+
+    /** Like {@link #answer}, for a frame that {@link #isInteractive}. */
+    Frame answerInteractive(Frame frame, Caller caller) {
+        try {
+            Call call = frame.call();
+            var handler = Objects.requireNonNull(interactive.get(call.operation()));
+            return Frame.of(
+                    Frame.Kind.RESULT, guarded(call, () -> handler.handle(call.json(), caller)));
+        } catch (IOException failed) {
+            return Frame.failure(failed);
+        }
+    }
+
     private Message<String> handle(Call call, List<Integer> descriptors) throws IOException {
         var handler = handlers.get(call.operation());
         if (handler == null) {
@@ -105,8 +152,12 @@ public final class Operations {
                     "unknown request '%s'; this process runs another version"
                             .formatted(call.operation()));
         }
+        return guarded(call, () -> handler.handle(new Message<>(call.json(), descriptors)));
+    }
+
+    private static <R> R guarded(Call call, Work<R> work) throws IOException {
         try {
-            return handler.handle(new Message<>(call.json(), descriptors));
+            return work.run();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new CallFailedException(

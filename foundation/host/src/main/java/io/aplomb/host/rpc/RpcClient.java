@@ -1,8 +1,6 @@
 package io.aplomb.host.rpc;
 
 import java.io.IOException;
-import java.nio.channels.Channels;
-import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 
 /** The calling side of the local protocol. Thread-safe. */
@@ -24,10 +22,35 @@ public interface RpcClient {
         return new RpcClient() {
             @Override
             public <Q, R> R call(Operation<Q, R> operation, Q request) throws IOException {
-                try (SocketChannel channel = AdminClient.connect(socket)) {
-                    Frame.call(operation, request).write(Channels.newOutputStream(channel));
-                    return Frame.result(operation, Frame.read(Channels.newInputStream(channel)));
+                try (LocalConnection connection = new LocalConnection(socket)) {
+                    return connection.call(operation, request);
                 }
+            }
+        };
+    }
+
+    /** Like {@link #of}, for a series of calls, which share the connections of this process. */
+    static RpcClient pooled(Path socket) {
+        return new RpcClient() {
+            @Override
+            public <Q, R> R call(Operation<Q, R> operation, Q request) throws IOException {
+                return LocalConnection.POOL.use(socket, open -> open.call(operation, request));
+            }
+        };
+    }
+
+    /**
+     * Like {@link #of}, for {@linkplain Operations#onInteractive interactive operations}. Their
+     * progress and their questions go to the caller, and their handler is interrupted if the call
+     * ends first.
+     */
+    static RpcClient interactive(Path socket, Caller caller) {
+        return new RpcClient() {
+            @Override
+            public <Q, R> R call(Operation<Q, R> operation, Q request) throws IOException {
+                return Frame.result(
+                        operation,
+                        AdminClient.converse(socket, Frame.call(operation, request), caller));
             }
         };
     }

@@ -3,12 +3,13 @@ package io.aplomb.platform.apply;
 import io.aplomb.api.platform.Action;
 import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.api.platform.PlatformSnapshot;
-import io.aplomb.cluster.cli.AdminCalls;
+import io.aplomb.cluster.cli.AdminChannel;
 import io.aplomb.cluster.cli.command.ClusterUsage;
 import io.aplomb.cluster.pcs.ShellQuoting;
 import io.aplomb.console.backend.Platform.Document;
 import io.aplomb.daemon.platform.AplombPlatform;
 import io.aplomb.databases.admin.DatabaseAdmin;
+import io.aplomb.databases.admin.DatabaseAdminClient;
 import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.process.StateDirectory;
 import io.aplomb.host.rpc.AdminClient;
@@ -18,8 +19,11 @@ import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.node.MachineClient;
 import io.aplomb.platform.plan.ClusterChange;
 import io.aplomb.sites.node.SiteAdmin;
+import io.aplomb.sites.node.SiteAdminClient;
 import io.aplomb.storage.backup.node.BackupAdmin;
+import io.aplomb.storage.backup.node.BackupAdminClient;
 import io.aplomb.storage.volume.node.VolumeAdmin;
+import io.aplomb.storage.volume.node.VolumeAdminClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -100,7 +104,9 @@ public final class DaemonCluster implements Cluster {
                     new ArrayList<>(
                             List.of("aplomb %s has failed".formatted(ShellQuoting.line(command))));
             Consumer<String> lines = change.isQuiet() ? withheld::add : progress;
-            if (execute(arguments, change.files(), lines, lines) != 0) {
+            TerminalCaller caller =
+                    new TerminalCaller(request(arguments), change.files(), lines, lines);
+            if (AdminClient.execute(socket, caller) != 0) {
                 throw new IOException(String.join("\n", withheld));
             }
         }
@@ -108,42 +114,31 @@ public final class DaemonCluster implements Cluster {
 
     @Override
     public DatabaseAdmin databases() {
-        return AdminCalls.client(DatabaseAdmin.class, DatabaseAdmin.PROGRAM, this::call);
+        return new DatabaseAdminClient(channel());
     }
 
     @Override
     public VolumeAdmin volumes() {
-        return AdminCalls.client(VolumeAdmin.class, VolumeAdmin.PROGRAM, this::call);
+        return new VolumeAdminClient(channel());
     }
 
     @Override
     public BackupAdmin backups() {
-        return AdminCalls.client(BackupAdmin.class, BackupAdmin.PROGRAM, this::call);
+        return new BackupAdminClient(channel());
     }
 
     @Override
     public SiteAdmin sites() {
-        return AdminCalls.client(SiteAdmin.class, SiteAdmin.PROGRAM, this::call);
+        return new SiteAdminClient(channel());
     }
 
-    private String call(List<String> arguments) throws IOException {
-        List<String> output = new ArrayList<>();
-        if (execute(arguments, Map.of(), output::add, progress) != 0) {
-            throw new IOException("aplomb %s has failed".formatted(arguments.getFirst()));
-        }
-        return String.join("\n", output);
+    private AdminChannel channel() {
+        return new AdminChannel(
+                socket, new TerminalCaller(request(List.of()), Map.of(), _ -> {}, progress));
     }
 
-    private int execute(
-            List<String> arguments,
-            Map<String, String> files,
-            Consumer<String> out,
-            Consumer<String> err)
-            throws IOException {
-        return AdminClient.execute(
-                socket,
-                new TerminalCaller(
-                        new AdminRequest(arguments, Map.of("USER", user), 0, 0), files, out, err));
+    private AdminRequest request(List<String> arguments) {
+        return new AdminRequest(arguments, Map.of("USER", user), 0, 0);
     }
 
     @Override

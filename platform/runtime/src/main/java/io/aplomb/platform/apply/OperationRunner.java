@@ -3,7 +3,6 @@ package io.aplomb.platform.apply;
 import io.aplomb.api.admin.Outcome;
 import io.aplomb.api.admin.ReplicaSetSpec;
 import io.aplomb.api.platform.PlatformSnapshot;
-import io.aplomb.cluster.cli.AdminCalls;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.databases.model.OwnedDatabase;
 import io.aplomb.platform.compile.Definition;
@@ -50,7 +49,7 @@ record OperationRunner(Cluster cluster, List<String> overwrite, Consumer<String>
         Outcome outcome = ensure(operation);
         cluster.local()
                 .record(journal -> outcome.isConflict() ? before : journal.with(operation, true));
-        AdminCalls.withoutConflict(outcome);
+        CommandFailure.requireNoConflict(outcome);
     }
 
     private Outcome ensure(Operation operation)

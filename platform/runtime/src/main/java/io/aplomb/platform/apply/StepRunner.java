@@ -1,6 +1,5 @@
 package io.aplomb.platform.apply;
 
-import io.aplomb.cluster.cli.AdminCalls;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.model.SharedFiles;
@@ -47,7 +46,8 @@ record StepRunner(
         switch (step) {
             case Step.Change it -> cluster.change(it.change());
             case Step.Link it ->
-                    AdminCalls.withoutConflict(cluster.sites().ensureLink(it.address().toString()));
+                    CommandFailure.requireNoConflict(
+                            cluster.sites().ensureLink(it.address().toString()));
             case Step.Unlink it -> unlink(it);
             case Step.Perform it -> operations.perform(it.operation());
             case Step.Forget it -> operations.forget(it.operation());

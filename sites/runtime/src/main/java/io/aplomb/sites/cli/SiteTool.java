@@ -3,7 +3,6 @@ package io.aplomb.sites.cli;
 import io.aplomb.base.command.Arguments;
 import io.aplomb.base.command.Command;
 import io.aplomb.base.command.CommandTable;
-import io.aplomb.cluster.cli.AdminCalls;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.ResourceSetup;
 import io.aplomb.cluster.cli.Subcommands;
@@ -70,10 +69,12 @@ public final class SiteTool implements Tool {
 
     @Override
     public int run(ToolCall call) throws CommandFailure, InterruptedException {
-        if (AdminCalls.isCall(call)) {
-            return AdminCalls.serve(call, SiteAdmin.class, context(call, Arguments.NONE).admin());
-        }
         return COMMANDS.run(call, arguments -> context(call, arguments));
+    }
+
+    /** Returns the administration that reports to the caller. */
+    public SiteAdmin admin(ToolCall call) {
+        return context(call, Arguments.NONE).admin();
     }
 
     private SiteCall context(ToolCall call, Arguments arguments) {

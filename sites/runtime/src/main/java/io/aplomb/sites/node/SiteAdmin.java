@@ -14,9 +14,6 @@ import java.util.Map;
  * repeated after an interruption.
  */
 public interface SiteAdmin {
-    /** The program that serves this interface. */
-    String PROGRAM = "site";
-
     /**
      * Links this cluster to the main site, at the address of one of its machines. A link to another
      * site is a conflict.

@@ -4,7 +4,6 @@ import io.aplomb.api.admin.ReplicaSetSpec;
 import io.aplomb.base.command.Arguments;
 import io.aplomb.base.command.Command;
 import io.aplomb.base.command.CommandTable;
-import io.aplomb.cluster.cli.AdminCalls;
 import io.aplomb.cluster.cli.CommandCall;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.ResourceSetup;
@@ -76,10 +75,6 @@ public final class BackupTool implements Tool {
 
     @Override
     public int run(ToolCall call) throws CommandFailure, InterruptedException {
-        if (AdminCalls.isCall(call)) {
-            return AdminCalls.serve(
-                    call, BackupAdmin.class, new LocalBackupAdmin(context(call, Arguments.NONE)));
-        }
         return COMMANDS.run(call, arguments -> context(call, arguments));
     }
 
@@ -101,6 +96,11 @@ public final class BackupTool implements Tool {
                 call.progress(call.perform(call.copier(job), backup));
             }
         }
+    }
+
+    /** Returns the administration that reports to the caller. */
+    public BackupAdmin admin(ToolCall call) throws CommandFailure, InterruptedException {
+        return new LocalBackupAdmin(context(call, Arguments.NONE));
     }
 
     private BackupCall context(ToolCall call, Arguments arguments)

@@ -1,6 +1,5 @@
 package io.aplomb.storage.backup.cli;
 
-import io.aplomb.cluster.cli.AdminCalls;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.storage.backup.Job;
 import io.aplomb.storage.backup.JobOption;
@@ -24,7 +23,8 @@ final class JobCommands {
                         call.arguments().value("--to", ""),
                         call.settings(JobOption.values()));
         return call.finish(
-                AdminCalls.withoutConflict(new LocalBackupAdmin(call).ensureJob(spec)).message());
+                CommandFailure.requireNoConflict(new LocalBackupAdmin(call).ensureJob(spec))
+                        .message());
     }
 
     static int adopt(BackupCall call) throws CommandFailure, IOException, InterruptedException {

@@ -14,9 +14,6 @@ import java.util.Map;
  * repeated after an interruption.
  */
 public interface BackupAdmin {
-    /** The program that serves this interface. */
-    String PROGRAM = "backup";
-
     /**
      * Creates a destination and its repository, unless they exist. One with that name and another
      * location or secret is a conflict.

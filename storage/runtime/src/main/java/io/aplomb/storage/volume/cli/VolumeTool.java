@@ -3,7 +3,6 @@ package io.aplomb.storage.volume.cli;
 import io.aplomb.base.command.Arguments;
 import io.aplomb.base.command.Command;
 import io.aplomb.base.command.CommandTable;
-import io.aplomb.cluster.cli.AdminCalls;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.ResourceSetup;
 import io.aplomb.cluster.cli.Subcommands;
@@ -64,13 +63,13 @@ public final class VolumeTool implements Tool {
 
     @Override
     public int run(ToolCall call) throws CommandFailure, InterruptedException {
-
-        if (AdminCalls.isCall(call)) {
-            return AdminCalls.serve(
-                    call, VolumeAdmin.class, new LocalVolumeAdmin(context(call, Arguments.NONE)));
-        }
         return (concernsDrbd(call) ? DRBD : GLUSTER)
                 .run(call, arguments -> context(call, arguments));
+    }
+
+    /** Returns the administration that reports to the caller. */
+    public VolumeAdmin admin(ToolCall call) throws CommandFailure, InterruptedException {
+        return new LocalVolumeAdmin(context(call, Arguments.NONE));
     }
 
     private VolumeCall context(ToolCall call, Arguments arguments)

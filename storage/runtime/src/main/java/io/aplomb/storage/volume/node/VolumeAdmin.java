@@ -11,9 +11,6 @@ import java.io.IOException;
  * can be repeated after an interruption.
  */
 public interface VolumeAdmin {
-    /** The program that serves this interface. */
-    String PROGRAM = "volume";
-
     /**
      * Creates what is missing of a volume and its mounts, and waits for the mounts. A volume with
      * that name is a conflict if it lacks one of the bricks, or is mounted elsewhere.

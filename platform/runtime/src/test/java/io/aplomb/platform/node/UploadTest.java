@@ -1,0 +1,61 @@
+package io.aplomb.platform.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.daemon.platform.AplombPlatform;
+import io.aplomb.daemon.platform.NodeClient;
+import io.aplomb.host.process.StateDirectory;
+import io.aplomb.host.rpc.AdminServer;
+import io.aplomb.host.rpc.Operations;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(120)
+class UploadTest {
+    private static final int MEBIBYTE = 1 << 20;
+
+    @TempDir private Path directory;
+
+    /** {@code MachineConnectionTest} covers the connection from the daemon to the machine. */
+    @Test
+    void upload_of100Megabytes_opensOneConnection() throws IOException {
+        Set<Thread> connections = ConcurrentHashMap.newKeySet(); // each has a thread of its own
+        AtomicLong receivedBytes = new AtomicLong();
+        Operations machine =
+                new Operations()
+                        .onVoid(
+                                MachineClient.APPEND,
+                                chunk -> receivedBytes.addAndGet(chunk.content().toArray().length))
+                        .onVoid(MachineClient.UNPACK, _ -> {});
+        Operations daemon =
+                new Operations()
+                        .on(
+                                NodeClient.FORWARD,
+                                forward -> {
+                                    connections.add(Thread.currentThread());
+                                    return machine.handle(forward.call());
+                                });
+        AplombPlatform platform = new AplombPlatform(Map.of("APLOMB_STATE", directory.toString()));
+
+        try (AdminServer _ = AdminServer.open(new StateDirectory(directory).socket(), daemon)) {
+            new MachineClient(platform.daemons(), "n2")
+                    .upload(
+                            out -> {
+                                for (int i = 0; i < 100; i++) {
+                                    out.write(new byte[MEBIBYTE]);
+                                }
+                            },
+                            "digest");
+        }
+
+        assertThat(receivedBytes).hasValue(100L * MEBIBYTE);
+        assertThat(connections).hasSize(1);
+    }
+}
