@@ -1,14 +1,53 @@
 package io.aplomb.databases.session;
 
 import io.aplomb.api.relay.RelayEffects;
+import io.aplomb.databases.session.Codes.Backend;
+import io.aplomb.databases.session.Codes.Frontend;
+import io.aplomb.databases.session.Codes.Status;
+import io.aplomb.databases.session.Codes.Target;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The exchange of requests and replies after the login, including the replies that the relay gives
  * for a lost server. It never sends a statement for execution twice. Not thread-safe.
+ *
+ * <p>The relay's knowledge of the client's transaction is a {@link Transaction}:
+ *
+ * <pre>
+ *  Ordinary   -> Committing  the server has named the transaction that the client is about to commit
+ *  Committing -> Ordinary    ReadyForQuery has arrived, or an Interruption has taken the transaction
+ *  Ordinary   -> Aborted     the server was lost inside a block, or has failed to name the transaction
+ *  Aborted    -> Ordinary    the client's ROLLBACK or COMMIT has ended the block
+ * </pre>
  */
 final class Conversation {
+    /** The result of a message of the client. */
+    enum Handling {
+        /** It has not been consumed, and must be offered again. */
+        DEFERRED,
+        /** It went to the server, as the rest of a long message must. */
+        FORWARDED,
+        /** The relay has consumed it, and the rest of a long message is dropped. */
+        CONSUMED
+    }
+
+    /** The state of the client's transaction. */
+    private sealed interface Transaction {}
+
+    /** The server's own replies are correct, whether or not a transaction is open. */
+    private record Ordinary() implements Transaction {}
+
+    /** The open transaction, from just before its COMMIT until the next ReadyForQuery. */
+    private record Committing(Interruption.Commit commit) implements Transaction {}
+
+    /**
+     * A transaction block that a failover has aborted, in which every request gets the error until
+     * the block ends. The server would answer a COMMIT there with the tag ROLLBACK and no error,
+     * which most drivers report as success. One error is not enough, because a client may ignore
+     * it, as PDO does with the result of its DEALLOCATE.
+     */
+    private record Aborted(Message error) implements Transaction {}
+
     /** The messages that the relay discards, up to a Sync, after it has reported an error. */
     private enum Discarding {
         NOTHING,
@@ -19,23 +58,13 @@ final class Conversation {
         COMMIT
     }
 
+    private static final Transaction ORDINARY = new Ordinary();
+
     private final RelayEffects effects;
     private final ServerCalls calls;
     private final Requests requests;
-
-    /** The open transaction, from just before its COMMIT until the next ReadyForQuery. */
-    private Interruption.@Nullable Commit commit;
-
-    /**
-     * The error for every request in a transaction block that a failover has aborted, until the
-     * block ends. The server would answer a COMMIT there with the tag ROLLBACK and no error, which
-     * most drivers report as success. One error is not enough, because a client may ignore it, as
-     * PDO does with the result of its DEALLOCATE.
-     */
-    private @Nullable Message aborted;
-
+    private Transaction transaction = ORDINARY;
     private Discarding discarding = Discarding.NOTHING;
-    private boolean forwarded;
 
     Conversation(RelayEffects effects, ServerCalls calls, Requests requests) {
         this.effects = effects;
@@ -43,14 +72,9 @@ final class Conversation {
         this.requests = requests;
     }
 
-    /** Returns whether the last message of the client went to the server. */
-    boolean hasForwarded() {
-        return forwarded;
-    }
-
     /** Returns whether the client has yet to end a transaction block that a failover aborted. */
     boolean isAborted() {
-        return aborted != null;
+        return transaction instanceof Aborted;
     }
 
     /** Returns the error that ends a session which the relay cannot follow in such a block. */
@@ -59,44 +83,48 @@ final class Conversation {
     }
 
     /**
-     * Handles a message, or returns false if it must wait.
+     * Handles a message, unless it must wait.
      *
      * @param leaving whether a batch waits for the previous one, after which the session may move
      */
-    boolean fromClient(Message message, boolean leaving) {
+    Handling fromClient(Message message, boolean leaving) {
         Requests.Request request = requests.decode(message);
-        forwarded = false;
         if (discarding != Discarding.NOTHING) {
             discard(request);
-            return true;
+            return Handling.CONSUMED;
         }
         boolean starts = request.expectsReply() && !requests.isBatchOpen();
         boolean commits = request.kind() == SqlText.Kind.COMMIT;
         // pgjdbc sends BEGIN as a batch of its own, and the first statement without waiting.
         boolean beginning =
-                requests.status() == 'I' && requests.work() == Requests.Work.UNCOMMITTED;
+                requests.status() == Status.IDLE && requests.work() == Requests.Work.UNCOMMITTED;
         if (starts && !requests.isIdle() && (leaving || beginning || commits || isAborted())) {
-            return false;
+            return Handling.DEFERRED;
         }
-        if (request.type() == 'C' && requests.isIdle() && requests.status() != 'I') {
+        if (request.type() == Frontend.CLOSE
+                && requests.isIdle()
+                && requests.status() != Status.IDLE) {
             closeSeparately(message, request);
-            return true;
+            return Handling.CONSUMED;
         }
-        if (aborted != null && !request.statement().sql().rollsBack()) {
+        if (transaction instanceof Aborted(Message error)
+                && !request.statement().sql().rollsBack()) {
             if (starts) {
-                reject(request, aborted);
-                return true;
+                reject(request, error);
+                return Handling.CONSUMED;
             } else if (request.executes() && requests.work() == Requests.Work.NONE) {
                 throw abortedBlock();
             }
-        } else if (starts && commits && commit == null && requests.status() == 'T') {
+        } else if (starts
+                && commits
+                && !(transaction instanceof Committing)
+                && requests.status() == Status.IN_BLOCK) {
             calls.query(SessionSql.TRANSACTION, List.of(), this::beforeCommit);
-            return false;
+            return Handling.DEFERRED;
         }
         requests.sent(request);
-        forwarded = true;
         effects.toServer(message.bytes());
-        return true;
+        return Handling.FORWARDED;
     }
 
     /**
@@ -108,19 +136,20 @@ final class Conversation {
         }
         calls.call(List.of(message), Conversation::requireSuccess);
         requests.sent(request);
-        fromServer(Message.of('3', ""));
+        fromServer(Message.of(Backend.CLOSE_COMPLETE, ""));
         requests.reset(requests.status());
     }
 
     private void beforeCommit(ServerCalls.Reply reply) {
         // After an error, such as a cancellation, COMMIT would roll back without reporting one.
-        aborted = reply.error();
-        commit = aborted == null ? Interruption.Commit.of(reply) : null;
+        Message error = reply.error();
+        transaction =
+                error == null ? new Committing(Interruption.Commit.of(reply)) : new Aborted(error);
     }
 
     private void reject(Requests.Request request, Message error) {
         effects.toClient(error.bytes());
-        requests.reset('E');
+        requests.reset(Status.IN_FAILED_BLOCK);
         discarding = request.kind() == SqlText.Kind.COMMIT ? Discarding.COMMIT : Discarding.BATCH;
         discard(request);
         if (request.executes() && request.endsBatch()) {
@@ -131,11 +160,11 @@ final class Conversation {
     private void discard(Requests.Request request) {
         if (discarding == Discarding.COMMIT && request.executes()) {
             calls.query("ROLLBACK", List.of(), Conversation::requireSuccess);
-            requests.reset('I');
-            aborted = null;
+            requests.reset(Status.IDLE);
+            transaction = ORDINARY;
             discarding = Discarding.BATCH;
         }
-        if (request.type() == 'S') {
+        if (request.type() == Frontend.SYNC) {
             endBatch();
         }
     }
@@ -148,16 +177,20 @@ final class Conversation {
 
     private void endBatch() {
         discarding = Discarding.NOTHING;
-        effects.toClient(Message.of('Z', String.valueOf(requests.status())).bytes());
+        effects.toClient(Message.readyForQuery(requests.status()).bytes());
     }
 
     void fromServer(Message message) {
         requests.answered(message);
-        if (message.type() == 'Z') {
-            commit = null;
-        } else if (message.type() == 'C') {
-            // Of the statements in an aborted block, only ROLLBACK reaches the server.
-            aborted = null;
+        boolean ends =
+                switch (transaction) {
+                    case Ordinary _ -> false;
+                    case Committing _ -> message.type() == Backend.READY_FOR_QUERY;
+                    // Of the statements in an aborted block, only ROLLBACK reaches the server.
+                    case Aborted _ -> message.type() == Backend.COMMAND_COMPLETE;
+                };
+        if (ends) {
+            transaction = ORDINARY;
         }
         effects.toClient(message.bytes());
     }
@@ -178,40 +211,42 @@ final class Conversation {
     }
 
     private static boolean hasFixedReply(Requests.Request request, SqlText.Kind kind) {
-        return request.type() == 'S'
-                || request.type() == 'C'
-                || (request.kind() == kind && (request.type() != 'D' || request.portal()));
+        return request.type() == Frontend.SYNC
+                || request.type() == Frontend.CLOSE
+                || (request.kind() == kind
+                        && (request.type() != Frontend.DESCRIBE || request.portal()));
     }
 
     Interruption interrupt(boolean planned) {
-        Interruption interruption = Interruption.of(requests, commit, planned);
-        commit = null;
-        return interruption;
+        if (transaction instanceof Committing(Interruption.Commit commit)) {
+            transaction = ORDINARY;
+            return Interruption.of(requests, commit, planned);
+        }
+        return Interruption.of(requests, null, planned);
     }
 
     /** Completes the requests that the lost server has not answered. */
     void answer(Interruption interruption, Interruption.Outcome outcome) {
         if (outcome == Interruption.Outcome.SUCCEEDED) {
-            confirm(requests.work() == Requests.Work.COMMIT ? "COMMIT" : "ROLLBACK", 'I');
+            confirm(requests.work() == Requests.Work.COMMIT ? "COMMIT" : "ROLLBACK", Status.IDLE);
         } else if (isOnlyBeginning()) {
             // After a failed BEGIN, Psycopg 2 sends no ROLLBACK and would never leave the block.
-            confirm("BEGIN", 'T');
+            confirm("BEGIN", Status.IN_BLOCK);
         } else if (!requests.isIdle()) {
             if (!requests.hasFailed()) {
                 effects.toClient(outcome.error().bytes());
             }
             boolean batchOpen = requests.isBatchOpen();
-            requests.reset(interruption.inBlock() ? 'E' : 'I');
+            requests.reset(interruption.inBlock() ? Status.IN_FAILED_BLOCK : Status.IDLE);
             if (batchOpen) {
                 discarding = Discarding.BATCH;
             } else {
                 endBatch();
             }
         }
-        aborted = null;
+        transaction = interruption.inBlock() ? new Aborted(outcome.error()) : ORDINARY;
         if (interruption.inBlock()) {
             // The server must be in a block that the client's ROLLBACK can end, and nothing commit.
-            aborted = outcome.error();
             calls.query("BEGIN", List.of(), Conversation::requireSuccess);
             calls.query(SessionSql.FAIL, List.of(), _ -> {});
         }
@@ -219,32 +254,37 @@ final class Conversation {
 
     private boolean isOnlyBeginning() {
         return requests.work() == Requests.Work.UNCOMMITTED
-                && requests.status() == 'I'
+                && requests.status() == Status.IDLE
                 && !requests.isBatchOpen()
                 && hasFixedReplies(SqlText.Kind.BEGIN);
     }
 
     private void confirm(String tag, char status) {
-        Message complete = Message.of('C', tag + '\0');
+        Message complete = Message.of(Backend.COMMAND_COMPLETE, tag + '\0');
         for (Requests.Request request : requests.pending()) {
             switch (request.type()) {
-                case 'P' -> {
+                case Frontend.PARSE -> {
                     calls.call(List.of(request.statement().parse()), Conversation::requireSuccess);
-                    fromServer(Message.of('1', ""));
+                    fromServer(Message.of(Backend.PARSE_COMPLETE, ""));
                 }
-                case 'C' -> {
-                    String target = (request.portal() ? 'P' : 'S') + request.name() + '\0';
-                    calls.call(List.of(Message.of('C', target)), Conversation::requireSuccess);
-                    fromServer(Message.of('3', ""));
+                case Frontend.CLOSE -> {
+                    String target =
+                            (request.portal() ? Target.PORTAL : Target.STATEMENT)
+                                    + request.name()
+                                    + '\0';
+                    calls.call(
+                            List.of(Message.of(Frontend.CLOSE, target)),
+                            Conversation::requireSuccess);
+                    fromServer(Message.of(Backend.CLOSE_COMPLETE, ""));
                 }
-                case 'B' -> fromServer(Message.of('2', ""));
-                case 'D' -> fromServer(Message.of('n', ""));
+                case Frontend.BIND -> fromServer(Message.of(Backend.BIND_COMPLETE, ""));
+                case Frontend.DESCRIBE -> fromServer(Message.of(Backend.NO_DATA, ""));
                 default -> {
                     if (request.executes() && !requests.hasCompleted()) {
                         fromServer(complete);
                     }
                     if (request.endsBatch()) {
-                        fromServer(Message.of('Z', String.valueOf(status)));
+                        fromServer(Message.readyForQuery(status));
                     }
                 }
             }

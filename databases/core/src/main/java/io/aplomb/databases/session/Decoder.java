@@ -1,5 +1,7 @@
 package io.aplomb.databases.session;
 
+import io.aplomb.databases.session.Codes.Backend;
+import io.aplomb.databases.session.Codes.Frontend;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +26,10 @@ final class Decoder {
             throw new ProtocolViolation("a message has an invalid length");
         }
         byte type = input.get(start);
-        int limit = type == 'B' || type == 'D' || type == 'd' ? MAX_DATA_BYTES : MAX_MESSAGE_BYTES;
+        // CopyData has the same type in both directions.
+        boolean hasData =
+                type == Frontend.BIND || type == Backend.DATA_ROW || type == Frontend.COPY_DATA;
+        int limit = hasData ? MAX_DATA_BYTES : MAX_MESSAGE_BYTES;
         int wanted = Math.min(length, limit - 1) + 1;
         return input.remaining() < wanted ? null : new Message(input.slice(start, wanted));
     }

@@ -1,5 +1,6 @@
 package io.aplomb.databases.session;
 
+import io.aplomb.databases.session.Codes.Status;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +54,8 @@ record Interruption(Outcome outcome, @Nullable Commit commit, boolean inBlock, b
     static Interruption of(Requests requests, @Nullable Commit commit, boolean planned) {
         return switch (requests.work()) {
             case NONE ->
-                    new Interruption(Outcome.ROLLED_BACK, null, requests.status() != 'I', planned);
+                    new Interruption(
+                            Outcome.ROLLED_BACK, null, requests.status() != Status.IDLE, planned);
             case UNCOMMITTED -> new Interruption(Outcome.ROLLED_BACK, null, true, planned);
             case ROLLBACK -> new Interruption(Outcome.SUCCEEDED, null, false, planned);
             case COMMIT ->

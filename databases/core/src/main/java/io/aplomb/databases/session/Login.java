@@ -2,6 +2,8 @@ package io.aplomb.databases.session;
 
 import io.aplomb.api.relay.RelayEffects;
 import io.aplomb.base.Check;
+import io.aplomb.databases.session.Codes.Backend;
+import io.aplomb.databases.session.Codes.Encryption;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -76,7 +78,7 @@ final class Login {
                 return true;
             }
             declined.add(code);
-            effects.toClient(Message.encode("N"));
+            effects.toClient(Message.encode(String.valueOf(Encryption.DECLINED)));
         }
         return false;
     }
@@ -112,21 +114,24 @@ final class Login {
     void fromServer(Message message, SessionState state) {
         answered = true;
         Message forwarded = message;
-        if (message.type() == 'R') {
+        if (message.type() == Backend.AUTHENTICATION) {
             int code = message.readInt32();
             String data = message.readRest();
             challenged = code == Scram.START || code == Scram.CONTINUE;
             if (code == Scram.START && data.contains(Scram.MECHANISM + '\0')) {
                 // The client is not a party to the TLS connection, so it cannot bind to that.
-                forwarded = Message.of('R', Message.int32(code) + Scram.MECHANISM + "\0\0");
+                forwarded =
+                        Message.of(
+                                Backend.AUTHENTICATION,
+                                Message.int32(code) + Scram.MECHANISM + "\0\0");
             } else if (code == Scram.CONTINUE) {
                 exchange += data + '\n';
             } else if (code != Scram.OK && code != Scram.FINAL) {
                 state.markUntraceable();
             }
-        } else if (message.type() == 'K') {
+        } else if (message.type() == Backend.BACKEND_KEY_DATA) {
             cancelKey = message.body();
-        } else if (message.type() == 'S') {
+        } else if (message.type() == Backend.PARAMETER_STATUS) {
             state.report(message);
         }
         effects.toClient(forwarded.bytes());

@@ -1,5 +1,7 @@
 package io.aplomb.databases.session;
 
+import io.aplomb.databases.session.Codes.Backend;
+import io.aplomb.databases.session.Codes.Field;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
@@ -25,7 +27,17 @@ final class Message {
     }
 
     static Message error(String severity, String sqlState, String text) {
-        return of('E', "S%1$s\0V%1$s\0C%2$s\0M%3$s\0\0".formatted(severity, sqlState, text));
+        return of(
+                Backend.ERROR_RESPONSE,
+                (Field.LOCALIZED_SEVERITY + severity + '\0')
+                        + (Field.SEVERITY + severity + '\0')
+                        + (Field.SQLSTATE + sqlState + '\0')
+                        + (Field.MESSAGE + text + '\0')
+                        + '\0');
+    }
+
+    static Message readyForQuery(char status) {
+        return of(Backend.READY_FOR_QUERY, String.valueOf(status));
     }
 
     static String int16(int value) {
@@ -103,7 +115,7 @@ final class Message {
         return length == 0 ? "" : decode(bytes, start, length);
     }
 
-    /** Returns a field of an ErrorResponse, or an empty string. */
+    /** Returns a {@link Field} of an ErrorResponse, or an empty string. */
     String field(char code) {
         position = HEADER_BYTES;
         for (String field = readString(); !field.isEmpty(); field = readString()) {

@@ -1,6 +1,10 @@
 package io.aplomb.databases.session;
 
 import io.aplomb.api.relay.RelayEffects;
+import io.aplomb.databases.session.Codes.Backend;
+import io.aplomb.databases.session.Codes.Field;
+import io.aplomb.databases.session.Codes.Frontend;
+import io.aplomb.databases.session.Codes.Target;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,17 +58,19 @@ final class Move {
     }
 
     void receive(Message message) {
-        if (message.type() == 'S') {
+        if (message.type() == Backend.PARAMETER_STATUS) {
             reported.put(message.readString(), message.readString());
         } else if (calls.isBusy()) {
             calls.receive(message);
-        } else if (message.type() == 'R') {
+        } else if (message.type() == Backend.AUTHENTICATION) {
             authenticate(message);
-        } else if (message.type() == 'K') {
+        } else if (message.type() == Backend.BACKEND_KEY_DATA) {
             cancelKey = message.body();
-        } else if (message.type() == 'Z' && scram != null && !scram.isVerified()) {
+        } else if (message.type() == Backend.READY_FOR_QUERY
+                && scram != null
+                && !scram.isVerified()) {
             listener.refused(outcome, "the new server has not proved its identity");
-        } else if (message.type() == 'Z') {
+        } else if (message.type() == Backend.READY_FOR_QUERY) {
             calls.inspect(
                     SessionSql.IDENTITY,
                     List.of(),
@@ -151,7 +157,9 @@ final class Move {
 
     private void prepare(String name, Prepared statement) {
         calls.call(
-                List.of(statement.parse(), Message.of('D', 'S' + name + '\0')),
+                List.of(
+                        statement.parse(),
+                        Message.of(Frontend.DESCRIBE, Target.STATEMENT + name + '\0')),
                 reply -> {
                     // The unnamed statement is seldom used again, and its absence is then an error.
                     if ((reply.error() != null && !name.isEmpty())
@@ -165,7 +173,8 @@ final class Move {
     private void finish(ServerIdentity server) {
         String version = reported.get(VERSION);
         if (version != null && !version.equals(state.reported().put(VERSION, version))) {
-            effects.toClient(Message.of('S', VERSION + '\0' + version + '\0').bytes());
+            effects.toClient(
+                    Message.of(Backend.PARAMETER_STATUS, VERSION + '\0' + version + '\0').bytes());
         }
         if (reported.entrySet().containsAll(state.reported().entrySet())) {
             login.movedTo(server, cancelKey);
@@ -185,7 +194,7 @@ final class Move {
             if (error == null) {
                 then.accept(reply);
             } else {
-                listener.refused(outcome, error.field('M'));
+                listener.refused(outcome, error.field(Field.MESSAGE));
             }
         };
     }

@@ -3,6 +3,7 @@ package io.aplomb.databases.session;
 import io.aplomb.api.relay.Relay;
 import io.aplomb.api.relay.RelayEffects;
 import io.aplomb.api.relay.RelayProtocol;
+import io.aplomb.databases.session.Codes.Encryption;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,6 +25,6 @@ public final class PostgresqlProtocol implements RelayProtocol {
 
     @Override
     public byte tlsAccepted() {
-        return 'S';
+        return Encryption.TLS_ACCEPTED;
     }
 }

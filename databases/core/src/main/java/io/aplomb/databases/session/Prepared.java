@@ -1,5 +1,7 @@
 package io.aplomb.databases.session;
 
+import io.aplomb.databases.session.Codes.Backend;
+import io.aplomb.databases.session.Codes.Frontend;
 import org.jspecify.annotations.Nullable;
 
 /** A statement that a Parse message has prepared. Not thread-safe. */
@@ -22,7 +24,7 @@ final class Prepared {
     }
 
     Message parse() {
-        return Message.of('P', parseBody);
+        return Message.of(Frontend.PARSE, parseBody);
     }
 
     int sizeBytes() {
@@ -31,9 +33,9 @@ final class Prepared {
 
     /** Records a description that the client may keep. */
     void described(Message description) {
-        if (description.type() == 't' && parameters == null) {
+        if (description.type() == Backend.PARAMETER_DESCRIPTION && parameters == null) {
             parameters = description.body();
-        } else if (description.type() == 'T' && columns == null) {
+        } else if (description.type() == Backend.ROW_DESCRIPTION && columns == null) {
             columns = columnsOf(description);
         }
     }
@@ -44,8 +46,9 @@ final class Prepared {
      */
     boolean agreesWith(Message reply) {
         return switch (reply.type()) {
-            case 't' -> parameters == null || parameters.equals(reply.body());
-            case 'T' -> columns == null || columns.equals(columnsOf(reply));
+            case Backend.PARAMETER_DESCRIPTION ->
+                    parameters == null || parameters.equals(reply.body());
+            case Backend.ROW_DESCRIPTION -> columns == null || columns.equals(columnsOf(reply));
             default -> true;
         };
     }

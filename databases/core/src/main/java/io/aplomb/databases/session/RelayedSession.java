@@ -3,6 +3,11 @@ package io.aplomb.databases.session;
 import io.aplomb.api.relay.Relay;
 import io.aplomb.api.relay.RelayEffects;
 import io.aplomb.base.Check;
+import io.aplomb.databases.session.Codes.Backend;
+import io.aplomb.databases.session.Codes.Field;
+import io.aplomb.databases.session.Codes.Frontend;
+import io.aplomb.databases.session.Codes.Status;
+import io.aplomb.databases.session.Conversation.Handling;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +48,21 @@ final class RelayedSession implements Relay, Move.Listener {
         /** A {@link Move} is in progress. */
         MOVING,
         /** The session has ended, which it can do in any phase. */
-        CLOSED
+        CLOSED;
+
+        boolean leadsTo(Phase next) {
+            return next == CLOSED
+                    || switch (this) {
+                        case STARTING -> next == CONNECTING;
+                        case CONNECTING -> next == LOGGING_IN || next == FORWARDING;
+                        case LOGGING_IN ->
+                                next == SERVING || next == CONNECTING || next == FORWARDING;
+                        case SERVING -> next == WAITING || next == FORWARDING;
+                        case WAITING -> next == MOVING;
+                        case MOVING -> next == SERVING || next == WAITING;
+                        case FORWARDING, CLOSED -> false;
+                    };
+        }
     }
 
     private final RelayEffects effects;
@@ -84,7 +103,7 @@ final class RelayedSession implements Relay, Move.Listener {
     public void process(ByteBuffer fromClient, ByteBuffer fromServer) {
         try {
             if (phase == Phase.STARTING && login.readStartup(fromClient)) {
-                phase = Phase.CONNECTING;
+                enter(Phase.CONNECTING);
                 effects.connect(0);
             }
             while (isDecoding()
@@ -95,7 +114,7 @@ final class RelayedSession implements Relay, Move.Listener {
                     if (conversation.isAborted()) {
                         throw Conversation.abortedBlock();
                     }
-                    phase = Phase.FORWARDING;
+                    enter(Phase.FORWARDING);
                 }
             }
             if (phase == Phase.FORWARDING) {
@@ -107,6 +126,13 @@ final class RelayedSession implements Relay, Move.Listener {
         } catch (ProtocolViolation violation) {
             end(Message.error("FATAL", "08P01", String.valueOf(violation.getMessage())));
         }
+    }
+
+    private void enter(Phase next) {
+        if (!phase.leadsTo(next)) {
+            throw new IllegalStateException("a session cannot go from " + phase + " to " + next);
+        }
+        phase = next;
     }
 
     private boolean isDecoding() {
@@ -128,17 +154,21 @@ final class RelayedSession implements Relay, Move.Listener {
         if (message == null) {
             return false;
         }
-        if (message.type() == 'X') {
-            phase = Phase.FORWARDING;
+        if (message.type() == Frontend.TERMINATE) {
+            enter(Phase.FORWARDING);
             leaving = false;
             return false;
         }
-        if (!(phase == Phase.SERVING
-                ? conversation.fromClient(message, leaving)
-                : login.fromClient(message))) {
+        Handling handling;
+        if (phase == Phase.SERVING) {
+            handling = conversation.fromClient(message, leaving);
+        } else {
+            handling = login.fromClient(message) ? Handling.CONSUMED : Handling.DEFERRED;
+        }
+        if (handling == Handling.DEFERRED) {
             return false;
         }
-        forwardsRequest = conversation.hasForwarded();
+        forwardsRequest = handling == Handling.FORWARDED;
         client.consume(input, message);
         return true;
     }
@@ -158,16 +188,19 @@ final class RelayedSession implements Relay, Move.Listener {
         server.consume(input, message);
         forwardsReply = false;
         char type = message.type();
-        if (type == 'E' && Set.of("FATAL", "PANIC").contains(message.field('V'))) {
+        if (type == Backend.ERROR_RESPONSE
+                && Set.of("FATAL", "PANIC").contains(message.field(Field.SEVERITY))) {
             terminated(message);
         } else if (phase == Phase.MOVING) {
             Check.present(move, "move").receive(message);
-        } else if (calls.isBusy() && type != 'A' && type != 'S') {
+        } else if (calls.isBusy()
+                && type != Backend.NOTIFICATION_RESPONSE
+                && type != Backend.PARAMETER_STATUS) {
             calls.receive(message);
         } else if (phase == Phase.SERVING) {
             conversation.fromServer(message);
             forwardsReply = true;
-        } else if (type == 'Z') {
+        } else if (type == Backend.READY_FOR_QUERY) {
             login.complete(calls, confidential, this::loggedIn);
         } else {
             login.fromServer(message, state);
@@ -177,8 +210,8 @@ final class RelayedSession implements Relay, Move.Listener {
     }
 
     private void loggedIn(boolean movable) {
-        effects.toClient(Message.of('Z', "I").bytes());
-        phase = movable ? Phase.SERVING : Phase.FORWARDING;
+        effects.toClient(Message.readyForQuery(Status.IDLE).bytes());
+        enter(movable ? Phase.SERVING : Phase.FORWARDING);
     }
 
     /** Lists the state or leaves the server, if that is due. Returns whether it has done either. */
@@ -186,7 +219,7 @@ final class RelayedSession implements Relay, Move.Listener {
         if (phase != Phase.SERVING
                 || calls.isBusy()
                 || !requests.isIdle()
-                || requests.status() != 'I'
+                || requests.status() != Status.IDLE
                 || isInsideMessage()) {
             return false;
         }
@@ -201,7 +234,7 @@ final class RelayedSession implements Relay, Move.Listener {
             return true;
         }
         if (moves) {
-            effects.toServer(Message.of('X', "").bytes());
+            effects.toServer(Message.of(Frontend.TERMINATE, "").bytes());
             leaveServer();
         }
         return moves;
@@ -212,11 +245,13 @@ final class RelayedSession implements Relay, Move.Listener {
     }
 
     private void terminated(Message error) {
-        boolean failure = SHUTDOWN.contains(error.field('C')) || error.field('V').equals("PANIC");
+        boolean failure =
+                SHUTDOWN.contains(error.field(Field.SQLSTATE))
+                        || error.field(Field.SEVERITY).equals("PANIC");
         if (failure && (phase != Phase.LOGGING_IN || !login.isAnswered())) {
             serverLost();
         } else if (phase == Phase.MOVING) {
-            giveUp(error.field('M'));
+            giveUp(error.field(Field.MESSAGE));
         } else {
             end(error);
         }
@@ -228,7 +263,7 @@ final class RelayedSession implements Relay, Move.Listener {
         leaving = false;
         login.sendStartup();
         if (phase == Phase.CONNECTING) {
-            phase = login.isCancelRequest() ? Phase.FORWARDING : Phase.LOGGING_IN;
+            enter(login.isCancelRequest() ? Phase.FORWARDING : Phase.LOGGING_IN);
         } else {
             move =
                     new Move(
@@ -237,7 +272,7 @@ final class RelayedSession implements Relay, Move.Listener {
                             state,
                             Check.present(interruption, "interruption"),
                             this);
-            phase = Phase.MOVING;
+            enter(Phase.MOVING);
         }
     }
 
@@ -267,7 +302,7 @@ final class RelayedSession implements Relay, Move.Listener {
         if (leaving) {
             effects.countClosed();
         }
-        phase = Phase.CLOSED;
+        enter(Phase.CLOSED);
         effects.close();
     }
 
@@ -286,7 +321,7 @@ final class RelayedSession implements Relay, Move.Listener {
 
     private void reconnect(long delayMs) {
         server = new Decoder();
-        phase = interruption == null ? Phase.CONNECTING : Phase.WAITING;
+        enter(interruption == null ? Phase.CONNECTING : Phase.WAITING);
         effects.connect(delayMs);
     }
 
@@ -310,7 +345,7 @@ final class RelayedSession implements Relay, Move.Listener {
 
     @Override
     public void moved(Interruption.Outcome outcome) {
-        phase = Phase.SERVING;
+        enter(Phase.SERVING);
         move = null;
         effects.countMoved();
         conversation.answer(Check.present(interruption, "interruption"), outcome);
@@ -337,13 +372,13 @@ final class RelayedSession implements Relay, Move.Listener {
         if (!(forwardsReply && server.isInsideMessage())) {
             effects.toClient(error.bytes());
         }
-        phase = Phase.CLOSED;
+        enter(Phase.CLOSED);
         effects.close();
     }
 
     @Override
     public void closed() {
-        phase = Phase.CLOSED;
+        enter(Phase.CLOSED);
         login.close();
     }
 }

@@ -1,5 +1,9 @@
 package io.aplomb.databases.session;
 
+import io.aplomb.databases.session.Codes.Backend;
+import io.aplomb.databases.session.Codes.Frontend;
+import io.aplomb.databases.session.Codes.Status;
+import io.aplomb.databases.session.Codes.Target;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -37,16 +41,23 @@ final class Requests {
         }
 
         boolean executes() {
-            return type == 'Q' || type == 'E' || type == 'F';
+            return type == Frontend.QUERY
+                    || type == Frontend.EXECUTE
+                    || type == Frontend.FUNCTION_CALL;
         }
 
         boolean endsBatch() {
-            return type == 'Q' || type == 'S' || type == 'F';
+            return type == Frontend.QUERY
+                    || type == Frontend.SYNC
+                    || type == Frontend.FUNCTION_CALL;
         }
 
         /** Returns false for Flush and the messages of COPY. */
         boolean expectsReply() {
-            return type != 'H' && type != 'd' && type != 'c' && type != 'f';
+            return type != Frontend.FLUSH
+                    && type != Frontend.COPY_DATA
+                    && type != Frontend.COPY_DONE
+                    && type != Frontend.COPY_FAIL;
         }
     }
 
@@ -66,7 +77,7 @@ final class Requests {
     private final Map<String, Prepared> unconfirmed = new HashMap<>();
     private final Map<String, Prepared> portals = new HashMap<>();
     private long parsedBytes;
-    private char status = 'I';
+    private char status = Status.IDLE;
     private Work work = Work.NONE;
     private boolean batchOpen;
     private boolean failed;
@@ -77,7 +88,7 @@ final class Requests {
         this.state = state;
     }
 
-    /** Returns the status of the last ReadyForQuery: I, T or E. */
+    /** Returns the {@link Status} of the last ReadyForQuery. */
     char status() {
         return status;
     }
@@ -112,28 +123,36 @@ final class Requests {
     /** Decodes a message of the client. This changes nothing. */
     Request decode(Message message) {
         char type = message.type();
-        if (type == 'F' || (message.missingBytes() > 0 && (type == 'Q' || type == 'P'))) {
+        if (type == Frontend.FUNCTION_CALL
+                || (message.missingBytes() > 0
+                        && (type == Frontend.QUERY || type == Frontend.PARSE))) {
             return new Request(type, false, "", new Prepared("", SqlText.UNTRACEABLE));
         }
         return switch (type) {
-            case 'Q' ->
+            case Frontend.QUERY ->
                     new Request(
                             type, false, "", new Prepared("", SqlText.of(message.readString())));
-            case 'P' ->
+            case Frontend.PARSE ->
                     new Request(
                             type,
                             false,
                             message.readString(),
                             new Prepared(message.body(), SqlText.of(message.readString())));
-            case 'B' ->
+            case Frontend.BIND ->
                     new Request(
                             type, true, message.readString(), find(false, message.readString()));
-            case 'E', 'D', 'C' -> {
-                boolean portal = type == 'E' || message.readByte() == 'P';
+            case Frontend.EXECUTE, Frontend.DESCRIBE, Frontend.CLOSE -> {
+                boolean portal = type == Frontend.EXECUTE || message.readByte() == Target.PORTAL;
                 String name = message.readString();
-                yield new Request(type, portal, name, type == 'C' ? NONE : find(portal, name));
+                yield new Request(
+                        type, portal, name, type == Frontend.CLOSE ? NONE : find(portal, name));
             }
-            case 'S', 'H', 'd', 'c', 'f' -> new Request(type, false, "", NONE);
+            case Frontend.SYNC,
+                    Frontend.FLUSH,
+                    Frontend.COPY_DATA,
+                    Frontend.COPY_DONE,
+                    Frontend.COPY_FAIL ->
+                    new Request(type, false, "", NONE);
             default -> throw new ProtocolViolation("a message has the unknown type " + (int) type);
         };
     }
@@ -148,10 +167,10 @@ final class Requests {
 
     void sent(Request request) {
         if (!request.expectsReply()) {
-            copying &= request.type() == 'd' || request.type() == 'H';
+            copying &= request.type() == Frontend.COPY_DATA || request.type() == Frontend.FLUSH;
             return;
         }
-        if (failed && pending.isEmpty() && request.type() != 'S') {
+        if (failed && pending.isEmpty() && request.type() != Frontend.SYNC) {
             return; // The server discards it.
         }
         if (!batchOpen && !pending.isEmpty()) {
@@ -163,12 +182,12 @@ final class Requests {
         if (request.executes()) {
             state.ran(request.statement().sql());
             work = workAfter(request.kind());
-        } else if (request.type() == 'P') {
+        } else if (request.type() == Frontend.PARSE) {
             unconfirmed.put(request.name(), request.statement());
             parsedBytes += request.statement().sizeBytes();
-        } else if (request.type() == 'B') {
+        } else if (request.type() == Frontend.BIND) {
             portals.put(request.name(), request.statement());
-        } else if (request.type() == 'C' && request.portal()) {
+        } else if (request.type() == Frontend.CLOSE && request.portal()) {
             portals.remove(request.name());
         }
         if (copying
@@ -180,7 +199,7 @@ final class Requests {
     }
 
     private Work workAfter(SqlText.Kind kind) {
-        boolean inBlock = status != 'I' || work == Work.UNCOMMITTED;
+        boolean inBlock = status != Status.IDLE || work == Work.UNCOMMITTED;
         Work next =
                 switch (kind) {
                     case BEGIN -> Work.UNCOMMITTED;
@@ -197,36 +216,42 @@ final class Requests {
     /** Records a message that the client receives. */
     void answered(Message reply) {
         switch (reply.type()) {
-            case '1' -> {
-                Request parse = take("P");
+            case Backend.PARSE_COMPLETE -> {
+                Request parse = take(Frontend.PARSE);
                 state.add(parse.name(), parse.statement());
             }
-            case '2' -> take("B");
-            case '3' -> {
-                Request close = take("C");
+            case Backend.BIND_COMPLETE -> take(Frontend.BIND);
+            case Backend.CLOSE_COMPLETE -> {
+                Request close = take(Frontend.CLOSE);
                 if (!close.portal()) {
                     state.remove(close.name());
                 }
             }
-            case 't', 'T', 'n' -> described(reply);
-            case 'C', 'I', 's' -> completed(reply);
-            case 'E' -> failed();
-            case 'G' -> {
+            case Backend.PARAMETER_DESCRIPTION, Backend.ROW_DESCRIPTION, Backend.NO_DATA ->
+                    described(reply);
+            case Backend.COMMAND_COMPLETE, Backend.EMPTY_QUERY_RESPONSE, Backend.PORTAL_SUSPENDED ->
+                    completed(reply);
+            case Backend.ERROR_RESPONSE -> failed();
+            case Backend.COPY_IN_RESPONSE -> {
                 // The server ignores a Sync during COPY, but not one that it reads after an error.
                 copying = true;
-                if (pending.size() != 1 || !isNext('Q')) {
+                if (pending.size() != 1 || !isNext(Frontend.QUERY)) {
                     state.markUntraceable();
                 }
             }
-            case 'S' -> state.report(reply);
-            case 'Z' -> ready(reply.readByte());
+            case Backend.PARAMETER_STATUS -> state.report(reply);
+            case Backend.READY_FOR_QUERY -> ready(reply.readByte());
             default -> {}
         }
     }
 
     private void described(Message reply) {
-        if (isNext('D')) {
-            Prepared statement = (reply.type() == 't' ? pending.element() : take("D")).statement();
+        if (isNext(Frontend.DESCRIBE)) {
+            Prepared statement =
+                    (reply.type() == Backend.PARAMETER_DESCRIPTION
+                                    ? pending.element()
+                                    : take(Frontend.DESCRIBE))
+                            .statement();
             if (statement != UNKNOWN) {
                 statement.described(reply);
             }
@@ -235,7 +260,7 @@ final class Requests {
 
     private void completed(Message reply) {
         completed = true;
-        Request request = isNext('Q') ? pending.element() : take("E");
+        Request request = isNext(Frontend.QUERY) ? pending.element() : take(Frontend.EXECUTE);
         String deallocated = request.statement().sql().deallocated();
         if (!deallocated.isEmpty()) {
             state.deallocated(deallocated);
@@ -249,11 +274,11 @@ final class Requests {
         failed = true;
         copying = false;
         portals.clear();
-        if (isNext('P') && pending.element().name().isEmpty()) {
+        if (isNext(Frontend.PARSE) && pending.element().name().isEmpty()) {
             state.remove("");
         }
-        if (!isNext('Q')) {
-            while (!pending.isEmpty() && !isNext('S')) {
+        if (!isNext(Frontend.QUERY)) {
+            while (!pending.isEmpty() && !isNext(Frontend.SYNC)) {
                 pending.remove();
             }
             batchOpen |= pending.isEmpty();
@@ -261,8 +286,11 @@ final class Requests {
     }
 
     private void ready(char newStatus) {
-        if (take("QS").type() == 'Q') {
+        if (isNext(Frontend.QUERY)) {
+            pending.remove();
             state.remove("");
+        } else {
+            take(Frontend.SYNC);
         }
         if (failed && !pending.isEmpty()) {
             // Later batches were decoded as if each Parse and Bind of this one had succeeded.
@@ -287,7 +315,7 @@ final class Requests {
         parsedBytes = 0;
         pending.clear();
         unconfirmed.clear();
-        if (newStatus != 'T') {
+        if (newStatus != Status.IN_BLOCK) {
             portals.clear();
         }
     }
@@ -296,8 +324,8 @@ final class Requests {
         return !pending.isEmpty() && pending.element().type() == type;
     }
 
-    private Request take(String types) {
-        if (pending.isEmpty() || types.indexOf(pending.element().type()) < 0) {
+    private Request take(char type) {
+        if (!isNext(type)) {
             throw new ProtocolViolation("the server's reply matches no request");
         }
         return pending.remove();

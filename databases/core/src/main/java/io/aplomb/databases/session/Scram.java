@@ -1,5 +1,6 @@
 package io.aplomb.databases.session;
 
+import io.aplomb.databases.session.Codes.Frontend;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -45,7 +46,8 @@ final class Scram {
 
     Message first() {
         String text = "n,,n=,r=" + nonce;
-        return Message.of('p', MECHANISM + '\0' + Message.int32(text.length()) + text);
+        return Message.of(
+                Frontend.SASL_RESPONSE, MECHANISM + '\0' + Message.int32(text.length()) + text);
     }
 
     Message proof(String serverFirst) {
@@ -63,7 +65,8 @@ final class Scram {
             expectedFinal =
                     ("v=" + base64.encodeToString(hmac(serverKey, transcript)))
                             .getBytes(StandardCharsets.ISO_8859_1);
-            return Message.of('p', withoutProof + ",p=" + base64.encodeToString(proof));
+            return Message.of(
+                    Frontend.SASL_RESPONSE, withoutProof + ",p=" + base64.encodeToString(proof));
         } catch (GeneralSecurityException missing) {
             throw new IllegalStateException("every JDK has SHA-256", missing);
         }

@@ -1,6 +1,9 @@
 package io.aplomb.databases.session;
 
 import io.aplomb.api.relay.RelayEffects;
+import io.aplomb.databases.session.Codes.Backend;
+import io.aplomb.databases.session.Codes.Frontend;
+import io.aplomb.databases.session.Codes.Target;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -21,12 +24,12 @@ final class ServerCalls {
     /** The messages that answer one call, without the ReadyForQuery. */
     record Reply(List<Message> messages) {
         @Nullable Message error() {
-            return first('E');
+            return first(Backend.ERROR_RESPONSE);
         }
 
         /** Returns the only row, with an empty string for NULL. */
         List<String> row(int columns) {
-            Message row = first('D');
+            Message row = first(Backend.DATA_ROW);
             if (row == null || row.readInt16() != columns) {
                 throw new ProtocolViolation("the server has not returned the expected row");
             }
@@ -70,15 +73,15 @@ final class ServerCalls {
         StringBuilder bind = new StringBuilder(NAME + NAME + Message.int16(0));
         bind.append(Message.int16(arguments.size()));
         arguments.forEach(value -> bind.append(Message.int32(value.length())).append(value));
-        Message closePortal = Message.of('C', 'P' + NAME);
-        Message closeStatement = Message.of('C', 'S' + NAME);
+        Message closePortal = Message.of(Frontend.CLOSE, Target.PORTAL + NAME);
+        Message closeStatement = Message.of(Frontend.CLOSE, Target.STATEMENT + NAME);
         // A call that failed has left its statement and its portal behind.
         return List.of(
                 closePortal,
                 closeStatement,
-                Message.of('P', NAME + sql + '\0' + Message.int16(0)),
-                Message.of('B', bind + Message.int16(0)),
-                Message.of('E', NAME + Message.int32(0)),
+                Message.of(Frontend.PARSE, NAME + sql + '\0' + Message.int16(0)),
+                Message.of(Frontend.BIND, bind + Message.int16(0)),
+                Message.of(Frontend.EXECUTE, NAME + Message.int32(0)),
                 closePortal,
                 closeStatement);
     }
@@ -86,12 +89,12 @@ final class ServerCalls {
     /** Sends messages and a Sync. */
     void call(List<Message> messages, Consumer<Reply> then) {
         messages.forEach(message -> effects.toServer(message.bytes()));
-        effects.toServer(Message.of('S', "").bytes());
+        effects.toServer(Message.of(Frontend.SYNC, "").bytes());
         waiting.add(then);
     }
 
     void receive(Message message) {
-        if (message.type() == 'Z') {
+        if (message.type() == Backend.READY_FOR_QUERY) {
             Reply reply = new Reply(List.copyOf(received));
             received.clear();
             waiting.remove().accept(reply);
@@ -99,7 +102,7 @@ final class ServerCalls {
             throw new ProtocolViolation("the server's reply is too long");
         } else if (message.missingBytes() > 0) {
             received.add(Message.error("ERROR", "54000", "the server's reply is too long"));
-        } else if (message.type() != 'N') {
+        } else if (message.type() != Backend.NOTICE_RESPONSE) {
             received.add(message.copy());
         }
     }
