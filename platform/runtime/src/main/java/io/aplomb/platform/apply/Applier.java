@@ -167,18 +167,17 @@ public final class Applier {
      * change of the members that an interrupted run has begun, which takes a moment.
      */
     private Optional<String> newClusterProblem() throws IOException {
-        return Optional.ofNullable(cluster.snapshot().cluster())
-                .filter(each -> each.resources().isEmpty())
-                .filter(
-                        each ->
-                                !each.trouble().isEmpty()
-                                        || each.nodes().stream()
-                                                .anyMatch(
-                                                        node ->
-                                                                node.state()
-                                                                        != ClusterOverview.NodeState
-                                                                                .ONLINE))
-                .map(_ -> "the cluster is starting");
+        ClusterOverview overview = cluster.snapshot().cluster();
+        if (overview == null || !overview.resources().isEmpty()) {
+            return Optional.empty();
+        }
+        boolean allOnline =
+                overview.nodes().stream()
+                        .allMatch(node -> node.state() == ClusterOverview.NodeState.ONLINE);
+        if (allOnline && overview.trouble().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of("the cluster is starting");
     }
 
     private Observed observe() throws IOException, InterruptedException {

@@ -138,10 +138,12 @@ record Instances(Cluster cluster, Consumer<String> progress) {
                 Health.isServing(snapshot, instance)
                         && !peers.isEmpty()
                         && peers.stream().noneMatch(each -> Health.isServing(snapshot, each));
+        if (!last) {
+            return Optional.empty();
+        }
         return Optional.of(
-                        "%s is the only instance of %s that serves"
-                                .formatted(instance.id(), instance.application()))
-                .filter(_ -> last);
+                "%s is the only instance of %s that serves"
+                        .formatted(instance.id(), instance.application()));
     }
 
     private List<Health.Server> servers(Instance instance) throws IOException {

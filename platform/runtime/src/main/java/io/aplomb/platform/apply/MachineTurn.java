@@ -152,8 +152,9 @@ public record MachineTurn(Cluster cluster, Host host, Consumer<String> progress)
                 COMMAND_LIMIT,
                 state,
                 () ->
-                        Optional.of("the command is still running")
-                                .filter(_ -> host.isRunning(state)));
+                        host.isRunning(state)
+                                ? Optional.of("the command is still running")
+                                : Optional.empty());
         Optional<String> failure = host.failure(state);
         if (failure.isPresent()) {
             throw new IOException("the command " + failure.get());
@@ -194,14 +195,12 @@ public record MachineTurn(Cluster cluster, Host host, Consumer<String> progress)
                 state,
                 () -> {
                     Optional<String> problem = shortfall(state, "");
-                    problem.ifPresent(_ -> completeSinceMs.set(cluster.nowMs()));
-                    return problem.or(
-                            () ->
-                                    Optional.of("the platform is not stable")
-                                            .filter(
-                                                    _ ->
-                                                            cluster.nowMs() - completeSinceMs.get()
-                                                                    < STABLE_MS));
+                    if (problem.isPresent()) {
+                        completeSinceMs.set(cluster.nowMs());
+                        return problem;
+                    }
+                    boolean stable = cluster.nowMs() - completeSinceMs.get() >= STABLE_MS;
+                    return stable ? Optional.empty() : Optional.of("the platform is not stable");
                 });
     }
 

@@ -76,8 +76,9 @@ record TaskRunner(Cluster cluster, Consumer<String> progress) {
                     if (status.failure().isPresent()) {
                         throw new IOException("the command " + status.failure().get());
                     }
-                    return Optional.of("the command is still running")
-                            .filter(_ -> status.running());
+                    return status.running()
+                            ? Optional.of("the command is still running")
+                            : Optional.empty();
                 });
     }
 }
