@@ -44,10 +44,7 @@ enum Command {
     COMMIT_SSL_CA("commit ssl ca-file", "commit ssl ca-file <cafile>", "commit a CA file"),
     COMMIT_SSL_CERT("commit ssl cert", "commit ssl cert <certfile>", "commit a certificate file"),
     COMMIT_SSL_CRL("commit ssl crl-file", "commit ssl crl-file <crlfile>", "commit a CRL file"),
-    DEBUG_DELAY("debug dev delay", "debug dev delay  [ms]", "sleep this long"),
-    DEBUG_LOG("debug dev log", "debug dev log    [msg] ...", "send this msg to global logs"),
     DEBUG_LOOP("debug dev loop", "debug dev loop   [ms]", "loop this long"),
-    DEBUG_WRITE("debug dev write", "debug dev write  [size]", "write that many bytes in return"),
     DEL_ACL("del acl", "del acl <acl> [<key>|#<ref>]", "delete acl entries matching <key>"),
     DEL_BACKEND("del backend", "del backend <bk>", "remove an unpublished backend"),
     DEL_MAP("del map", "del map <map> [<key>|#<ref>]", "delete map entries matching <key>"),
@@ -132,10 +129,6 @@ enum Command {
             "set maxconn server",
             "set maxconn server <bk>/<srv>",
             "change a server's maxconn setting"),
-    SET_PROFILING(
-            "set profiling",
-            "set profiling <what> {auto|on|off}",
-            "enable/disable resource profiling (tasks)"),
     SET_RATE_LIMIT(
             "set rate-limit", "set rate-limit <setting> <value>", "change a rate limiting value"),
     SET_SERVER(
@@ -187,7 +180,6 @@ enum Command {
             "show errors",
             "show errors [<px>] [request|response]",
             "report last request and/or response errors for each proxy"),
-    SHOW_FD("show fd", "show fd [num]", "dump list of file descriptors in use or a specific one"),
     SHOW_HEALTH(
             "show health",
             "show health",
@@ -196,13 +188,11 @@ enum Command {
             "show info",
             "show info [desc|json|typed|float]*",
             "report information about the running process"),
-    SHOW_LIBS("show libs", "show libs", "show loaded object files and libraries"),
     SHOW_MAP("show map", "show map [@ver] [map]", "report available maps or dump a map's contents"),
     SHOW_PEERS(
             "show peers",
             "show peers [dict|-] [section]",
             "dump some information about all the peers or this peers section"),
-    SHOW_POOLS("show pools", "show pools", "report information about the memory pools usage"),
     SHOW_PROFILING(
             "show profiling",
             "show profiling [<what>|<#lines>|byaddr]*",
@@ -264,7 +254,6 @@ enum Command {
             "show tls-keys",
             "show tls-keys [id|*]",
             "show tls keys references or dump tls ticket keys when id specified"),
-    SHOW_TRACE("show trace", "show trace [<module>]", "show live tracing state"),
     SHOW_VERSION("show version", "show version", "show version of the current process"),
     SHUTDOWN_FRONTEND(
             "shutdown frontend", "shutdown frontend <frontend>", "stop a specific frontend"),
@@ -273,10 +262,6 @@ enum Command {
             "shutdown sessions server",
             "shutdown sessions server <bk>/<srv>",
             "kill sessions on a server"),
-    TRACE(
-            "trace",
-            "trace [<module>|0] [cmd [args...]]",
-            "manage live tracing (empty to list, 0 to stop all)"),
     UNPUBLISH_BACKEND(
             "unpublish backend",
             "unpublish backend <bk>",
@@ -308,7 +293,7 @@ enum Command {
 
     /** Returns whether the command requires {@code expert-mode on}. */
     boolean requiresExpertMode() {
-        return this == HTTP_CLIENT || keywords.getFirst().equals("debug");
+        return this == HTTP_CLIENT || this == DEBUG_LOOP;
     }
 
     /** Returns whether {@code help} lists the command regardless of its argument. */

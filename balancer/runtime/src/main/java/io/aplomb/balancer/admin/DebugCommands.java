@@ -5,16 +5,10 @@ import io.aplomb.balancer.transport.Loop;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Implementation of {@code show tasks} and the non-fatal {@code debug dev} commands. The commands
- * may block.
- */
+/** Implementation of {@code show tasks} and {@code debug dev loop}, which blocks. */
 record DebugCommands(DebugContext context) {
     /** Long enough to test a process supervisor, yet a mistyped delay ends on its own. */
     private static final long MAX_MS = 60_000;
-
-    /** Limits the response size, since a response is held entirely in memory. */
-    private static final long MAX_BYTES = 16 << 20;
 
     /**
      * Lists the tasks queued on each event loop. Does not wait for the loops, so it also reveals a
@@ -42,24 +36,10 @@ record DebugCommands(DebugContext context) {
         return out.toString();
     }
 
-    String log(List<String> arguments) {
-        context.log().accept(String.join(" ", arguments));
-        return "";
-    }
-
-    /** Sleeps, delaying only the calling connection. */
-    static String delay(List<String> arguments) throws RefusedChangeException {
-        try {
-            Thread.sleep(amount(arguments, MAX_MS));
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-        }
-        return "";
-    }
-
     /** Spins on the last event loop, which stalls that loop's clients. */
     String loop(List<String> arguments) throws RefusedChangeException {
-        long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(amount(arguments, MAX_MS));
+        long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(durationMs(arguments));
+        context.debugCommands().increment();
         context.loops()
                 .get()
                 .getLast()
@@ -72,14 +52,10 @@ record DebugCommands(DebugContext context) {
         return "";
     }
 
-    static String write(List<String> arguments) throws RefusedChangeException {
-        return ".".repeat((int) amount(arguments, MAX_BYTES));
-    }
-
-    private static long amount(List<String> arguments, long max) throws RefusedChangeException {
+    private static long durationMs(List<String> arguments) throws RefusedChangeException {
         Long number = NumericArguments.natural(arguments.isEmpty() ? "0" : arguments.getFirst());
-        if (number == null || number > max) {
-            throw new RefusedChangeException("Expects a number from 0 to %d.\n".formatted(max));
+        if (number == null || number > MAX_MS) {
+            throw new RefusedChangeException("Expects a number from 0 to %d.\n".formatted(MAX_MS));
         }
         return number;
     }

@@ -3,7 +3,6 @@ package io.aplomb.balancer.admin;
 import io.aplomb.balancer.expr.facts.VariableName;
 import io.aplomb.balancer.expr.value.Value;
 import io.aplomb.balancer.model.HttpAction;
-import io.aplomb.balancer.model.LoopTuning;
 import io.aplomb.balancer.observability.stats.ProcessLoad;
 import io.aplomb.balancer.state.FrontendRuntime;
 import io.aplomb.balancer.transport.RunQueue;
@@ -43,9 +42,6 @@ public interface ProcessControl {
 
     /** Evaluates and sets a {@code proc.} variable. */
     void set(HttpAction.SetVariable variable);
-
-    /** Applies {@code set profiling tasks} until the next reload. */
-    void profile(LoopTuning.Profiling mode);
 
     /** Returns the profiling data of each event loop. */
     List<RunQueue.Profile> profiles();

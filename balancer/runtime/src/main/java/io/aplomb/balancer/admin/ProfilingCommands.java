@@ -9,29 +9,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Implementation of {@code set profiling} and {@code show profiling}, with HAProxy's columns. */
+/** Implementation of {@code show profiling}, with HAProxy's columns. */
 final class ProfilingCommands {
-    private static final String STATUS = "%-36s: %-13s # set profiling %s\n";
+    private static final String STATUS = "%-36s: %-13s # %s\n";
     private static final String ROW = "  %-22s%13s%10s%10s%10s%10s\n";
     private static final List<String> UNITS = List.of("ns", "us", "ms", "s");
     private static final int UNIT_STEP = 1_000;
 
     private ProfilingCommands() {}
-
-    static String set(ProcessControl process, List<String> arguments) {
-        String target = arguments.isEmpty() ? "" : arguments.getFirst();
-        if (target.equals("memory")) {
-            return "Memory profiling not compiled in. Use 'jcmd PID JFR.start'.\n";
-        }
-        if (!target.equals("tasks")) {
-            return "Expects either 'tasks' or 'memory'.\n";
-        }
-        if (arguments.size() < 2 || !arguments.get(1).matches("on|auto|off")) {
-            return "Expects 'on', 'auto', or 'off'.\n";
-        }
-        process.profile(Profiling.valueOf(arguments.get(1).toUpperCase(Locale.ROOT)));
-        return "";
-    }
 
     static String show(List<Profile> loops, List<String> arguments) {
         String part = "all";
@@ -53,8 +38,8 @@ final class ProfilingCommands {
         String state =
                 (loops.stream().anyMatch(loop -> loop.mode() == Profiling.AUTO) ? "auto-" : "")
                         + (loops.stream().anyMatch(Profile::measuring) ? "on" : "off");
-        return STATUS.formatted("Per-task CPU profiling", state, "tasks {on|auto|off}")
-                + STATUS.formatted("Memory usage profiling", "off", "memory {on|off}");
+        return STATUS.formatted("Per-task CPU profiling", state, "profiling.tasks {on|auto|off}")
+                + STATUS.formatted("Memory usage profiling", "off", "jcmd PID JFR.start");
     }
 
     private static String tasks(List<Profile> loops, int maxRows) {

@@ -151,7 +151,9 @@ public final class RuntimeCommands {
                 return Severities.mark(command, response, session.severityOutput());
             }
         }
-        return Severities.mark(Command.HELP, Help.unknown(line, session), session.severityOutput());
+        String refusal =
+                UnsupportedCommands.refusal(line).orElseGet(() -> Help.unknown(line, session));
+        return Severities.mark(Command.HELP, refusal, session.severityOutput());
     }
 
     /**
@@ -228,10 +230,10 @@ public final class RuntimeCommands {
                     Level.USER;
             case SHOW_SSL_CA, SHOW_SSL_CERT, SHOW_SSL_CRL, SHOW_SSL_OCSP -> Level.OPERATOR;
             case SHOW_ENV, SHOW_ERRORS, SHOW_SESS, CLEAR_COUNTERS -> Level.OPERATOR;
-            case SET_SEVERITY_OUTPUT, SHOW_TRACE, SHOW_CLI_SOCKETS, SHOW_POOLS -> Level.USER;
-            case CLEAR_TABLE, SET_TABLE, TRACE -> Level.OPERATOR;
+            case SET_SEVERITY_OUTPUT, SHOW_CLI_SOCKETS -> Level.USER;
+            case CLEAR_TABLE, SET_TABLE -> Level.OPERATOR;
             case OPERATOR, GET_VAR, SET_VAR, SHOW_STARTUP_LOGS -> Level.OPERATOR;
-            case SHOW_ACTIVITY, SHOW_FD, SHOW_LIBS, SHOW_TASKS, SHOW_THREADS -> Level.OPERATOR;
+            case SHOW_ACTIVITY, SHOW_TASKS, SHOW_THREADS -> Level.OPERATOR;
             default -> Level.ADMIN;
         };
     }
@@ -315,10 +317,6 @@ public final class RuntimeCommands {
             case SET_SEVERITY_OUTPUT -> SettingCommands.severityOutput(arguments, session);
             case SHOW_ACTIVITY -> JvmText.activity();
             case SHOW_CLI_SOCKETS -> show.sockets();
-            case SHOW_FD -> JvmText.descriptors(arguments);
-            case SHOW_LIBS -> JvmText.libraries();
-            case SHOW_POOLS -> JvmText.pools();
-            case SET_PROFILING -> ProfilingCommands.set(context.process(), arguments);
             case SHOW_PROFILING -> ProfilingCommands.show(context.process().profiles(), arguments);
             case SHOW_STARTUP_LOGS -> startupLogs;
             case SHOW_THREADS -> JvmText.threads();
@@ -342,19 +340,10 @@ public final class RuntimeCommands {
     private String runDebugCommand(
             Command command, List<String> arguments, @Nullable String payload)
             throws RefusedChangeException {
-        TraceCommands traces = new TraceCommands(context.debug().traces(), context.rings());
         DebugCommands debug = new DebugCommands(context.debug());
-        if (command.keywords().getFirst().equals("debug")) {
-            context.debug().debugCommands().increment();
-        }
         return switch (command) {
-            case TRACE -> traces.trace(arguments);
-            case SHOW_TRACE -> traces.show(arguments);
             case SHOW_TASKS -> debug.tasks();
-            case DEBUG_DELAY -> DebugCommands.delay(arguments);
-            case DEBUG_LOG -> debug.log(arguments);
             case DEBUG_LOOP -> debug.loop(arguments);
-            case DEBUG_WRITE -> DebugCommands.write(arguments);
             case HTTP_CLIENT ->
                     SingleRequest.run(
                             context.running().get().config().httpClient(), arguments, payload);

@@ -12,11 +12,11 @@ import java.util.regex.Pattern;
 final class Severities {
     private static final Pattern DONE =
             Pattern.compile(
-                    "All traces |Supported |New |Transaction |Server deleted|Backend (published|unpublished|deleted)|\\S+-mode is |OCSP Response updated|TLS ticket key updated|.* deleted( in .*)?!");
+                    "New |Transaction |Server deleted|Backend (published|unpublished|deleted)|\\S+-mode is |OCSP Response updated|TLS ticket key updated|.* deleted( in .*)?!");
     private static final Pattern MOVED =
             Pattern.compile(
                     "IP changed |no need to change |\\S+ changed its FQDN|server ssl setting|[Ii]nvalid addr |provided port |\\w+ checks are not enabled on this server$");
-    private static final Pattern PROGRESS = Pattern.compile("HTTP/|\\.|Committing |Inserting ");
+    private static final Pattern PROGRESS = Pattern.compile("HTTP/|Committing |Inserting ");
     private static final Pattern NO_DUMP =
             Pattern.compile(
                     "No such |Require |Missing |Unknown (?!command)|Can't |Permission denied|Variable not found");

@@ -5,7 +5,6 @@ import io.aplomb.balancer.admin.ProcessControl;
 import io.aplomb.balancer.expr.facts.VariableName;
 import io.aplomb.balancer.expr.value.Value;
 import io.aplomb.balancer.model.HttpAction;
-import io.aplomb.balancer.model.LoopTuning;
 import io.aplomb.balancer.observability.stats.ProcessLoad;
 import io.aplomb.balancer.state.BackendRuntime;
 import io.aplomb.balancer.state.Counter;
@@ -89,11 +88,6 @@ record EngineControl(ProxyEngine engine, BiConsumer<FrontendRuntime, String> log
     @Override
     public void set(HttpAction.SetVariable variable) {
         engine.set(variable);
-    }
-
-    @Override
-    public void profile(LoopTuning.Profiling mode) {
-        engine.loops().profile(mode);
     }
 
     @Override

@@ -38,9 +38,6 @@ import io.aplomb.balancer.observability.stats.ServerControl;
 import io.aplomb.balancer.observability.stats.SnapshotReader;
 import io.aplomb.balancer.observability.stats.StatsResponse;
 import io.aplomb.balancer.observability.stats.StatsService;
-import io.aplomb.balancer.observability.trace.Trace;
-import io.aplomb.balancer.observability.trace.TraceSource;
-import io.aplomb.balancer.observability.trace.Traces;
 import io.aplomb.balancer.routing.auth.ConfiguredUsers;
 import io.aplomb.balancer.routing.peers.Peers;
 import io.aplomb.balancer.routing.reply.ErrorKind;
@@ -99,7 +96,6 @@ final class ServerServices
     private static final int ALERT_LEVEL = 1;
     private static final int ERROR_LEVEL = 3;
     private static final int WARNING_LEVEL = 4;
-    private static final int INFO_LEVEL = 6;
     private static final String DEFAULT_TAG = "haproxy";
 
     /** Shown as the release date by {@code show info}. */
@@ -111,7 +107,6 @@ final class ServerServices
     private final RequestLog requestLog;
     private final LogFiles logFiles;
     private final NginxLogs nginxLogs;
-    private final Traces traces = new Traces(this::debug);
     private final LogIntake intake;
     private final StickTableRegistry tables;
     private final Peers peers;
@@ -372,16 +367,7 @@ final class ServerServices
                         renewals,
                         peers::show,
                         logs.rings(),
-                        new DebugContext(
-                                traces,
-                                line ->
-                                        logs.log(
-                                                controlled.proxies().config().global().logTargets(),
-                                                INFO_LEVEL,
-                                                wallUs(),
-                                                line),
-                                () -> controlled.loops().all(),
-                                debugCommands),
+                        new DebugContext(() -> controlled.loops().all(), debugCommands),
                         () -> Check.present(changes, "changes of servers"),
                         options.version()));
     }
@@ -478,7 +464,6 @@ final class ServerServices
     @Override
     public void responseStarted(Stream stream) {
         requestLog.established(stream);
-        traces.established(stream);
     }
 
     @Override
@@ -488,7 +473,6 @@ final class ServerServices
         if (nginx != null) {
             nginxLogs.ended(stream, nginx);
         }
-        traces.ended(stream);
     }
 
     @Override
@@ -624,12 +608,6 @@ final class ServerServices
 
         Events(ProxyEngine running) {
             this.running = running;
-        }
-
-        @Override
-        public @Nullable Trace trace() {
-            Trace trace = traces.of(TraceSource.CHECK);
-            return trace.isOn() ? trace : null;
         }
 
         @Override

@@ -1,7 +1,6 @@
 package io.aplomb.balancer.transport;
 
 import io.aplomb.balancer.model.KernelTuning;
-import io.aplomb.balancer.model.LoopTuning;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.IoEventLoop;
@@ -104,11 +103,6 @@ public final class Loops {
         pipes.configure(tuning, maxConn);
         all.forEach(loop -> loop.run(() -> loop.runQueue().configure(tuning.loops())));
         all.forEach(loop -> cpuMap.apply(loop, tuning.cpuMap().get(loop.index() + 1)));
-    }
-
-    /** Implements {@code set profiling tasks}. Must not be called on an event loop. */
-    public void profile(LoopTuning.Profiling mode) {
-        all.forEach(loop -> loop.run(() -> loop.runQueue().profile(mode)));
     }
 
     /** Returns each loop's profile. Must not be called on an event loop. */

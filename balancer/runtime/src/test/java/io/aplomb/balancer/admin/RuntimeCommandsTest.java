@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.balancer.expr.facts.VariableName;
 import io.aplomb.balancer.expr.value.Value;
 import io.aplomb.balancer.model.HttpAction;
-import io.aplomb.balancer.model.LoopTuning;
 import io.aplomb.balancer.model.StatsSocket.Level;
 import io.aplomb.balancer.observability.log.Rings;
 import io.aplomb.balancer.observability.stats.ProcessLoad;
 import io.aplomb.balancer.observability.stats.SampleLoad;
 import io.aplomb.balancer.observability.stats.SampleProxies;
-import io.aplomb.balancer.observability.trace.Traces;
 import io.aplomb.balancer.state.FrontendRuntime;
 import io.aplomb.balancer.tls.TlsCommands;
 import io.aplomb.balancer.tls.acme.CertificateRenewals;
@@ -54,8 +52,7 @@ class RuntimeCommandsTest {
                         new CertificateRenewals(InstantSource.system(), false),
                         _ -> "",
                         new Rings(),
-                        new DebugContext(
-                                new Traces((_, _) -> {}), _ -> {}, List::of, new LongAdder()),
+                        new DebugContext(List::of, new LongAdder()),
                         () -> {
                             throw new AssertionError("no engine here");
                         },
@@ -107,9 +104,6 @@ class RuntimeCommandsTest {
 
         @Override
         public void maxConn(int limit) {}
-
-        @Override
-        public void profile(LoopTuning.Profiling mode) {}
 
         @Override
         public List<RunQueue.Profile> profiles() {

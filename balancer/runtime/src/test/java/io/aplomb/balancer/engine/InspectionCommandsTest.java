@@ -27,14 +27,10 @@ class InspectionCommandsTest {
     }
 
     @Test
-    void internalsCommands_describeThisProcessOrGiveAdvice() throws Exception {
+    void internalsCommands_describeThisProcess() throws Exception {
         try (var proxy = new ControlledServer("")) {
-            assertThat(proxy.command("show fd")).contains("socket:[");
-            assertThat(proxy.command("show libs")).contains("libjvm");
             assertThat(proxy.command("show threads")).contains("housekeeping");
             assertThat(proxy.command("show activity")).contains("housekeeping: cpu_ms=");
-            assertThat(proxy.command("show pools")).contains("Pool direct");
-            assertThat(proxy.command("set profiling memory on")).contains("JFR.start");
             proxy.server().startupLogs("a warning\n");
             assertThat(proxy.command("show startup-logs")).isEqualTo("a warning");
         }

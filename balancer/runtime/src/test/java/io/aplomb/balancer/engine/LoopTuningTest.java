@@ -145,24 +145,27 @@ class LoopTuningTest {
     @Test
     void profiling_switchedOn_fillsFetchesAndTable() throws Exception {
         try (var origin = ScriptedServer.answering(NO_CONTENT);
-                var proxy =
-                        ServerUnderTest.start(
-                                config(
-                                        "tune.sched.low-latency on",
-                                        "",
-                                        returning("%[cpu_calls],%[cpu_ns_tot],%[lat_ns_avg]")
-                                                        .replace("request", "response")
-                                                + "\n server s 127.0.0.1:"
-                                                + origin.port()))) {
+                var proxy = ServerUnderTest.start(profiled("off", origin.port()))) {
             assertThat(request()).isEqualTo("0,0,0");
-            assertThat(proxy.server().command("set profiling tasks on; show profiling status"))
-                    .startsWith("Per-task CPU profiling              : on            # set");
+            proxy.reload(profiled("on", origin.port()));
+            assertThat(proxy.server().command("show profiling status"))
+                    .startsWith(
+                            "Per-task CPU profiling              : on            # profiling.tasks");
             assertThat(request()).matches("[1-9]\\d*,[1-9]\\d*,\\d+");
             assertThat(proxy.server().command("show profiling"))
                     .contains(
                             "  function                      calls   cpu_tot   cpu_avg   lat_tot   lat_avg\n",
                             "client_io");
         }
+    }
+
+    private String profiled(String mode, int originPort) {
+        return config(
+                "tune.sched.low-latency on\n profiling.tasks " + mode,
+                "",
+                returning("%[cpu_calls],%[cpu_ns_tot],%[lat_ns_avg]").replace("request", "response")
+                        + "\n server s 127.0.0.1:"
+                        + originPort);
     }
 
     @ParameterizedTest

@@ -242,7 +242,7 @@ class ReportedMetricsTest {
         try (ServerUnderTest running = ServerUnderTest.start(config);
                 Wire client = ScriptedClient.connect(port)) {
             client.send("GET");
-            running.server().command("expert-mode on; debug dev write 1");
+            running.server().command("expert-mode on; debug dev loop 1");
 
             awaitShown(running, "show info", "(?s)Tasks: [1-9].*DebugCommandsIssued: 1\n");
         }

@@ -1,11 +1,7 @@
 package io.aplomb.balancer.upstream.check;
 
-import io.aplomb.balancer.expr.facts.Payload;
-import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.model.CheckStep;
 import io.aplomb.balancer.model.HealthCheck;
-import io.aplomb.balancer.observability.trace.Trace;
-import io.aplomb.balancer.observability.trace.TraceSource.Event;
 import io.aplomb.balancer.transport.BlockingDialer;
 import io.aplomb.balancer.upstream.ProxyProtocol;
 import io.aplomb.balancer.upstream.check.CheckConnection.CloseMode;
@@ -29,7 +25,6 @@ final class CheckRun {
     private final CheckPlan plan;
     private final CheckContext context;
     private final BlockingDialer dialer;
-    private final @Nullable Trace trace;
     private final long startNs = System.nanoTime();
     private final boolean scripted;
     private @Nullable CheckConnection connection;
@@ -41,8 +36,7 @@ final class CheckRun {
     /** The expect step that produced that result, if any. */
     private CheckStep.@Nullable Expect lastMatched;
 
-    CheckRun(CheckPlan plan, CheckContext context, BlockingDialer dialer, @Nullable Trace trace) {
-        this.trace = trace;
+    CheckRun(CheckPlan plan, CheckContext context, BlockingDialer dialer) {
         this.plan = plan;
         this.context = context;
         this.dialer = dialer;
@@ -70,11 +64,7 @@ final class CheckRun {
             StepText text =
                     new StepText(
                             number, step.comment() == null ? comment : step.comment(), scripted);
-            try {
-                perform(step, text);
-            } finally {
-                trace(step, number);
-            }
+            perform(step, text);
             if (!(step instanceof CheckStep.Expect)) {
                 comment = step instanceof CheckStep.Comment ? step.comment() : null;
             }
@@ -96,23 +86,6 @@ final class CheckRun {
                 last = new MatchResult(CheckStatus.L7_OK, 0, text.success());
             }
             case CheckStep.Expect expect -> expect(expect, text);
-        }
-    }
-
-    private void trace(CheckStep step, int number) {
-        if (trace != null) {
-            Payload received = step instanceof CheckStep.Expect ? context.responsePayload() : null;
-            trace.report(
-                    Event.PROGRESS,
-                    Trace.Level.PROTO,
-                    new TracedCheck(
-                            context.server(),
-                            ", step %d after %dms".formatted(number, elapsedMs()),
-                            received == null
-                                    ? ""
-                                    : ", received: "
-                                            + ByteStrings.text(
-                                                    received.slice(0, received.length()))));
         }
     }
 

@@ -75,7 +75,7 @@ final class EmailAlertSender {
 
     private void send(AlertMail mail, MailAlerts.Mailer mailer, ServerRuntime server) {
         CheckContext context = new CheckContext(server, checks);
-        CheckResult result = new CheckRun(mail.to(mailer), context, checks.dialer(), null).run();
+        CheckResult result = new CheckRun(mail.to(mailer), context, checks.dialer()).run();
         if (result.status().isFailure()) {
             LOG.warn("mailer {} did not accept an alert{}", mailer.name(), result.logText());
         }

@@ -4,7 +4,6 @@ import io.aplomb.balancer.expr.facts.ProcessFacts;
 import io.aplomb.balancer.expr.facts.TableView;
 import io.aplomb.balancer.model.Server;
 import io.aplomb.balancer.model.ServerCheck;
-import io.aplomb.balancer.observability.trace.Trace;
 import io.aplomb.balancer.routing.stream.ProcessVariables;
 import io.aplomb.balancer.state.BackendRuntime;
 import io.aplomb.balancer.state.HealthOutcome;
@@ -197,10 +196,6 @@ public final class HealthChecks implements AutoCloseable {
         monitors.values().forEach(ServerMonitor::close);
         agents.values().forEach(AgentMonitor::close);
         dialer.close();
-    }
-
-    @Nullable Trace trace() {
-        return events.trace();
     }
 
     @Nullable TableView table(String name) {

@@ -1,7 +1,6 @@
 package io.aplomb.balancer.upstream.check;
 
 import io.aplomb.balancer.expr.facts.TableView;
-import io.aplomb.balancer.observability.trace.Trace;
 import io.aplomb.balancer.state.HealthOutcome;
 import io.aplomb.balancer.state.ServerRuntime;
 import org.jspecify.annotations.Nullable;
@@ -19,11 +18,6 @@ public interface HealthEvents {
 
     /** Writes a line to the logs of the server's backend. Also called on event loops. */
     void log(ServerRuntime server, HealthOutcome.Line line);
-
-    /** Returns the trace for checks, or null while tracing is off. */
-    default @Nullable Trace trace() {
-        return null;
-    }
 
     /** Returns the named stick table for use in check expressions, or null. */
     default @Nullable TableView table(String name) {

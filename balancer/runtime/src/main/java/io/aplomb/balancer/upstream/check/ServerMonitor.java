@@ -3,8 +3,6 @@ package io.aplomb.balancer.upstream.check;
 import io.aplomb.balancer.model.HealthCheck;
 import io.aplomb.balancer.model.ProcessLimits;
 import io.aplomb.balancer.model.ServerCheck;
-import io.aplomb.balancer.observability.trace.Trace;
-import io.aplomb.balancer.observability.trace.TraceSource.Event;
 import io.aplomb.balancer.state.BackendRuntime;
 import io.aplomb.balancer.state.ServerRuntime;
 import io.aplomb.balancer.state.TrafficObserver;
@@ -73,14 +71,6 @@ final class ServerMonitor implements TrafficObserver, AutoCloseable {
                     return health;
                 });
         CheckResult result = run();
-        Trace trace = checks.trace();
-        if (trace != null) {
-            boolean failed = result.status().isFailure();
-            trace.report(
-                    failed ? Event.ERROR : Event.END,
-                    failed ? Trace.Level.ERROR : Trace.Level.USER,
-                    new TracedCheck(server, result.logText(), ""));
-        }
         if (!task.isClosed()) {
             checks.change(server, health -> health.checkEnded(result, checks.nowMs()));
         }
@@ -99,7 +89,7 @@ final class ServerMonitor implements TrafficObserver, AutoCloseable {
                     new CheckPlan.Setting(tlsContext, bufferBytes, checks.process().nodeName());
             CheckPlan plan = CheckPlan.of(server, setting);
             CheckContext context = new CheckContext(server, checks);
-            return new CheckRun(plan, context, checks.dialer(), checks.trace()).run();
+            return new CheckRun(plan, context, checks.dialer()).run();
         } catch (RuntimeException bug) {
             // An unexpected exception must not stop the server's checks.
             LOG.error("check of {}/{} failed", backend.name(), server.name(), bug);
