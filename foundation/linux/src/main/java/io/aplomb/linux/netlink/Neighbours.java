@@ -94,6 +94,15 @@ public final class Neighbours implements Closeable {
         }
     }
 
+    /** Returns the gateway of the route to a destination, if there is a route and it has one. */
+    public Optional<IpAddress> gateway(IpAddress destination) {
+        try {
+            return nextHop(destination).map(Hop::address).filter(hop -> !hop.equals(destination));
+        } catch (SystemCallException unreachable) {
+            return Optional.empty();
+        }
+    }
+
     private static void requireAbsent(SystemCallException failed) throws SystemCallException {
         if (failed.errno() != SystemCallException.ENOENT) {
             throw failed;
