@@ -71,6 +71,27 @@ class NginxServicesTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"400, 400", "431, 431", "404, 500"})
+    void authRequest_thatTheClientHasMadeFail_isNoServerError(int answer, int status)
+            throws Exception {
+        try (ScriptedServer authority =
+                        ScriptedServer.answering(OK.replace("200 OK", answer + " No"));
+                ServerUnderTest _ =
+                        ServerUnderTest.ofNginx(
+                                """
+                                server {
+                                    listen 127.0.0.1:%d;
+                                    location / { auth_request /auth; proxy_pass http://127.0.0.1:9; }
+                                    location = /auth { internal; proxy_pass http://127.0.0.1:%d; }
+                                }
+                                """
+                                        .formatted(port, authority.port()));
+                Wire client = ScriptedClient.connect(port)) {
+            assertThat(client.send(get("/")).readHead()).startsWith("HTTP/1.1 " + status + " ");
+        }
+    }
+
     @Test
     @SystemTest
     void stream_choosesByTheNameInTheHello_andByTheAddress() throws Exception {

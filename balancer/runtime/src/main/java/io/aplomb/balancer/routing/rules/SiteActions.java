@@ -21,6 +21,12 @@ import java.util.function.Supplier;
 
 /** Interpreter of the actions that are generated from nginx.conf. */
 final class SiteActions {
+    /**
+     * The statuses of an authorization that reach the client: the denials, and those for a request
+     * that is invalid or too large, for which nginx answers 500.
+     */
+    private static final Set<Integer> CLIENT_ERRORS = Set.of(400, 401, 403, 413, 414, 431);
+
     private static final String HEADER_PREFIX = "HTTP_";
 
     private SiteActions() {}
@@ -105,7 +111,7 @@ final class SiteActions {
         if (status == 401) {
             request.addField("WWW-Authenticate", challenge);
         }
-        return request.fail(status == 401 || status == 403 ? status : 500);
+        return request.fail(CLIENT_ERRORS.contains(status) ? status : 500);
     }
 
     private static Verdict setParameters(SiteAction.SetParameters action, SiteRequest request) {
