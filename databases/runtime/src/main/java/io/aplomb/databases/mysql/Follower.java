@@ -56,6 +56,9 @@ final class Follower {
         }
         Rebuild rebuild = new Rebuild(instance);
         if (clones || !rejoin()) {
+            if (!clones) {
+                rebuild.requireRoom();
+            }
             try (Session primary = awaitPrimary()) {
                 rebuild.replaceData(upstream, primary);
             }

@@ -74,6 +74,19 @@ final class Rebuild {
     }
 
     /**
+     * Fails if a clone that nobody has asked for would fill the disk. The local data is only an
+     * estimate of its size, so a request overrides this.
+     */
+    void requireRoom() throws IOException, InterruptedException {
+        remove(installation.sibling("aplomb-clone"));
+        try {
+            CloneChecks.requireRoom(account, List.of(installation.data()), LOG_FILES);
+        } catch (IOException failed) {
+            throw CloneChecks.notBegun(failed, environment);
+        }
+    }
+
+    /**
      * Stops the server, and replaces its data. The old data stays until {@link
      * #removeReplacedData}.
      */

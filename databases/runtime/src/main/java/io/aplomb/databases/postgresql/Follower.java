@@ -130,7 +130,7 @@ final class Follower {
             case TimelineHistory.Prefix _ -> {
                 if (end.segment(source.segmentBytes()).compareTo(source.oldestSegment()) < 0) {
                     LOG.warn("the primary no longer has the log from {}; cloning it", end);
-                    rebuild.cloneData(false);
+                    rebuild.cloneIfRoom(false);
                 } else {
                     Map<String, String> parameters = new HashMap<>(upstream.parameters());
                     parameters.put(
@@ -144,7 +144,7 @@ final class Follower {
                 primary.rowsWithin(Duration.ofHours(1), "SELECT aplomb.checkpoint()");
                 rebuild.rewind(timeline, fork, end, source.segmentBytes());
             }
-            case TimelineHistory.Unrelated _ -> rebuild.cloneData(true);
+            case TimelineHistory.Unrelated _ -> rebuild.cloneIfRoom(true);
         }
     }
 

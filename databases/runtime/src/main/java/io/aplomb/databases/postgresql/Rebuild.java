@@ -142,6 +142,22 @@ final class Rebuild {
         layout().requireRoom(installation);
     }
 
+    /**
+     * Like {@link #cloneData}, for a clone that nobody has asked for. It does not begin a copy that
+     * would fill the disk. The local data is only an estimate of its size, so a request overrides
+     * that.
+     */
+    void cloneIfRoom(boolean diverged) throws IOException, InterruptedException {
+        CloneLayout layout = layout();
+        removeCopy(installation.sibling("aplomb-clone"), layout);
+        try {
+            layout.requireRoom(installation);
+        } catch (IOException failed) {
+            throw CloneChecks.notBegun(failed, environment);
+        }
+        cloneData(diverged);
+    }
+
     private CloneLayout layout() throws IOException {
         Session primary;
         try {

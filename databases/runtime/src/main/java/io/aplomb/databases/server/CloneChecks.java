@@ -58,4 +58,13 @@ public final class CloneChecks {
             }
         }
     }
+
+    /** Returns the error of an automatic clone that has failed a check. */
+    public static IOException notBegun(IOException failed, Environment environment) {
+        return new IOException(
+                "it needs a clone, but %s; to try nevertheless: aplomb db clone %s %s"
+                        .formatted(
+                                failed.getMessage(), environment.set().name(), environment.node()),
+                failed);
+    }
 }

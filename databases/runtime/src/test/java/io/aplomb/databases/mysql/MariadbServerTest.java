@@ -189,7 +189,30 @@ final class MariadbServerTest extends EngineScenarios {
                                             .noneMatch(row -> row.get("Log_name").equals(needed)),
                     () -> "");
         }
+        requireNoCloneOnASmallDisk(absent);
         follow(absent, false);
         assertThat(absent.clones()).isEqualTo(clones + 1);
+    }
+
+    /** Covers the data with a copy of it on a file system that has 64 MiB to spare. */
+    private void requireNoCloneOnASmallDisk(TestNode node) throws Exception {
+        String cover =
+                """
+                cd "$0"; mount -t tmpfs -o size=$(($(du -sm --apparent-size . | cut -f1) + 64))m tmpfs "$0"
+                cp -aT . "$0"
+                """;
+        try {
+            shell(cover, node.data());
+            assertThatThrownBy(() -> follow(node, false))
+                    .hasMessageContainingAll("needs a clone", "MiB free", "aplomb db clone");
+        } finally {
+            node.kill();
+            shell("umount -l \"$0\"", node.data());
+        }
+    }
+
+    private static void shell(String script, Path argument) throws Exception {
+        Process shell = new ProcessBuilder("sh", "-ec", script, argument.toString()).start();
+        assertThat(shell.waitFor()).as(script).isZero();
     }
 }
