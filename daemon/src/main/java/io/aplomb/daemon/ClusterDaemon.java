@@ -91,6 +91,9 @@ final class ClusterDaemon implements AutoCloseable {
                 new JoinTokens(state.path(), settings.provisioned(), settings.environment(), clock);
         LocalMachine machine = new LocalMachine(settings, lifecycle);
         RemoteMachineClient others = new RemoteMachineClient(settings.name(), state.path(), tokens);
+        this.platform =
+                new NodeRpcRouter(
+                        settings, lifecycle, others, services, capabilities, this::execute, clock);
         MachineCommands commands = machineCommands(settings, nodes, tokens, machine, others);
         ClusterMachines machines =
                 new ClusterMachines(machine, others, state, lifecycle, commands, clock);
@@ -98,9 +101,6 @@ final class ClusterDaemon implements AutoCloseable {
                 new ClusterDocuments(
                         settings.name(), state, settings.environment(), lifecycle::node);
         documents.addHandlers(services);
-        this.platform =
-                new NodeRpcRouter(
-                        settings, lifecycle, others, services, capabilities, this::execute, clock);
         this.context =
                 new DaemonContext(
                         state.path(),
@@ -152,7 +152,8 @@ final class ClusterDaemon implements AutoCloseable {
                         "cluster join",
                         new JoinCommand(machine, others, lifecycle),
                         "cluster rotate",
-                        new RotateCommand(machine, others, settings.state().path(), clock),
+                        new RotateCommand(
+                                machine, others, platform, settings.state().path(), clock),
                         "cluster events",
                         new EventsCommand(settings.environment(), others, lifecycle)));
     }

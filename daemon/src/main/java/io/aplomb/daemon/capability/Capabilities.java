@@ -29,7 +29,7 @@ public final class Capabilities {
         Backups backups = new Backups();
         List<DaemonService> below =
                 List.of(
-                        new FingerprintService(state),
+                        new FingerprintService(state, sites),
                         new DatabaseService(databases, backups),
                         new VolumeService(new Volumes(state), new DrbdVolumes()),
                         new MirrorService(new Mirrors(state), sites),

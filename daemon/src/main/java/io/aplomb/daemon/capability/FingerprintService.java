@@ -9,11 +9,16 @@ import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.ReplicatedValue;
 import io.aplomb.cluster.node.ValueType;
 import io.aplomb.cluster.pki.HostIdentity;
+import io.aplomb.daemon.machine.MachineKeys;
+import io.aplomb.host.rpc.CallFailedException;
+import io.aplomb.host.rpc.Operations;
 import io.aplomb.host.time.Loop;
+import io.aplomb.sites.node.Sites;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -24,7 +29,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The service that keeps the {@link KnownHosts} of the members up to date. Each member publishes
  * its own fingerprint in the cluster's state. A machine thus learns that of a member which was
- * admitted while the machine was off, or while its disk was full. Thread-safe.
+ * admitted while the machine was off, or while its disk was full, and that of a {@linkplain
+ * MachineKeys new key}. Thread-safe.
  */
 final class FingerprintService implements DaemonService {
     private static final Logger LOG = LoggerFactory.getLogger(FingerprintService.class);
@@ -52,6 +58,7 @@ final class FingerprintService implements DaemonService {
     }
 
     private final Path directory;
+    private final Sites sites;
     private final Loop loop =
             new Loop("fingerprints", this::round, INTERVAL::toMillis)
                     .onPlatformThread()
@@ -68,21 +75,75 @@ final class FingerprintService implements DaemonService {
      */
     private final Map<String, Published> stored = new HashMap<>();
 
-    /** This machine's fingerprint, once it has been read. Belongs to the loop. */
-    private @Nullable String fingerprint;
+    /** The published values in the last state that the node has applied. */
+    private volatile List<Published> seen = List.of();
 
     /**
      * Creates the service.
      *
      * @param directory the state directory
      */
-    FingerprintService(Path directory) {
+    FingerprintService(Path directory, Sites sites) {
         this.directory = directory;
+        this.sites = sites;
+    }
+
+    @Override
+    public void addHandlers(Operations operations, DaemonContext daemon) {
+        operations
+                .onVoid(MachineKeys.CHECK, _ -> checkKey())
+                .on(MachineKeys.RENEW, _ -> renewKey())
+                .on(
+                        MachineKeys.KNOWN,
+                        host -> new KnownHosts(directory).fingerprint(host).orElse(""));
+    }
+
+    private void checkKey() throws IOException {
+        if (current()
+                .filter(
+                        node ->
+                                node.state().clusterVersion().number()
+                                        >= ClusterVersion.SHARED_STATE)
+                .isEmpty()) {
+            throw CallFailedException.unavailable("its node cannot publish a new key now");
+        }
+        sites.checkKey();
+    }
+
+    private String renewKey() throws IOException {
+        checkKey();
+        String former = HostIdentity.of(directory).fingerprint();
+        HostIdentity.renew(directory);
+        loop.wake();
+        String fingerprint = HostIdentity.of(directory).fingerprint();
+        sites.keyChanged(fingerprint);
+        // A machine that has authenticated itself passes that entry on to new members.
+        KnownHosts known = new KnownHosts(directory);
+        for (Map.Entry<String, String> each : known.all().entrySet()) {
+            if (each.getValue().equals(former)) {
+                known.add(each.getKey(), fingerprint);
+            }
+        }
+        return fingerprint;
     }
 
     @Override
     public void start(DaemonContext daemon) {
         running = daemon.node();
+    }
+
+    @Override
+    public void nodeStarted(ClusterNode node, DaemonContext daemon) {
+        node.subscribeState(this::changed);
+    }
+
+    /** The other machines refuse one that has a new key until they have stored its fingerprint. */
+    private void changed(ClusterState state) {
+        List<Published> now = TYPE.readAll(state);
+        if (!now.equals(seen)) {
+            seen = now;
+            loop.wake();
+        }
     }
 
     @Override
@@ -92,8 +153,12 @@ final class FingerprintService implements DaemonService {
         loop.wake();
     }
 
+    private Optional<ClusterNode> current() {
+        return running.get().filter(each -> each.equals(caughtUp));
+    }
+
     private void round() throws IOException, InterruptedException {
-        Optional<ClusterNode> node = running.get().filter(each -> each.equals(caughtUp));
+        Optional<ClusterNode> node = current();
         if (node.isPresent()) {
             exchange(node.get());
         }
@@ -107,9 +172,7 @@ final class FingerprintService implements DaemonService {
         }
         Optional<Member> self = state.membership().find(node.self());
         if (self.isPresent()) {
-            if (fingerprint == null) {
-                fingerprint = HostIdentity.of(directory).fingerprint();
-            }
+            String fingerprint = HostIdentity.of(directory).fingerprint();
             Published own = new Published(self.get().certificateId(), fingerprint);
             new ReplicatedValue<>(node, TYPE, node.self()).update(_ -> Optional.of(own));
         }

@@ -1,5 +1,6 @@
 package io.aplomb.daemon.command;
 
+import io.aplomb.base.command.Arguments;
 import io.aplomb.base.command.CommandTable;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.LiveCluster;
@@ -16,7 +17,9 @@ import io.aplomb.cluster.pki.AuthorityRotation;
 import io.aplomb.cluster.pki.AuthorityRotation.Step;
 import io.aplomb.cluster.pki.SecretCipher;
 import io.aplomb.daemon.machine.LocalMachine;
+import io.aplomb.daemon.machine.MachineKeys;
 import io.aplomb.daemon.machine.RemoteMachineClient;
+import io.aplomb.host.rpc.Transport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -26,27 +29,41 @@ import java.util.Map;
 
 /**
  * The command {@code cluster rotate}, which replaces the cluster CA, the key and the certificate of
- * every node, and the key of the secrets. See {@link AuthorityRotation} for the steps.
+ * every node, and the key of the secrets. See {@link AuthorityRotation} for the steps. With {@code
+ * --machine-keys}, it replaces the {@link MachineKeys} instead.
  */
 public final class RotateCommand implements Tool {
+    private static final String MACHINE_KEYS = "--machine-keys";
+
     private final LocalMachine machine;
     private final RemoteMachineClient others;
+    private final Transport transport;
     private final Path state;
     private final InstantSource clock;
 
     public RotateCommand(
-            LocalMachine machine, RemoteMachineClient others, Path state, InstantSource clock) {
+            LocalMachine machine,
+            RemoteMachineClient others,
+            Transport transport,
+            Path state,
+            InstantSource clock) {
         this.machine = machine;
         this.others = others;
+        this.transport = transport;
         this.state = state;
         this.clock = clock;
     }
 
     @Override
     public int run(ToolCall call) throws CommandFailure, InterruptedException {
-        call.parse(CommandTable.get("cluster rotate"));
+        Arguments arguments = call.parse(CommandTable.get("cluster rotate"));
         Membership membership = requireAllOnline(call).membership();
         try {
+            if (arguments.has(MACHINE_KEYS)) {
+                new MachineKeys(transport, membership.members().stream().map(Member::name).toList())
+                        .rotate(line -> report(call, line));
+                return 0;
+            }
             byte[] next =
                     new AuthorityRotation(state)
                             .successor(membership.cluster(), clock.instant())
@@ -99,9 +116,13 @@ public final class RotateCommand implements Tool {
             if (reply instanceof HostReply.Refused refused) {
                 throw CommandFailure.because(refused.reason());
             }
-            call.print(member.name() + ": " + done + "\n");
-            call.caller().out().flush();
+            report(call, member.name() + ": " + done);
         }
+    }
+
+    private static void report(ToolCall call, String line) {
+        call.print(line + "\n");
+        call.caller().out().flush();
     }
 
     private void encryptSecretsAgain(ToolCall call)

@@ -95,7 +95,7 @@ final class SecretCommands {
         lines.add(
                 "secret '%s' is %s, which must change on the servers too"
                         .formatted(name, credential.description()));
-        lines.add("  " + credential.advice());
+        lines.add("  to change it everywhere: " + credential.command());
         if (credential.kind() == Credential.Kind.OWNER) {
             lines.add(
                     "  if the user has this password already: aplomb secret set %s --confirm store-only"

@@ -1,8 +1,8 @@
 package io.aplomb.daemon.console;
 
 import io.aplomb.balancer.tls.ServerCertificate;
-import io.aplomb.cluster.pki.ClusterTls;
 import io.aplomb.cluster.pki.HostIdentity;
+import io.aplomb.cluster.pki.HostKeyManager;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -27,21 +27,27 @@ record ConsoleCertificate(SSLContext context, String notice) {
 
     /**
      * Returns a self-signed certificate, which is generated on first use and stored in the
-     * directory.
+     * directory. New connections get the one that the directory has then.
      */
     static ConsoleCertificate selfSigned(Path directory) throws IOException {
-        HostIdentity identity = HostIdentity.of(directory);
+        HostKeyManager key = new HostKeyManager(directory);
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            KeyManager key = ClusterTls.keyManager(identity.key(), identity.certificate());
             context.init(new KeyManager[] {key}, null, null);
             return new ConsoleCertificate(
                     context,
                     ("Browsers will warn about its self-signed certificate: %s%nSupply a"
                                     + " trusted one with %s.")
-                            .formatted(identity.fingerprint(), ConsoleSpec.CERTIFICATE));
+                            .formatted(key.fingerprint(), ConsoleSpec.CERTIFICATE));
         } catch (GeneralSecurityException impossible) {
             throw new IOException("cannot set up TLS: " + impossible.getMessage(), impossible);
         }
+    }
+
+    /** Replaces the self-signed certificate of a directory, and returns a notice. */
+    static String renew(Path directory) throws IOException {
+        HostIdentity.renew(directory);
+        return "The console's self-signed certificate is now "
+                + HostIdentity.of(directory).fingerprint();
     }
 }

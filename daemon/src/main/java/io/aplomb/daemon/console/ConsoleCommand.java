@@ -45,7 +45,10 @@ public final class ConsoleCommand {
     /** Runs the command; the server runs until it receives a signal. Returns 1 on failure. */
     public int run(Arguments command) {
         try {
-            if (!command.name().equals(NAME)) {
+            if (command.name().equals(ConsoleSpec.ROTATE)) {
+                out.println(ConsoleCertificate.renew(ConsoleServer.directory(environment)));
+                out.flush();
+            } else if (!command.name().equals(NAME)) {
                 new TokenCommandRunner(ConsoleServer.directory(environment), userName(), out)
                         .run(command);
             } else if (command.has(ConsoleSpec.SNAPSHOT_OPTION)) {

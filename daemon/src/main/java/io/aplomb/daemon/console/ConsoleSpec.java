@@ -11,6 +11,7 @@ final class ConsoleSpec {
     static final String HOST = "--host";
     static final String SNAPSHOT_OPTION = "--snapshot";
 
+    static final String ROTATE = "rotate";
     static final String ADD = "add";
     static final String REMOVE = "remove";
     static final String ROLE = "--role";

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * A persistent connection to the services of another daemon. It carries one request at a time, and
  * any thread may close it.
  *
- * <p>A request is sent at most once, because its handler may have run even if no response arrives.
+ * <p>A request that was not refused is never sent again, because its handler may have run even if
+ * no response arrives.
  */
 final class MachineConnection implements Peers.Connection {
     /** A daemon takes longer than this to restart, and periodic requests are more frequent. */
@@ -76,13 +77,18 @@ final class MachineConnection implements Peers.Connection {
     /** Sends a request on the existing connection, or on a new one if the peer has closed it. */
     private String fetch(Call request) throws IOException, CommandFailure {
         HostChannel open = channel;
-        if (open == null || !isUsable(open)) {
-            open = connector.open();
-            if (open == null) {
-                return connector.relayed(request);
+        if (open != null && isUsable(open)) {
+            HostReply reply = exchange(open, request, timeout);
+            // No handler has run for a refused request. This machine may have a new key.
+            if (!(reply instanceof HostReply.Refused)) {
+                return reply.response();
             }
-            channel = open;
         }
+        open = connector.open();
+        if (open == null) {
+            return connector.relayed(request);
+        }
+        channel = open;
         return exchange(open, request, timeout).response();
     }
 

@@ -10,6 +10,7 @@ import io.aplomb.cluster.controller.VersionRange;
 import io.aplomb.cluster.join.KnownHosts;
 import io.aplomb.cluster.pki.HostIdentity;
 import io.aplomb.daemon.machine.FakeNode;
+import io.aplomb.sites.node.Sites;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,17 +24,19 @@ class FingerprintServiceTest {
     @TempDir private Path second;
     private final FakeNode node = new FakeNode();
     private FingerprintService service;
+    private FingerprintService other;
     private KnownHosts known;
 
     @BeforeEach
     void publishTheFingerprintOfNode2() throws Exception {
-        service = new FingerprintService(first);
+        service = new FingerprintService(first, new Sites(first));
         known = new KnownHosts(first);
         known.add("node2", "other");
         node.apply(new Command.AnnounceVersions("node1", VersionRange.SUPPORTED));
         node.apply(new Command.AnnounceVersions("node2", VersionRange.SUPPORTED));
         node.setSelf("node2");
-        new FingerprintService(second).exchange(node);
+        other = new FingerprintService(second, new Sites(second));
+        other.exchange(node);
         node.setSelf("node1");
     }
 
@@ -43,6 +46,19 @@ class FingerprintServiceTest {
 
     @Test
     void exchange_outdatedFingerprint_isReplaced() throws Exception {
+        service.exchange(node);
+
+        assertThat(known.all()).isEqualTo(published());
+    }
+
+    @Test
+    void exchange_afterAMemberHasANewKey_replacesItsFingerprint() throws Exception {
+        service.exchange(node);
+        HostIdentity.renew(second);
+        node.setSelf("node2");
+        other.exchange(node);
+        node.setSelf("node1");
+
         service.exchange(node);
 
         assertThat(known.all()).isEqualTo(published());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.aplomb.base.command.CommandTable;
 import io.aplomb.base.command.UsageException;
+import io.aplomb.cluster.pki.HostIdentity;
 import io.aplomb.console.access.Role;
 import io.aplomb.console.access.TokenStore;
 import io.aplomb.console.access.TokenStore.Token;
@@ -38,6 +39,18 @@ class TokenCommandRunnerTest {
                         out,
                         out);
         return command.run(CommandTable.get("console").parse(List.of(arguments)));
+    }
+
+    @Test
+    void rotate_printsTheFingerprintOfTheNewCertificate() throws IOException, UsageException {
+        Path directory = state.resolve("console");
+        String before = HostIdentity.of(directory).fingerprint();
+
+        assertThat(run("rotate")).isZero();
+
+        assertThat(output.toString(StandardCharsets.UTF_8))
+                .contains(HostIdentity.of(directory).fingerprint())
+                .doesNotContain(before);
     }
 
     @Test

@@ -161,6 +161,22 @@ class MachineConnectionTest implements MachineConnection.Connector {
     }
 
     @Test
+    void request_afterBothMachinesHaveNewKeys_isHandledOnce() throws IOException {
+        try (MachineConnection connection =
+                new MachineConnection(this, LIMIT, new MachineConnection.ReuseTest(LIMIT, LIMIT))) {
+            connection.send(new Call("first", ""));
+            HostIdentity.renew(one);
+            HostIdentity.renew(two);
+            new KnownHosts(one).add("two", HostIdentity.of(two).fingerprint());
+            new KnownHosts(two).add("one", HostIdentity.of(one).fingerprint());
+
+            assertThat(connection.send(new Call("second", ""))).isEqualTo("second");
+        }
+        assertThat(handled).containsExactly("first", "second");
+        assertThat(opened).hasSize(2);
+    }
+
+    @Test
     void idleConnection_isReplacedOnlyIfThePeerHasRestarted() throws IOException {
         try (MachineConnection connection = alwaysTested(LIMIT)) {
             connection.send(new Call("first", ""));

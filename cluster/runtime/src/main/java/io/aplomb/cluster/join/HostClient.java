@@ -3,7 +3,7 @@ package io.aplomb.cluster.join;
 import io.aplomb.cluster.join.HostAuthException.Reason;
 import io.aplomb.cluster.join.HostHello.Verdict;
 import io.aplomb.cluster.pki.ClusterTls;
-import io.aplomb.cluster.pki.HostIdentity;
+import io.aplomb.cluster.pki.HostKeyManager;
 import io.aplomb.cluster.pki.NodeSubject;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -30,7 +30,7 @@ public final class HostClient {
     private static final Duration IDLE = Duration.ofMinutes(2);
 
     private final String self;
-    private final HostIdentity identity;
+    private final HostKeyManager identity;
     private final KnownHosts hosts;
 
     /**
@@ -41,7 +41,7 @@ public final class HostClient {
      */
     public HostClient(String self, Path state) throws IOException {
         this.self = self;
-        this.identity = HostIdentity.of(state);
+        this.identity = new HostKeyManager(state);
         this.hosts = new KnownHosts(state);
     }
 

@@ -3,7 +3,7 @@ package io.aplomb.cluster.join;
 import io.aplomb.cluster.join.HostAuthException.Reason;
 import io.aplomb.cluster.join.HostHello.Verdict;
 import io.aplomb.cluster.pki.ClusterTls;
-import io.aplomb.cluster.pki.HostIdentity;
+import io.aplomb.cluster.pki.HostKeyManager;
 import io.aplomb.cluster.pki.NodeSubject;
 import java.io.Closeable;
 import java.io.IOException;
@@ -115,7 +115,7 @@ public final class HostServer implements Closeable {
                             state,
                             tokens,
                             handler,
-                            HostTls.context(HostIdentity.of(state)).getSocketFactory());
+                            HostTls.context(new HostKeyManager(state)).getSocketFactory());
             server.listening.setReuseAddress(true);
             server.listening.bind(at, BACKLOG);
             Thread.ofVirtual().name("enrol").start(server::accept);

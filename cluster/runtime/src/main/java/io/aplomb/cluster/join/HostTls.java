@@ -2,6 +2,7 @@ package io.aplomb.cluster.join;
 
 import io.aplomb.cluster.pki.ClusterTls;
 import io.aplomb.cluster.pki.HostIdentity;
+import io.aplomb.cluster.pki.HostKeyManager;
 import io.aplomb.host.security.InsecureTrustManager;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -22,9 +23,8 @@ final class HostTls {
 
     private HostTls() {}
 
-    static SSLContext context(HostIdentity host) throws GeneralSecurityException {
-        return ClusterTls.context(
-                ClusterTls.keyManager(host.key(), host.certificate()), new InsecureTrustManager());
+    static SSLContext context(HostKeyManager keys) throws GeneralSecurityException {
+        return ClusterTls.context(keys, new InsecureTrustManager());
     }
 
     /**

@@ -29,14 +29,17 @@ public record HostIdentity(PrivateKey key, X509Certificate certificate) {
 
     /** Loads the identity from a state directory, creating it on first use. */
     public static HostIdentity of(Path state) throws IOException {
+        if (!Files.exists(state.resolve(FILE))) {
+            renew(state);
+        }
+        return read(state);
+    }
+
+    static HostIdentity read(Path state) throws IOException {
         Path file = state.resolve(FILE);
         try {
-            if (Files.exists(file)) {
-                String text = Files.readString(file, StandardCharsets.US_ASCII);
-                return new HostIdentity(
-                        Pem.privateKey(text, Keys.ALGORITHM), Pem.certificate(text));
-            }
-            return store(file);
+            String text = Files.readString(file, StandardCharsets.US_ASCII);
+            return new HostIdentity(Pem.privateKey(text, Keys.ALGORITHM), Pem.certificate(text));
         } catch (GeneralSecurityException damaged) {
             throw new IOException(file + ": " + damaged.getMessage(), damaged);
         }
@@ -45,19 +48,14 @@ public record HostIdentity(PrivateKey key, X509Certificate certificate) {
     /** Replaces the identity in a directory by a new one. */
     public static void renew(Path state) throws IOException {
         try {
-            HostIdentity _ = store(state.resolve(FILE));
+            HostIdentity created = create("Aplomb host");
+            AtomicFile.writeSecret(
+                    state.resolve(FILE),
+                    (Pem.of(created.key) + Pem.of(created.certificate))
+                            .getBytes(StandardCharsets.US_ASCII));
         } catch (GeneralSecurityException failed) {
             throw new IOException(failed.getMessage(), failed);
         }
-    }
-
-    private static HostIdentity store(Path file) throws IOException, GeneralSecurityException {
-        HostIdentity created = create("Aplomb host");
-        AtomicFile.writeSecret(
-                file,
-                (Pem.of(created.key) + Pem.of(created.certificate))
-                        .getBytes(StandardCharsets.US_ASCII));
-        return created;
     }
 
     /** Creates a new identity with a common name, without storing it. */

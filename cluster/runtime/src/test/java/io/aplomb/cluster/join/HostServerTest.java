@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.aplomb.cluster.pki.CertificateRequest;
 import io.aplomb.cluster.pki.ClusterAuthority;
 import io.aplomb.cluster.pki.ClusterIdentity;
+import io.aplomb.cluster.pki.HostKeyManager;
 import io.aplomb.cluster.pki.Keys;
 import io.aplomb.cluster.pki.NodeSubject;
 import io.aplomb.host.logging.LogLine;
@@ -505,7 +506,7 @@ class HostServerTest {
         private final List<Socket> open = new ArrayList<>();
 
         MachineInTheMiddle(Path state, InetSocketAddress target) throws Exception {
-            var context = HostTls.context(io.aplomb.cluster.pki.HostIdentity.of(state));
+            var context = HostTls.context(new HostKeyManager(state));
             Thread.ofVirtual()
                     .start(
                             () -> {

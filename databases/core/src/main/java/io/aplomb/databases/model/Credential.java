@@ -67,12 +67,4 @@ public record Credential(
     public String command() {
         return "aplomb secret rotate " + database.map(OwnedDatabase::secret).orElse(name);
     }
-
-    /** Returns a line that says how to change it. */
-    public String advice() {
-        return kind == Kind.GROUP_KEY
-                ? "while the set is stopped, store a key and its certificate as PEM: aplomb secret set %s --confirm store-only"
-                        .formatted(name)
-                : "to change it everywhere: " + command();
-    }
 }

@@ -101,6 +101,12 @@ public interface DatabaseAdmin {
     /** Gives each server a new key for TLS, without a restart. A repetition changes them again. */
     void renewCertificates(String set) throws CommandFailure, IOException, InterruptedException;
 
+    /**
+     * Gives a Galera cluster a new key, which takes a restart of each server and a switchover. A
+     * repetition finishes an interrupted change, or changes the key again.
+     */
+    void changeGroupKey(String set) throws CommandFailure, IOException, InterruptedException;
+
     /** Sets changeable options, by label. */
     void configure(String set, Map<String, String> options)
             throws CommandFailure, IOException, InterruptedException;

@@ -46,6 +46,8 @@ public record DatabaseAdminClient(AdminChannel channel) implements DatabaseAdmin
             Operation.of("db-admin.change-replication-password", String.class);
     private static final Operation<String, Empty> RENEW_CERTIFICATES =
             Operation.of("db-admin.renew-certificates", String.class);
+    private static final Operation<String, Empty> CHANGE_GROUP_KEY =
+            Operation.of("db-admin.change-group-key", String.class);
     private static final Operation<Settings, Empty> CONFIGURE =
             Operation.of("db-admin.configure", Settings.class);
     private static final Operation<String, String[]> SWITCHOVER_WARNINGS =
@@ -103,6 +105,7 @@ public record DatabaseAdminClient(AdminChannel channel) implements DatabaseAdmin
         handlers.onVoid(RESET_PASSWORDS, DatabaseAdmin::resetPasswords);
         handlers.onVoid(CHANGE_REPLICATION_PASSWORD, DatabaseAdmin::changeReplicationPassword);
         handlers.onVoid(RENEW_CERTIFICATES, DatabaseAdmin::renewCertificates);
+        handlers.onVoid(CHANGE_GROUP_KEY, DatabaseAdmin::changeGroupKey);
         handlers.onVoid(
                 CONFIGURE, (admin, request) -> admin.configure(request.set(), request.values()));
         handlers.on(
@@ -196,6 +199,11 @@ public record DatabaseAdminClient(AdminChannel channel) implements DatabaseAdmin
     @Override
     public void renewCertificates(String set) throws CommandFailure, IOException {
         channel.call(RENEW_CERTIFICATES, set);
+    }
+
+    @Override
+    public void changeGroupKey(String set) throws CommandFailure, IOException {
+        channel.call(CHANGE_GROUP_KEY, set);
     }
 
     @Override

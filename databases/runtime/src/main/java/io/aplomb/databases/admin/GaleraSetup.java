@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /** The decisions of setup and adopt that only Galera needs. */
@@ -141,8 +142,10 @@ final class GaleraSetup {
     /** Returns a new key and certificate as PEM. All members use them, and accept no other. */
     static String newCredentials() throws IOException {
         try {
-            // A donor refuses a state transfer if the name contains a space.
-            HostIdentity identity = HostIdentity.create("aplomb-galera");
+            // A donor refuses a state transfer if the name contains a space. OpenSSL finds a
+            // trusted
+            // certificate by its name, and two are trusted during a change.
+            HostIdentity identity = HostIdentity.create("aplomb-galera-" + UUID.randomUUID());
             return Pem.of(identity.key()) + Pem.of(identity.certificate());
         } catch (CertificateException failed) {
             throw new IOException(failed.getMessage(), failed);

@@ -216,6 +216,12 @@ public record LocalDatabaseAdmin(ResourceSetup resources, MemberClient peers, Pa
         new ServerCredentials(this, store(set)).renewCertificates();
     }
 
+    @Override
+    public void changeGroupKey(String set)
+            throws CommandFailure, IOException, InterruptedException {
+        new ServerCredentials(this, store(set)).changeGroupKey();
+    }
+
     /** Like {@link #resetPasswords}, but only for the secrets that resources refer to. */
     public void resetUsedPasswords(String set)
             throws CommandFailure, IOException, InterruptedException {

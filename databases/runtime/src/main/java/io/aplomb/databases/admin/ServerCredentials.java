@@ -39,6 +39,11 @@ record ServerCredentials(LocalDatabaseAdmin admin, SetStore store) {
         }
     }
 
+    void changeGroupKey() throws CommandFailure, IOException, InterruptedException {
+        requireAllMembers();
+        new GroupKeyChange(admin, store).run();
+    }
+
     private ReplicaSet requireAllMembers() throws CommandFailure {
         ReplicaSet set = store.set();
         for (Member each : set.members()) {

@@ -26,7 +26,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The process of the local Galera server, and its command line. {@link #tryKill} is thread-safe.
+ * The process of the local Galera server, and its command line. {@link #tryKill} and {@link
+ * #writeCredentials} are thread-safe.
  *
  * <p>A state transfer empties the data directory, so Aplomb's files are in a directory beside it.
  */
@@ -258,10 +259,16 @@ final class GaleraProcess {
         instance.launch(command);
     }
 
-    private List<String> command() throws IOException, InterruptedException {
+    /** Writes the group's key, and returns its path. */
+    synchronized Path writeCredentials() throws IOException, InterruptedException {
         account.createDirectory(files);
         Path credentials = files.resolve("group.pem");
         account.write(credentials, group.credentials());
+        return credentials;
+    }
+
+    private List<String> command() throws IOException, InterruptedException {
+        Path credentials = writeCredentials();
         List<String> command = installation.serverCommand(writeOptionFile(credentials));
         command.addAll(new ParameterOptions(instance).options());
         command.addAll(instance.addressOptions());

@@ -126,6 +126,14 @@ public final class GaleraServer implements DatabaseServer {
                 process.isInGroup() ? process.directory() : instance.data().path());
     }
 
+    @Override
+    public void reloadGroupKey() throws IOException, InterruptedException {
+        process.writeCredentials();
+        try (Session session = instance.connect(Session.TIMEOUT)) {
+            session.execute("SET GLOBAL wsrep_provider_options = 'socket.ssl_reload=1'");
+        }
+    }
+
     private Session awaitPrimaryComponent() throws IOException, InterruptedException {
         Session session = instance.await(instance::session);
         Poll poll = new Poll(Session.TIMEOUT);

@@ -89,7 +89,15 @@ final class Arbitrators implements AutoCloseable {
         }
     }
 
-    private boolean isArbitratorOf(String name) {
+    /** Returns whether a set's arbitrator runs, with the group key that has a digest. */
+    synchronized boolean hasKey(String name, String digest) {
+        Arbitrator arbitrator = running.get(name);
+        return arbitrator != null
+                && arbitrator.processes.isRunning()
+                && GaleraGroup.digest(arbitrator.credentials).equals(digest);
+    }
+
+    boolean isArbitratorOf(String name) {
         return new SetStore(node, name)
                 .set()
                 .settings()
@@ -123,6 +131,7 @@ final class Arbitrators implements AutoCloseable {
         private final ServerProcesses processes;
         private final String name;
         private List<String> arguments = List.of();
+        private String credentials = "";
         private boolean searched;
         private long dueMs = SystemClock.nowMs();
 
@@ -148,13 +157,17 @@ final class Arbitrators implements AutoCloseable {
             Account account = account();
             Path directory = directory(account);
             List<String> wanted = arguments(directory);
-            adoptOnce();
+            adoptOnce(account, directory);
             boolean unused =
                     !online
                             || set.phase() instanceof Phase.Standby
                             || set.members().stream()
                                     .allMatch(each -> each.state() == Member.State.OFFLINE);
-            if (unused || !wanted.equals(arguments)) {
+            // Unlike a server, garbd cannot reload its key. It can rejoin only a set that serves.
+            if (unused
+                    || !wanted.equals(arguments)
+                    || (set.phase() instanceof Phase.Serving
+                            && !group.credentials().equals(credentials))) {
                 stop();
             }
             if (!unused
@@ -163,7 +176,8 @@ final class Arbitrators implements AutoCloseable {
                     && SystemClock.nowMs() >= dueMs) {
                 dueMs = SystemClock.nowMs() + RESTART_DELAY.toMillis();
                 account.createDirectory(directory);
-                account.write(directory.resolve("group.pem"), group.credentials());
+                credentials = group.credentials();
+                account.write(directory.resolve("group.pem"), credentials);
                 processes.start(account, wanted);
                 arguments = wanted;
             }
@@ -202,7 +216,7 @@ final class Arbitrators implements AutoCloseable {
         }
 
         /** Takes over the process of a daemon that was killed. */
-        private void adoptOnce() throws IOException {
+        private void adoptOnce(Account account, Path directory) throws IOException {
             Optional<RunningProcess> found =
                     searched
                             ? Optional.empty()
@@ -212,6 +226,7 @@ final class Arbitrators implements AutoCloseable {
             if (found.isPresent()) {
                 processes.adopt(found.get().pid());
                 arguments = found.get().commandLine();
+                credentials = account.read(directory.resolve("group.pem"));
             }
             searched = true;
         }

@@ -240,6 +240,7 @@ public final class Databases implements AutoCloseable {
                         MemberClient.PUBLISH_LOGIN,
                         name -> member(name).publishReplicationPassword())
                 .onVoid(MemberClient.RENEW_CERTIFICATE, name -> member(name).renewCertificate())
+                .on(MemberClient.LOAD_GROUP_KEY, this::loadGroupKey)
                 .on(
                         MemberClient.PASSWORD,
                         request -> member(request.set()).changePassword(request.change()))
@@ -269,6 +270,14 @@ public final class Databases implements AutoCloseable {
                 .on(MemberClient.CAN_ROLL_BACK, set -> member(set).upgrader().canRollBack())
                 .on(MemberClient.COPY, request -> member(request.set()).copyData(request.id()))
                 .onVoid(MemberClient.REMOVE_COPY, set -> member(set).removeCopy());
+    }
+
+    private boolean loadGroupKey(MemberClient.GroupKey key)
+            throws IOException, InterruptedException {
+        Arbitrators running = arbitrators;
+        return (running != null && running.isArbitratorOf(key.set()))
+                ? running.hasKey(key.set(), key.digest())
+                : member(key.set()).loadGroupKey(key.digest());
     }
 
     private LocalMember member(String name) throws IOException {

@@ -17,6 +17,7 @@ import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.Settings;
 import io.aplomb.databases.server.DatabaseServer;
+import io.aplomb.databases.server.GaleraGroup;
 import io.aplomb.databases.server.HandOverCheck;
 import io.aplomb.databases.server.Health;
 import io.aplomb.databases.server.PasswordChange;
@@ -209,6 +210,14 @@ final class LocalMember {
     void renewCertificate() throws IOException, InterruptedException {
         environment.renewCertificate();
         server.reloadCertificate();
+    }
+
+    boolean loadGroupKey(String digest) throws IOException, InterruptedException {
+        if (!GaleraGroup.digest(new GaleraGroup(environment).credentials()).equals(digest)) {
+            return false;
+        }
+        server.reloadGroupKey();
+        return true;
     }
 
     void checkParameters(Map<String, String> values) throws IOException, InterruptedException {

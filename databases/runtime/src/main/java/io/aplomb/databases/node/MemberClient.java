@@ -44,6 +44,8 @@ public record MemberClient(Transport transport) {
             Operation.of("databases.publish-login", String.class);
     static final Operation<String, Empty> RENEW_CERTIFICATE =
             Operation.of("databases.renew-certificate", String.class);
+    static final Operation<GroupKey, Boolean> LOAD_GROUP_KEY =
+            new Operation<>("databases.load-group-key", GroupKey.class, Boolean.class);
     static final Operation<Copy, String> COPY =
             new Operation<>("databases.copy", Copy.class, String.class);
     static final Operation<String, Empty> REMOVE_COPY =
@@ -84,6 +86,8 @@ public record MemberClient(Transport transport) {
     record Password(String set, PasswordChange change) {}
 
     record Login(String set, long version) {}
+
+    record GroupKey(String set, String digest) {}
 
     record Copy(String set, String id) {}
 
@@ -175,6 +179,14 @@ public record MemberClient(Transport transport) {
     /** Gives a node's running server a new key and certificate for TLS. */
     public void renewCertificate(String node, String set) throws IOException {
         transport.run(node, RENEW_CERTIFICATE, set);
+    }
+
+    /**
+     * Has a node's Galera server or arbitrator read the group's key, and returns whether it now
+     * uses the one with a digest.
+     */
+    public boolean loadGroupKey(String node, String set, String digest) throws IOException {
+        return transport.call(node, LOAD_GROUP_KEY, new GroupKey(set, digest));
     }
 
     /** Examines a node's server for an upgrade. */

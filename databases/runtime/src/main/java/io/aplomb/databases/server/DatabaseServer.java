@@ -78,6 +78,12 @@ public interface DatabaseServer extends AutoCloseable {
     void reloadCertificate() throws IOException, InterruptedException;
 
     /**
+     * Has a running Galera server use the {@linkplain GaleraGroup#credentials group's key} for new
+     * connections. It still trusts the earlier certificates. Any thread may call it.
+     */
+    default void reloadGroupKey() throws IOException, InterruptedException {}
+
+    /**
      * Returns the state of the server within a few seconds. It is called several times a second.
      */
     Observation observe();

@@ -1,5 +1,6 @@
 package io.aplomb.databases.server;
 
+import io.aplomb.base.hash.Digest;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Option;
 import java.io.IOException;
@@ -51,6 +52,11 @@ public record GaleraGroup(Environment environment) {
     /** Returns the key and the certificate with which the members recognize each other, as PEM. */
     public String credentials() throws IOException {
         return environment.secret(environment.settings().replicationSecret());
+    }
+
+    /** Returns a text by which nodes can compare their {@link #credentials}. */
+    public static String digest(String credentials) {
+        return Digest.SHA_256.hex(credentials);
     }
 
     /**

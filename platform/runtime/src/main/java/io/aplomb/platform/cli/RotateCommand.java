@@ -77,10 +77,7 @@ public record RotateCommand(Map<String, String> environment, PrintStream out, Pr
                         new PasswordRotation(cluster, credential, out::println).run(force);
                 case REPLICATION -> cluster.databases().changeReplicationPassword(credential.set());
                 case SERVER_KEYS -> cluster.databases().renewCertificates(credential.set());
-                case GROUP_KEY ->
-                        throw CommandFailure.because(
-                                credential.description() + " cannot be changed while that serves",
-                                "  " + credential.advice());
+                case GROUP_KEY -> cluster.databases().changeGroupKey(credential.set());
             }
         } catch (IOException failed) {
             throw new IOException(

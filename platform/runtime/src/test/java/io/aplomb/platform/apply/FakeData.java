@@ -280,6 +280,11 @@ final class FakeData {
         }
 
         @Override
+        public void changeGroupKey(String name) throws IOException {
+            cluster.change("db change group key", () -> {});
+        }
+
+        @Override
         public void renewCertificates(String name) throws IOException {
             cluster.change("db renew certificates", () -> {});
         }

@@ -82,6 +82,10 @@ public final class Arbitrator {
                 new Arbiter(pair.ticket(), clock.monotonicMs(), new SecureRandom().nextLong()));
     }
 
+    synchronized boolean hasPairs() {
+        return !pairs.isEmpty();
+    }
+
     synchronized boolean knows(String fingerprint) {
         return pairs.values().stream()
                 .flatMap(each -> each.sites().stream())

@@ -9,6 +9,7 @@ import io.aplomb.cluster.model.SafetySettings;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.NodeView;
 import io.aplomb.cluster.node.SecretStore;
+import io.aplomb.host.rpc.CallFailedException;
 import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.time.Loop;
 import io.aplomb.sites.model.Arbitration;
@@ -60,7 +61,7 @@ public final class SiteMember {
     private final SiteGate gate;
     private final Environment environment;
     private final Clock clock;
-    private final String fingerprint;
+    private volatile String fingerprint;
     private final long startedAtMs;
     private final LeaseClock leaseClock; // guarded by itself
     private final TextCopies texts = new TextCopies();
@@ -340,6 +341,31 @@ public final class SiteMember {
         try (ForeignConnection connection = new ForeignConnection(environment, node.self())) {
             return connection.call(peerMachines(store.pairing()), operation, request);
         }
+    }
+
+    /** See {@link Sites#checkKey}. Only new connections show which key the others know. */
+    void checkKey() throws IOException {
+        Pairing site = store.pairing();
+        if (site.link().local().machines().size() < 2) {
+            throw CallFailedException.refused(
+                    "no other machine of this site could report a new key to %s"
+                            .formatted(site.link().peer().name()));
+        }
+        try {
+            SiteReport _ = callPeer(Sites.REPORT, Operation.EMPTY);
+            Optional<Arbitration> arbitration = site.configuration().arbitration();
+            if (arbitration.isPresent()) {
+                environment.connect(node.self(), arbitration.get().machine()).close();
+            }
+        } catch (IOException failed) {
+            throw new IOException(
+                    "the other site and the arbitrator must answer: " + failed.getMessage(),
+                    failed);
+        }
+    }
+
+    void keyChanged(String changed) {
+        fingerprint = changed;
     }
 
     private void arbitrate() throws IOException, InterruptedException {

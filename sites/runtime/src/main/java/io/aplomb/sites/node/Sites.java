@@ -209,6 +209,29 @@ public final class Sites implements ForeignMachines, AutoCloseable {
         return new Site(membership.cluster(), machines);
     }
 
+    /**
+     * Fails unless the other site and the arbitrator know this machine's key, and could learn of a
+     * new one.
+     */
+    public void checkKey() throws IOException {
+        if (arbitrator.hasPairs()) {
+            throw CallFailedException.refused(
+                    "it is the arbitrator of two sites, which could not learn of a new key");
+        }
+        SiteMember running = member;
+        if (running != null) {
+            running.checkKey();
+        }
+    }
+
+    /** Notes that this machine has a new key, which the reports then pass on. */
+    public void keyChanged(String fingerprint) {
+        SiteMember running = member;
+        if (running != null) {
+            running.keyChanged(fingerprint);
+        }
+    }
+
     /** Adds the handlers of the requests that the machines of this cluster send. */
     public void addHandlers(Operations operations) {
         operations

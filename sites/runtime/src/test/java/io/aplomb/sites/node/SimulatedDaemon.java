@@ -123,7 +123,7 @@ final class SimulatedDaemon implements ClusterNode, Environment {
 
     @Override
     public String fingerprint() {
-        return machine.name;
+        return machine.fingerprint;
     }
 
     @Override

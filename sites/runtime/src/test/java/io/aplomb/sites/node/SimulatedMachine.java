@@ -13,6 +13,8 @@ final class SimulatedMachine {
     final SimulatedSite site;
     final Path state;
 
+    String fingerprint;
+
     /** Whether the session that the store has for the node is still that of this machine. */
     boolean hasSession;
 
@@ -39,6 +41,7 @@ final class SimulatedMachine {
         this.site = site;
         this.name = name;
         this.state = state;
+        this.fingerprint = name;
     }
 
     boolean hasDaemon() {

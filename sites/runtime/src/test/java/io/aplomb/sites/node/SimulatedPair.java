@@ -69,7 +69,7 @@ final class SimulatedPair implements Clock {
 
     private final long seed;
     private final List<SimulatedMachine> machines = new ArrayList<>();
-    private final Sites arbitrator;
+    final Sites arbitrator;
 
     /** The writes since the last takeover that was allowed to lose some. */
     private final BitSet owedRows = new BitSet();
@@ -294,7 +294,7 @@ final class SimulatedPair implements Clock {
         }
         String response =
                 (arbitrates ? arbitrator : machine(target).daemon().sites)
-                        .handle(sender.name, false, call);
+                        .handle(sender.fingerprint, false, call);
         maybeDelay(MAX_REQUEST_MS);
         if (losesReply()) {
             throw new IOException("no answer");

@@ -73,6 +73,26 @@ class SiteMemberTest {
     }
 
     @Test
+    void machineKeys_changedOneAtATime_areLearnedByTheOtherSiteAndTheArbitrator() throws Exception {
+        SimulatedPair pair = new SimulatedPair(directory, 0, true, PlantedFault.NONE);
+        for (SimulatedMachine machine : pair.main.machines) {
+            Sites sites = machine.daemon().sites;
+            sites.checkKey();
+            machine.fingerprint = "new key of " + machine.name;
+            sites.keyChanged(machine.fingerprint);
+            assertThatThrownBy(sites::checkKey).hasMessageContaining("does not know this machine");
+
+            pair.runFor(10_000);
+
+            sites.checkKey();
+            assertThat(pair.arbitrator.knows(machine.fingerprint)).isTrue();
+            assertThat(pair.arbitrator.knows(machine.name)).isFalse();
+        }
+        assertThatThrownBy(pair.arbitrator::checkKey).hasMessageContaining("is the arbitrator");
+        assertThat(pair.serves(pair.main)).isTrue();
+    }
+
+    @Test
     void lease_thatEitherTheArbitratorOrTheOtherSiteRenews_staysValid() throws Exception {
         SimulatedPair pair = new SimulatedPair(directory, 0, true, PlantedFault.NONE);
         for (String link : List.of(pair.main.name, SimulatedPair.WAN)) {

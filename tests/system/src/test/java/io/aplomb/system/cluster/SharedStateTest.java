@@ -51,6 +51,7 @@ class SharedStateTest {
                         List.of("192.168.1."))) {
             form(lab);
             useSecret(lab);
+            rotateMachineKeys(lab);
             rotateKeys(lab);
             startBalancers(lab);
             rollOut(lab);
@@ -123,6 +124,21 @@ class SharedStateTest {
                 .as("the resource was not restarted")
                 .hasSize(2)
                 .containsAll(before);
+    }
+
+    /** The steps that follow show that the machines still reach each other. */
+    private void rotateMachineKeys(ClusterLab lab) throws Exception {
+        Path known = directory.resolve("n1/state/known-hosts");
+        List<String> before =
+                Files.readAllLines(known).stream().filter(line -> !line.startsWith("n1 ")).toList();
+
+        var rotated =
+                AdminSocket.of(lab.machine("n2"))
+                        .within(ROTATION_LIMIT)
+                        .ask("pcs", "cluster", "rotate", "--machine-keys");
+
+        assertThat(rotated.text()).as(lab::logs).contains("n3: has the key SHA256:");
+        assertThat(Files.readAllLines(known)).doesNotContainAnyElementsOf(before);
     }
 
     private static List<String> sleepers(ClusterLab lab) throws IOException {

@@ -26,6 +26,27 @@ class SecretRotationSoak {
     private static final String MARIADB =
             "MYSQL_PWD=%s mariadb -N -h 127.0.0.1 -P 6432 -u %2$s %2$s -e \"%3$s\"";
 
+    private static final String GALERA =
+            """
+            name: portal
+            machines: {node1: 192.0.2.11, node2: 192.0.2.12, node3: 192.0.2.13}
+            witness: node3
+            entry: {address: 192.0.2.100}
+            applications:
+              web: {on: [node1, node2], files: web, php: public}
+            database: {engine: galera, on: [node1, node2]}
+            """;
+    private static final String GALERA_PAGE =
+            """
+            <?php
+            $db = new mysqli(getenv('DATABASE_HOST'), getenv('DATABASE_USER'), getenv('DATABASE_PASSWORD'),
+                getenv('DATABASE_NAME'), (int) getenv('DATABASE_PORT'));
+            if (!$db->query("SHOW TABLES LIKE 'visits'")->num_rows) {
+                $db->query('CREATE TABLE IF NOT EXISTS visits (id INT AUTO_INCREMENT PRIMARY KEY)');
+            }
+            $db->query('INSERT INTO visits VALUES ()');
+            """;
+
     @TempDir private Path directory;
     private PlatformLab lab;
 
@@ -50,21 +71,25 @@ class SecretRotationSoak {
     }
 
     /** Sends SIGKILL to a rotation once it has printed a text. */
-    private void killRotationAt(String text) throws Exception {
+    private void killRotationAt(String secret, String text) throws Exception {
         String script =
                 """
-                aplomb secret rotate database-password >/tmp/killed 2>&1 &
+                aplomb secret rotate %2$s >/tmp/killed 2>&1 &
                 until grep -qs '%1$s' /tmp/killed || ! kill -0 $!; do sleep 0.1; done
                 sleep 1; kill -9 $!; cat /tmp/killed; grep -q '%1$s' /tmp/killed
                 """;
-        assertThat(onNode(script.formatted(text)).exitCode()).isZero();
+        assertThat(onNode(script.formatted(text, secret)).exitCode()).isZero();
     }
 
     /** Changes what the servers use among themselves, and requires that replication goes on. */
     private String rotateServerCredentials() throws Exception {
+        lab.must(ROTATE + "db-database-replication");
+        return rotateServerKeys();
+    }
+
+    private String rotateServerKeys() throws Exception {
         String key = "cat labs/trial/node1/*/var/lib/aplomb/cluster/databases/pki/host.pem | cksum";
         String before = lab.must(key);
-        lab.must(ROTATE + "db-database-replication");
         lab.must(ROTATE + "db-database-tls");
         assertThat(lab.must(key)).isNotEqualTo(before);
         return before;
@@ -108,8 +133,8 @@ class SecretRotationSoak {
         lab.underLoad(
                 SITE + "/visits",
                 () -> {
-                    killRotationAt("node2-8080, as the user aplomb_as_portal");
-                    killRotationAt("as the user portal");
+                    killRotationAt("database-password", "node2-8080, as the user aplomb_as_portal");
+                    killRotationAt("database-password", "as the user portal");
                     lab.must(ROTATE + "database-password");
                     return rotateServerCredentials();
                 });
@@ -125,6 +150,43 @@ class SecretRotationSoak {
         assertThat(story.curl("--retry 5", "/visits")).contains("Visits: 2");
     }
 
+    /** Returns whether the group's port on node1 completes a handshake with a key. */
+    private boolean galeraAccepts(String key) throws Exception {
+        String connect =
+                "openssl s_client -tls1_2 -connect 192.0.2.11:4567 -cert %s -brief </dev/null 2>&1 | grep -aq ESTABLISHED"
+                        .formatted(directory.resolve(key));
+        return onNode(connect).exitCode() == 0;
+    }
+
+    @Test
+    void galera_failsNoRequest_andRefusesTheFormerGroupKey() throws Exception {
+        Files.writeString(directory.resolve("platform.yaml"), GALERA);
+        Files.writeString(
+                Files.createDirectories(directory.resolve("web/public")).resolve("index.php"),
+                GALERA_PAGE);
+        new ApplicationStory(lab).up();
+        String copyKey = "cp $(find labs/trial/node1 -name group.pem | head -1) ";
+        lab.must(copyKey + "former.pem");
+        assertThat(galeraAccepts("former.pem")).isTrue();
+
+        lab.underLoad(
+                SITE + "/",
+                () -> {
+                    lab.must(NODE + "aplomb cluster rotate --machine-keys");
+                    killRotationAt("db-database-certificate", "giving the new key");
+                    lab.must(ROTATE + "db-database-certificate");
+                    lab.must(ROTATE + "database-password");
+                    return rotateServerKeys();
+                });
+
+        lab.must(copyKey + "next.pem");
+        assertThat(galeraAccepts("former.pem")).isFalse();
+        assertThat(galeraAccepts("next.pem")).isTrue();
+        lab.must(NODE + "aplomb db clone database node1");
+        assertThat(lab.must(NODE + "aplomb db status database")).doesNotContain("arbitrator on");
+        assertThat(lab.must(APPLY)).contains("No changes");
+    }
+
     @Test
     void mariadb_failsNoRequest() throws Exception {
         new WordPressSite(lab, directory).install();
@@ -134,7 +196,7 @@ class SecretRotationSoak {
         lab.underLoad(
                 SITE + WordPressSite.PAGE,
                 () -> {
-                    killRotationAt("check blog-node2");
+                    killRotationAt("database-password", "check blog-node2");
                     lab.must(ROTATE + "database-password");
                     return rotateServerCredentials();
                 });

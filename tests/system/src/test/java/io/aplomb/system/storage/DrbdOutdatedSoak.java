@@ -28,6 +28,8 @@ class DrbdOutdatedSoak {
             create(lab);
             FileChecker files = lab.startWriters(MOUNT, List.of("node1"));
             lab.awaitWrite(files, "node1");
+            rotateSecret(lab);
+            lab.awaitWrite(files, "node1");
             files.close();
 
             lab.cutCable("node1");
@@ -55,6 +57,19 @@ class DrbdOutdatedSoak {
                                     .output()
                                     .equals("hello\n"));
         }
+    }
+
+    /** Requires that both kernels have the new secret, and that the connection has stayed. */
+    private static void rotateSecret(DrbdLab lab) throws Exception {
+        String secret = "drbdsetup show data | grep shared-secret";
+        String connections = "dmesg | grep -c 'Peer authenticated'";
+        String before = lab.sh("node1", secret);
+        String connectionsBefore = lab.sh("node1", connections);
+
+        lab.run("volume rotate data");
+
+        assertThat(lab.sh("node1", secret)).isNotEqualTo(before).isEqualTo(lab.sh("node2", secret));
+        assertThat(lab.sh("node1", connections)).isEqualTo(connectionsBefore);
     }
 
     private static void create(DrbdLab lab) throws Exception {

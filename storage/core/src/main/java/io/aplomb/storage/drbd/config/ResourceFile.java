@@ -299,12 +299,20 @@ public final class ResourceFile {
             }
         }
         if (lacksSecret()) {
-            changed =
-                    changed.with("net", Statement.option("cram-hmac-alg", "sha256"))
-                            .with("net", Statement.option("shared-secret", '"' + secret + '"'));
+            changed = withSecret(changed, secret);
         }
         changed = withUnlessSet(changed, "net", TIMEOUTS);
         return new ResourceFile(withUnlessSet(changed, "disk", RESYNC_RATES), common);
+    }
+
+    /** Returns the resource with another shared secret. */
+    public ResourceFile withSecret(String secret) {
+        return new ResourceFile(withSecret(resource, secret), common);
+    }
+
+    private static Statement withSecret(Statement target, String secret) {
+        return target.with("net", Statement.option("cram-hmac-alg", "sha256"))
+                .with("net", Statement.option("shared-secret", '"' + secret + '"'));
     }
 
     private Statement withUnlessSet(Statement target, String section, List<Statement> options) {

@@ -46,6 +46,17 @@ class ResourceFileTest {
     }
 
     @Test
+    void withSecret_replacesOnlyTheSecret() {
+        String before = parse(COURSE, "").managed("former").text();
+
+        String after = parse(before, "").withSecret("next").text();
+
+        assertThat(after.lines())
+                .containsExactlyInAnyOrderElementsOf(
+                        before.replace("former", "next").lines().toList());
+    }
+
+    @Test
     void managed_correctsOwnAndInheritedSettingsAndKeepsOthers() {
         String common =
                 "global { usage-count no; } common { net { after-sb-1pri discard-secondary; } }";

@@ -61,7 +61,7 @@ final class DrbdAdoptCommand {
         throw CommandFailure.because("no node has " + ResourceFile.path(name));
     }
 
-    private static ResourceFile parse(
+    static ResourceFile parse(
             String node, String name, DrbdClient.Configuration files, Diagnostics found)
             throws CommandFailure {
         return ResourceFile.parse(name, files.resource(), files.common(), found)

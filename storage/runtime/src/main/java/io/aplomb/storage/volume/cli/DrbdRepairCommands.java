@@ -2,6 +2,7 @@ package io.aplomb.storage.volume.cli;
 
 import io.aplomb.api.platform.VolumeStatus;
 import io.aplomb.api.platform.VolumeStatus.VolumeState;
+import io.aplomb.base.Diagnostics;
 import io.aplomb.base.Suggestions;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.storage.drbd.CopyReport;
@@ -12,6 +13,7 @@ import io.aplomb.storage.drbd.config.ResourceFile;
 import io.aplomb.storage.drbd.node.DrbdClient;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -101,6 +103,39 @@ final class DrbdRepairCommands {
                         known ->
                                 DrbdTransitions.discard(
                                         known, copy.node(), System.currentTimeMillis()));
+    }
+
+    /**
+     * Changes the shared secret. DRBD checks it only when it connects, so replication goes on. A
+     * repetition also repairs files that an interruption has left different.
+     */
+    static int rotate(VolumeCall call) throws CommandFailure, IOException {
+        String name = call.operand(0);
+        List<String> nodes = DrbdResources.volume(call, name).nodes();
+        String secret = DrbdCreateCommand.newSecret();
+        List<ResourceFile> files = new ArrayList<>();
+        for (String node : nodes) {
+            DrbdClient.Configuration present = call.drbd(node, name).read();
+            files.add(
+                    DrbdAdoptCommand.parse(node, name, present, new Diagnostics())
+                            .withSecret(secret));
+        }
+        try {
+            for (String node : nodes) {
+                DrbdClient client = call.drbd(node, name);
+                client.write(files.get(nodes.indexOf(node)));
+                if (client.state().role() != DeviceState.Role.DOWN) {
+                    client.start();
+                }
+            }
+        } catch (IOException failed) {
+            throw CommandFailure.because(
+                    String.valueOf(failed.getMessage()),
+                    "  the nodes may be unable to reconnect until you repeat: aplomb volume rotate "
+                            + name);
+        }
+        call.progress("The shared secret of %s has been changed.".formatted(name));
+        return 0;
     }
 
     /** Waits for a connection, and then for the end of the resynchronization. */

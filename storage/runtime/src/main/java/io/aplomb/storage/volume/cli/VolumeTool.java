@@ -27,6 +27,7 @@ public final class VolumeTool implements Tool {
                     .add("heal", HealCommands::heal)
                     .add("secure", SecureCommand::run)
                     .add("resolve", HealCommands::resolve)
+                    .add("rotate", VolumeTool::refuseRotation)
                     .add("export", ClientResources::export)
                     .add("remove", RemoveCommand::run)
                     .add("destroy", RemoveCommand::run)
@@ -39,6 +40,7 @@ public final class VolumeTool implements Tool {
                     .add("grow", DrbdRepairCommands::grow)
                     .add("heal", DrbdRepairCommands::heal)
                     .add("resolve", DrbdRepairCommands::resolve)
+                    .add("rotate", DrbdRepairCommands::rotate)
                     .add("export", DrbdResources::export)
                     .add("remove", DrbdResources::remove)
                     .add("destroy", DrbdResources::remove);
@@ -70,6 +72,13 @@ public final class VolumeTool implements Tool {
     /** Returns the administration that reports to the caller. */
     public VolumeAdmin admin(ToolCall call) throws CommandFailure, InterruptedException {
         return new LocalVolumeAdmin(context(call, Arguments.NONE));
+    }
+
+    private static int refuseRotation(VolumeCall call) throws CommandFailure {
+        throw CommandFailure.because(
+                "the GlusterFS volume %s has no secret of its own"
+                        .formatted(call.volume(call.operand(0)).name()),
+                "  to replace the keys that it uses: aplomb cluster rotate");
     }
 
     private VolumeCall context(ToolCall call, Arguments arguments)
