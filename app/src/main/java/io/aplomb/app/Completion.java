@@ -19,7 +19,7 @@ final class Completion {
             fi
 
             # Prints the subcommands and options of a command, or fails if there is no such command.
-            _aplomb_words() {
+            _aplomb_candidates() {
               case $1 in
             @CASES@    *) return 1 ;;
               esac
@@ -28,12 +28,12 @@ final class Completion {
             _aplomb() {
               local command=aplomb current=${COMP_WORDS[COMP_CWORD]} excluded='-*' index
               for ((index = 1; index < COMP_CWORD; index++)); do
-                if _aplomb_words "$command ${COMP_WORDS[index]}" >/dev/null; then
+                if _aplomb_candidates "$command ${COMP_WORDS[index]}" >/dev/null; then
                   command="$command ${COMP_WORDS[index]}"
                 fi
               done
               case $current in -*) excluded= ;; esac
-              COMPREPLY=($(compgen -W "$(_aplomb_words "$command")" -X "$excluded" -- "$current"))
+              COMPREPLY=($(compgen -W "$(_aplomb_candidates "$command")" -X "$excluded" -- "$current"))
             }
 
             complete -o default -F _aplomb aplomb
@@ -52,19 +52,20 @@ final class Completion {
                 continue;
             }
             for (Command command : Commands.syntax(name).all().toList()) {
-                List<String> words = new ArrayList<>(Commands.optionNames(command));
-                command.subcommands().forEach(subcommand -> words.add(subcommand.name()));
+                List<String> candidates = new ArrayList<>(Commands.optionNames(command));
+                command.subcommands().forEach(subcommand -> candidates.add(subcommand.name()));
                 if (command.path().size() == 1) {
-                    words.addAll(Commands.imitatedOptionNames(name));
+                    candidates.addAll(Commands.imitatedOptionNames(name));
                 }
-                cases.append(branch(command.path(), words));
+                cases.append(branch(command.path(), candidates));
             }
         }
         return SCRIPT.replace("@CASES@", cases);
     }
 
-    private static String branch(List<String> path, List<String> words) {
+    private static String branch(List<String> path, List<String> candidates) {
         return "    '%s') echo ' %s' ;;\n"
-                .formatted(("aplomb " + String.join(" ", path)).strip(), String.join(" ", words));
+                .formatted(
+                        ("aplomb " + String.join(" ", path)).strip(), String.join(" ", candidates));
     }
 }

@@ -10,10 +10,10 @@ import java.util.regex.Pattern;
 /**
  * A command that a message or a document advises.
  *
- * @param words the arguments of {@code aplomb}
+ * @param arguments the arguments of {@code aplomb}
  * @param whole whether it is a line to copy, which must have all its operands, and not a mention
  */
-record Advice(List<String> words, boolean whole) {
+record Advice(List<String> arguments, boolean whole) {
     /** The text in place of a value that a message computes. It is also a valid number. */
     private static final String VALUE = "1";
 
@@ -108,33 +108,33 @@ record Advice(List<String> words, boolean whole) {
             } else if (!whole && !before.endsWith("`")) {
                 text = END_IN_PROSE.split(text, 2)[0];
             }
-            List<String> words = words(text);
+            List<String> arguments = arguments(text);
             // The word is also the name of an account, a package and a service.
             boolean introduced = whole || before.matches(".*([`']|: |run )");
-            if (!words.isEmpty()
-                    && !words.getFirst().endsWith(":")
-                    && (introduced || AdviceParser.NAMES.contains(words.getFirst()))) {
-                all.add(new Advice(words, whole && !text.contains("...")));
+            if (!arguments.isEmpty()
+                    && !arguments.getFirst().endsWith(":")
+                    && (introduced || AdviceParser.NAMES.contains(arguments.getFirst()))) {
+                all.add(new Advice(arguments, whole && !text.contains("...")));
             }
         }
     }
 
     /** Takes the optional parts of a synopsis, and the first of alternatives. */
-    private static List<String> words(String text) {
-        List<String> words = new ArrayList<>();
-        for (String word : ShellTokenizer.of(text.replaceAll("\\$\\(.*", VALUE))) {
-            String plain = word.replaceAll("[\\[\\]]|\\.\\.\\.|…|\\|.*", "");
+    private static List<String> arguments(String text) {
+        List<String> arguments = new ArrayList<>();
+        for (String token : ShellTokenizer.of(text.replaceAll("\\$\\(.*", VALUE))) {
+            String plain = token.replaceAll("[\\[\\]]|\\.\\.\\.|…|\\|.*", "");
             if (Set.of("COMMAND", "SUBCOMMAND", "OPTION", "options").contains(plain)
-                    && !words.contains("--")) {
+                    && !arguments.contains("--")) {
                 break;
-            } else if (words.size() == 1 && plain.equals(VALUE)) {
+            } else if (arguments.size() == 1 && plain.equals(VALUE)) {
                 break; // It may be a subcommand.
-            } else if (plain.equals(VALUE) && words.getLast().matches("--.*=.*")) {
+            } else if (plain.equals(VALUE) && arguments.getLast().matches("--.*=.*")) {
                 break; // It stands for further options.
             } else if (!plain.isEmpty()) {
-                words.add(plain);
+                arguments.add(plain);
             }
         }
-        return words;
+        return arguments;
     }
 }

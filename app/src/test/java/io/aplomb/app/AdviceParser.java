@@ -51,32 +51,35 @@ final class AdviceParser {
         if (index < 0 || Set.of("help", "version").contains(line.get(index))) {
             return Optional.empty();
         }
-        List<String> words = line.subList(index, line.size());
-        if (!NAMES.contains(words.getFirst())) {
-            return Optional.of("there is no command '%s'".formatted(words.getFirst()));
+        List<String> arguments = line.subList(index, line.size());
+        if (!NAMES.contains(arguments.getFirst())) {
+            return Optional.of("there is no command '%s'".formatted(arguments.getFirst()));
         }
         try {
-            words =
-                    Invocation.supports(words.getFirst())
-                            ? Invocation.of(words).localWords()
-                            : words;
+            arguments =
+                    Invocation.supports(arguments.getFirst())
+                            ? Invocation.of(arguments).localWords()
+                            : arguments;
             return ofCommand(
-                    words.getFirst().equals("pcs") ? words.subList(1, words.size()) : words, whole);
+                    arguments.getFirst().equals("pcs")
+                            ? arguments.subList(1, arguments.size())
+                            : arguments,
+                    whole);
         } catch (IOException | UsageException refused) {
             return Optional.of(String.valueOf(refused.getMessage()));
         }
     }
 
-    private static Optional<String> ofCommand(List<String> words, boolean whole)
+    private static Optional<String> ofCommand(List<String> arguments, boolean whole)
             throws UsageException {
-        if (words.isEmpty() || words.getFirst().startsWith("-")) {
-            return ofPcs(words);
+        if (arguments.isEmpty() || arguments.getFirst().startsWith("-")) {
+            return ofPcs(arguments);
         }
-        String name = words.getFirst();
-        List<String> rest = words.subList(1, words.size());
+        String name = arguments.getFirst();
+        List<String> rest = arguments.subList(1, arguments.size());
         if (!CommandTable.has(name)) {
             boolean pcs = ClusterUsage.pcsSubcommands().contains(name) || !NAMES.contains(name);
-            return pcs ? ofPcs(words) : Optional.empty();
+            return pcs ? ofPcs(arguments) : Optional.empty();
         }
         Command syntax = TABLE.computeIfAbsent(name, Commands::syntax);
         if (name.equals("cache") && !CacheCommand.accepts(rest) && !rest.isEmpty()) {
@@ -87,37 +90,37 @@ final class AdviceParser {
         boolean statusOfPcs =
                 name.equals("status") && !rest.contains("--json") && !rest.contains("--state");
         if (statusOfPcs || syntax.select(rest).is(Command.Trait.PCS)) {
-            return ofPcs(words);
+            return ofPcs(arguments);
         }
         Arguments _ = whole ? syntax.parse(rest) : syntax.parseBeginning(rest);
         return Optional.empty();
     }
 
     private static Optional<String> ofPcs(List<String> line) {
-        List<String> words = new ArrayList<>(line);
+        List<String> arguments = new ArrayList<>(line);
         for (String option : List.of("-f", "--state")) {
-            int index = words.indexOf(option);
+            int index = arguments.indexOf(option);
             if (index >= 0) {
-                words.subList(index, Math.min(index + 2, words.size())).clear();
+                arguments.subList(index, Math.min(index + 2, arguments.size())).clear();
             }
         }
-        if (words.size() > 1 && words.getFirst().equals("ticket")) {
+        if (arguments.size() > 1 && arguments.getFirst().equals("ticket")) {
             // The daemon has these subcommands, and the interpreter only their usage.
             return pcs(List.of("ticket", "--help")) instanceof PcsResult.Printed help
                             && help.output()
                                     .matches(
                                             "(?s).*\n +\\[?"
-                                                    + Pattern.quote(words.get(1))
+                                                    + Pattern.quote(arguments.get(1))
                                                     + "\\b.*")
                     ? Optional.empty()
                     : Optional.of("no such subcommand");
         }
-        return pcs(words) instanceof PcsResult.Refused refused
+        return pcs(arguments) instanceof PcsResult.Refused refused
                 ? refused.errors().stream().filter(PCS_SYNTAX_ERROR.asPredicate()).findFirst()
                 : Optional.empty();
     }
 
-    private static PcsResult pcs(List<String> words) {
+    private static PcsResult pcs(List<String> arguments) {
         List<Element> sections =
                 List.of(
                         Element.of("crm_config"),
@@ -133,7 +136,7 @@ final class AdviceParser {
         return Pcs.run(
                 new PcsRequest(
                         cib,
-                        words,
+                        arguments,
                         /* live= */ true,
                         OffsetDateTime.parse("2026-01-01T00:00:00Z"),
                         AgentCatalog.none()));

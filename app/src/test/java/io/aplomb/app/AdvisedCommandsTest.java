@@ -51,11 +51,12 @@ class AdvisedCommandsTest {
     private static List<String> problems(List<Advice> advice) {
         List<String> problems = new ArrayList<>();
         for (Advice each : advice) {
-            AdviceParser.problem(each.words(), each.whole())
+            AdviceParser.problem(each.arguments(), each.whole())
                     .map(problem -> problem.lines().findFirst().orElseThrow())
                     .ifPresent(
                             problem ->
-                                    problems.add(String.join(" ", each.words()) + ": " + problem));
+                                    problems.add(
+                                            String.join(" ", each.arguments()) + ": " + problem));
         }
         return problems;
     }

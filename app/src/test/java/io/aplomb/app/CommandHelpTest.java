@@ -72,8 +72,10 @@ class CommandHelpTest {
     void everyExample_isAccepted() {
         for (Command command : commands()) {
             for (String example : command.examples()) {
-                List<String> words = ShellTokenizer.of(example);
-                assertThat(AdviceParser.problem(words.subList(1, words.size()), /* whole= */ true))
+                List<String> arguments = ShellTokenizer.of(example);
+                assertThat(
+                                AdviceParser.problem(
+                                        arguments.subList(1, arguments.size()), /* whole= */ true))
                         .as(example)
                         .isEmpty();
             }

@@ -10,7 +10,7 @@ import java.util.Map;
  *
  * @param engine the engine's label, such as {@code postgresql}
  * @param primary the node whose data the others copy
- * @param options the options of {@code aplomb db setup}, by label
+ * @param options the options of {@code aplomb db create}, by label
  */
 public record ReplicaSetSpec(
         String name,

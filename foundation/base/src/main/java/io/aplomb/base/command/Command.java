@@ -89,7 +89,7 @@ public final class Command {
     public List<String> synopses() {
         List<String> synopses = new ArrayList<>();
         for (Form form : forms) {
-            String text = String.join(" ", path) + " " + String.join(" ", form.words());
+            String text = String.join(" ", path) + " " + String.join(" ", form.tokens());
             for (Option option : options) {
                 if (option.isHidden()) {
                     text = text.replace(" [" + option.term() + "]", "");
@@ -162,12 +162,12 @@ public final class Command {
     public Command withSettings(
             List<? extends Setting> initial, List<? extends Setting> changeable) {
         List<Option> all = new ArrayList<>();
-        if (hasWord(Form.SETTINGS)) {
+        if (hasToken(Form.SETTINGS)) {
             initial.stream().map(setting -> option("--", setting)).forEach(all::add);
         }
         all.addAll(options);
         List<Option> settings =
-                hasWord(Form.ASSIGNMENTS)
+                hasToken(Form.ASSIGNMENTS)
                         ? changeable.stream().map(setting -> option("", setting)).toList()
                         : List.of();
         return new Command(
@@ -223,7 +223,7 @@ public final class Command {
         boolean fewest = runnableForms().noneMatch(form -> form.takesOperands(count - 1));
         boolean allAfterDashes =
                 line.contains("--") && count == line.size() - line.indexOf("--") - 1;
-        if (hasWord("--") ? allAfterDashes : fewest) {
+        if (hasToken("--") ? allAfterDashes : fewest) {
             return arguments.withoutName();
         } else if (fewest) {
             throw wrongOperands(count);
@@ -266,7 +266,7 @@ public final class Command {
     }
 
     private Stream<Form> runnableForms() {
-        return forms.stream().filter(form -> !form.words().contains(Form.SUBCOMMAND));
+        return forms.stream().filter(form -> !form.tokens().contains(Form.SUBCOMMAND));
     }
 
     private UsageException unknownSubcommand(String name) {
@@ -317,8 +317,8 @@ public final class Command {
                 .map(text -> "the spelling has changed; use: " + text);
     }
 
-    private boolean hasWord(String word) {
-        return forms.stream().anyMatch(form -> form.words().contains(word));
+    private boolean hasToken(String token) {
+        return forms.stream().anyMatch(form -> form.tokens().contains(token));
     }
 
     private List<Command> subcommands(UnaryOperator<Command> change) {

@@ -58,7 +58,7 @@ public final class CommandTable {
 
     /** Returns a command or a subcommand, such as {@code cluster init}, which must exist. */
     public static Command get(String name) {
-        List<String> path = words(name);
+        List<String> path = tokens(name);
         Command command =
                 parse(BundledText.of(CommandTable.class, DIRECTORY + path.getFirst() + ".txt"))
                         .select(path.subList(1, path.size()));
@@ -80,14 +80,14 @@ public final class CommandTable {
         Paragraph paragraph = new Paragraph(paragraphs.removeFirst());
         parent.notes.forEach(paragraph.notes::putIfAbsent);
         parent.letters.forEach(paragraph.letters::putIfAbsent);
-        List<String> path = words(paragraph.synopses.getFirst()).subList(0, depth);
+        List<String> path = tokens(paragraph.synopses.getFirst()).subList(0, depth);
         List<Form> forms = paragraph.synopses.stream().map(line -> form(line, depth)).toList();
 
         Map<String, String> labels = new LinkedHashMap<>();
         List<Command> subcommands = new ArrayList<>();
         for (Form form : forms) {
             form.labels().forEach(labels::putIfAbsent);
-            if (form.words().contains(Form.SUBCOMMAND)) {
+            if (form.tokens().contains(Form.SUBCOMMAND)) {
                 Map<String, String> passed = new LinkedHashMap<>(form.labels());
                 passed.putAll(inherited);
                 String prefix = String.join(" ", path) + " ";
@@ -100,7 +100,7 @@ public final class CommandTable {
             inherited.forEach(labels::putIfAbsent);
         }
         if (paragraph.traits.contains(Command.Trait.IMPLIED)) {
-            String label = forms.getFirst().words().getFirst().replaceAll("\\W", "");
+            String label = forms.getFirst().tokens().getFirst().replaceAll("\\W", "");
             paragraph.description.add(label + " can be left out if there is only one.");
         }
         labels.put(Arguments.HELP, "");
@@ -121,11 +121,11 @@ public final class CommandTable {
 
     private static Form form(String synopsis, int depth) {
         String[] parts = synopsis.split(" # ", 2);
-        List<String> words = words(parts[0]);
-        return new Form(words.subList(depth, words.size()), parts.length > 1 ? parts[1] : "");
+        List<String> tokens = tokens(parts[0]);
+        return new Form(tokens.subList(depth, tokens.size()), parts.length > 1 ? parts[1] : "");
     }
 
-    private static List<String> words(String line) {
+    private static List<String> tokens(String line) {
         return List.of(line.split(" +", -1));
     }
 

@@ -20,7 +20,7 @@ public interface DatabaseCatalog {
      * A replica set.
      *
      * @param primary the node that accepts writes; empty if there is none
-     * @param definition the options of {@code aplomb db setup} that create the set again
+     * @param definition the options of {@code aplomb db create} that create the set again
      * @param role its part in the replication between two sites
      */
     record Description(
