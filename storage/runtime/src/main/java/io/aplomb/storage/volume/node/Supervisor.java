@@ -141,10 +141,11 @@ final class Supervisor {
                         daemon.isConnected(),
                         SystemClock.nowMs());
         if (healDaemonWatch.takeRestart(state, SystemClock.nowMs())) {
+            requireHarmlessStart(volume, resting);
             if (state == BrickState.UNCONNECTED) {
                 daemon.kill();
             }
-            forceStart(volume, resting, "the self-heal daemon");
+            forceStart("the self-heal daemon");
         }
     }
 
@@ -220,11 +221,11 @@ final class Supervisor {
         if (report.state() == BrickState.UNCONNECTED) {
             local.kill();
         }
-        forceStart(volume, resting, "the brick " + local.brick().path());
+        requireHarmlessStart(volume, resting);
+        forceStart("the brick " + local.brick().path());
     }
 
-    /** Has Gluster start every process of the volume that does not run, on all servers. */
-    private void forceStart(Volume volume, Set<String> resting, String process)
+    private void requireHarmlessStart(Volume volume, Set<String> resting)
             throws IOException, InterruptedException {
         // This fails if the administrator has stopped the volume.
         Set<String> offline = Gluster.LOCAL.run("volume", "status", name).offlineBricks();
@@ -235,6 +236,10 @@ final class Supervisor {
                     "Gluster would also start %s, which lacks its disk or is out of service"
                             .formatted(obstacle.get().name()));
         }
+    }
+
+    /** Has Gluster start every process of the volume that does not run, on all servers. */
+    private void forceStart(String process) throws IOException, InterruptedException {
         LOG.info("{}: restarting {}", name, process);
         Gluster.LOCAL.change("start", name, List.of("force"));
     }
