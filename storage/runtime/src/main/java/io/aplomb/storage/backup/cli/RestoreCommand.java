@@ -147,7 +147,11 @@ final class RestoreCommand {
         // After an interruption, the administrator can finish the restore with this command.
         call.progress(
                 "running: aplomb db create %s --replace --primary=%s %s"
-                        .formatted(set, primary, String.join(" ", spec.definition())));
+                        .formatted(
+                                set,
+                                primary,
+                                String.join(" ", spec.definition())
+                                        .replace("--nodes=", "--machines=")));
         call.sets().restore(call, spec.on(nodes, primary));
         if (job.settings().imported()) {
             call.progress(
