@@ -214,8 +214,10 @@ class HealthChecksTest {
             try (HealthChecks _ = start(proxies);
                     Wire wire = checked.accept()) {
                 assertThat(wire.readHead()).startsWith("GET / ");
-                wire.send("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n");
-                wire.send(("3e8\r\n" + "x".repeat(1_000) + "\r\n").repeat(200) + "0\r\n\r\n");
+                wire.send(
+                        "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n"
+                                + ("3e8\r\n" + "x".repeat(1_000) + "\r\n").repeat(200)
+                                + "0\r\n\r\n");
                 assertThat(nextLine()).contains("succeeded");
                 assertThat(wire.socket().getInputStream().read()).isEqualTo(-1);
             }

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * own virtual thread.
  */
 final class CheckRun {
+    /** Limits by how much a slow body delays the result, which is already known. */
+    private static final long DISCARD_TIMEOUT_MS = 250;
+
     private static final int MAX_PORT = 65_535;
 
     private final CheckPlan plan;
@@ -198,6 +201,7 @@ final class CheckRun {
     private void disconnect() {
         if (conversation != null) {
             if (connection != null && connection.closeMode() == CloseMode.CLOSE) {
+                connection.resetTimeout(DISCARD_TIMEOUT_MS);
                 conversation.discardResponse();
             }
             conversation.close();
