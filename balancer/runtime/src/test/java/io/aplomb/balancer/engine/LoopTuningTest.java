@@ -3,6 +3,7 @@ package io.aplomb.balancer.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.balancer.transport.Loop;
+import io.aplomb.testkit.Executables;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedClient;
@@ -228,7 +229,7 @@ class LoopTuningTest {
                 Files.writeString(
                         directory.resolve("check"),
                         "#!/bin/sh\ngrep -q 'NoNewPrivs:.1' /proc/self/status && exit 71\nexit 70\n");
-        assertThat(script.toFile().setExecutable(true)).isTrue();
+        Executables.make(script);
         boolean inherited =
                 Files.readString(Path.of("/proc/self/status")).contains("NoNewPrivs:\t1");
         try (var proxy =

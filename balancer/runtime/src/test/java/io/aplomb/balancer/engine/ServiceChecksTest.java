@@ -10,14 +10,13 @@ import io.aplomb.balancer.upstream.check.HealthChecks;
 import io.aplomb.balancer.upstream.check.HealthEvents;
 import io.aplomb.base.Check;
 import io.aplomb.base.Clock;
+import io.aplomb.testkit.Executables;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedServer;
 import io.aplomb.testkit.Wire;
-import io.aplomb.testkit.WritesPrograms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -30,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests database checks, external checks and email alerts. The expected traffic was recorded from
  * HAProxy 2.6.
  */
-@WritesPrograms
 class ServiceChecksTest {
 
     /** Reached only on failure. */
@@ -266,7 +264,7 @@ class ServiceChecksTest {
 
     private static void program(Path file, String text) throws IOException {
         Files.writeString(file, text);
-        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Executables.make(file);
     }
 
     private String nextLine() throws InterruptedException {

@@ -9,7 +9,6 @@ import io.aplomb.linux.ChildProcess;
 import io.aplomb.linux.Descriptors;
 import io.aplomb.linux.ProcessTable;
 import io.aplomb.linux.Processes;
-import io.aplomb.testkit.WritesPrograms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how an executor takes over the resources of an earlier one. */
 @Timeout(120)
-@WritesPrograms
 class AdoptionTest {
 
     private static final AgentName TOOL = new AgentName("ocf", "test", "tool");

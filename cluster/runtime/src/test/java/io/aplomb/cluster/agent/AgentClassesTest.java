@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.cluster.controller.AgentName;
 import io.aplomb.cluster.controller.OperationResult;
-import io.aplomb.testkit.WritesPrograms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
  * script that keeps unit states in files imitates the output and exit codes of systemctl.
  */
 @Timeout(120)
-@WritesPrograms
 class AgentClassesTest {
 
     private static final String SYSTEMCTL =

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.cluster.controller.AgentName;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
-import io.aplomb.testkit.WritesPrograms;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +19,6 @@ import org.xml.sax.InputSource;
 
 /** Tests the listing of agents and the retrieval of their metadata. */
 @Timeout(120)
-@WritesPrograms
 class AgentLibraryTest {
 
     @TempDir Path home;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.linux.ChildProcess;
 import io.aplomb.testkit.Polling;
-import io.aplomb.testkit.WritesPrograms;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,7 +17,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
-@WritesPrograms
 class BatchProgramTest {
     @TempDir private Path directory;
     private final Semaphore exits = new Semaphore(0);

@@ -10,7 +10,6 @@ import io.aplomb.cluster.watchdog.TargetProcesses;
 import io.aplomb.linux.ChildProcess;
 import io.aplomb.linux.ProcessTable;
 import io.aplomb.linux.Processes;
-import io.aplomb.testkit.WritesPrograms;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -29,7 +28,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code aplomb:Process}. */
 @Timeout(120)
-@WritesPrograms
 class ProcessAgentTest {
 
     private static final AgentName NAME = new AgentName("aplomb", null, "Process");

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.cluster.agent.example.FlagAgent;
 import io.aplomb.cluster.controller.AgentName;
-import io.aplomb.testkit.WritesPrograms;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -14,7 +13,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests an agent that another module provides as a service. */
-@WritesPrograms
 class ProvidedAgentTest {
     private static final AgentName FLAG = new AgentName("aplomb", null, "Flag");
 

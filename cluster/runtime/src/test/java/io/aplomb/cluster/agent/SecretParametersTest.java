@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.cluster.controller.AgentName;
 import io.aplomb.cluster.controller.OperationResult;
-import io.aplomb.testkit.WritesPrograms;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +13,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests parameters that refer to the fixture's secret {@code db}. */
-@WritesPrograms
 class SecretParametersTest {
     private static final AgentName OCF = new AgentName("ocf", "test", "Talker");
     private static final AgentName PROCESS = new AgentName("aplomb", null, "Process");

@@ -1,10 +1,10 @@
 package io.aplomb.cluster.agent;
 
+import io.aplomb.testkit.Executables;
 import io.aplomb.testkit.Polling;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 
 /** The script {@code ./slow}, which notes each SIGTERM, and needs half a second to exit. */
 final class SlowProgram {
@@ -26,9 +26,7 @@ final class SlowProgram {
     /** Writes the script into the directory in which it will run. */
     SlowProgram(Path directory) throws IOException {
         this.notes = directory.resolve("notes");
-        Files.setPosixFilePermissions(
-                Files.writeString(directory.resolve("slow"), SCRIPT),
-                PosixFilePermissions.fromString("rwx------"));
+        Executables.make(Files.writeString(directory.resolve("slow"), SCRIPT));
     }
 
     void awaitStart() throws Exception {

@@ -3,7 +3,6 @@ package io.aplomb.cluster.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.cluster.controller.AgentName;
-import io.aplomb.testkit.WritesPrograms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the parameters that an agent gets after the configuration of its resource has changed. */
 @Timeout(120)
-@WritesPrograms
 class StartParametersTest {
     private static final AgentName TOOL = new AgentName("ocf", "test", "tool");
 

@@ -9,7 +9,6 @@ import io.aplomb.linux.Processes;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ProjectDirectory;
 import io.aplomb.testkit.RequiredTool;
-import io.aplomb.testkit.WritesPrograms;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -30,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code aplomb:Tomcat} with the real Tomcat that the build of examples/progres unpacks. */
 @Timeout(300)
-@WritesPrograms
 class TomcatAgentTest {
 
     private static final AgentName NAME = new AgentName("aplomb", null, "Tomcat");

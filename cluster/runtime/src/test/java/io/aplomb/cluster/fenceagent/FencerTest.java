@@ -9,12 +9,11 @@ import io.aplomb.cluster.fence.FenceConfiguration;
 import io.aplomb.cluster.fence.FenceDevice;
 import io.aplomb.cluster.fence.FenceLevel;
 import io.aplomb.cluster.fence.FenceMetadata;
+import io.aplomb.testkit.Executables;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
-import io.aplomb.testkit.WritesPrograms;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +28,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the fencer with real agents: the distribution's and some that the test writes. */
 @Timeout(180)
-@WritesPrograms
 class FencerTest {
     private static final int LIMIT_S = 60;
     private static final long LIMIT_MS = 60_000;
@@ -71,7 +69,7 @@ class FencerTest {
     void agent() throws Exception {
         Path file = directory.resolve("fence_test");
         Files.writeString(file, AGENT.replace("FOLDER", directory.toString()));
-        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Executables.make(file);
         agents = new FenceAgents(List.of(directory));
     }
 

@@ -7,10 +7,9 @@ import io.aplomb.cluster.controller.FencingRecord;
 import io.aplomb.cluster.controller.Membership;
 import io.aplomb.cluster.fenceagent.FenceAgents;
 import io.aplomb.cluster.model.Element;
-import io.aplomb.testkit.WritesPrograms;
+import io.aplomb.testkit.Executables;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -20,7 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the path from the cluster configuration to a running fence agent. */
 @Timeout(180)
-@WritesPrograms
 class DeviceFencingTest {
     private static final int LIMIT_S = 60;
     private static final long LIMIT_MS = 60_000;
@@ -43,7 +41,7 @@ class DeviceFencingTest {
     void configuredDevice_fences_andAStartedOneIsKnown() throws Exception {
         Path agent = directory.resolve("fence_test");
         Files.writeString(agent, AGENT.replace("FOLDER", directory.toString()));
-        Files.setPosixFilePermissions(agent, PosixFilePermissions.fromString("rwx------"));
+        Executables.make(agent);
         try (DeviceFencing fencing =
                 new DeviceFencing(
                         "n9", new FenceAgents(List.of(directory)).withSecrets(_ -> "a"))) {

@@ -5,13 +5,12 @@ import static io.aplomb.cluster.notify.AlertClusterFixture.pairs;
 import static io.aplomb.cluster.notify.AlertClusterFixture.recipient;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.Executables;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.SystemTest;
-import io.aplomb.testkit.WritesPrograms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
@@ -20,7 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests alerts with real scripts. */
 @Timeout(120)
-@WritesPrograms
 class ScriptAlertsTest {
     private static final Path SAMPLE = Path.of("/usr/share/pacemaker/alerts/alert_file.sh.sample");
 
@@ -33,7 +31,7 @@ class ScriptAlertsTest {
     }
 
     private static Path executable(Path script) throws IOException {
-        return Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xr-x"));
+        return Executables.make(script);
     }
 
     private Path output() {

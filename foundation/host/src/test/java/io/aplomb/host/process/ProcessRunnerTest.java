@@ -9,11 +9,10 @@ import io.aplomb.linux.Poller;
 import io.aplomb.linux.ProcessDescriptor;
 import io.aplomb.linux.ProcessTable;
 import io.aplomb.linux.SystemCallException;
-import io.aplomb.testkit.WritesPrograms;
+import io.aplomb.testkit.Executables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -21,7 +20,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
-@WritesPrograms
 class ProcessRunnerTest {
 
     @TempDir Path directory;
@@ -79,7 +77,7 @@ class ProcessRunnerTest {
     @Test
     void run_scriptWithoutInterpreterLine_isRunByTheShell() throws Exception {
         Path script = Files.writeString(directory.resolve("script"), "exit $1\n");
-        Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+        Executables.make(script);
         assertThat(new ProcessRunner(List.of(script.toString(), "7")).run(30, SECONDS).status())
                 .isEqualTo(7);
     }

@@ -10,7 +10,6 @@ import io.aplomb.host.control.ControlSocketDirectory;
 import io.aplomb.host.control.ProcessStatusReport;
 import io.aplomb.host.process.ProcessSignals;
 import io.aplomb.testkit.DocumentedText;
-import io.aplomb.testkit.WritesPrograms;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -24,7 +23,6 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@WritesPrograms
 final class MonRunTest {
 
     private static final long TIMEOUT_NS = 30_000_000_000L;

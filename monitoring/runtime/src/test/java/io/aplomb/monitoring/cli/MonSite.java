@@ -1,10 +1,10 @@
 package io.aplomb.monitoring.cli;
 
+import io.aplomb.testkit.Executables;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -67,7 +67,7 @@ record MonSite(Path directory) {
     private void script(String name, String text) throws IOException {
         Path file = directory.resolve(name);
         Files.writeString(file, text);
-        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Executables.make(file);
     }
 
     Path configuration() {

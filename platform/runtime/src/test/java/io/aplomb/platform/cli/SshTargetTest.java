@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.platform.apply.Source;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.remote.Ssh;
+import io.aplomb.testkit.Executables;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -75,9 +76,7 @@ class SshTargetTest {
     }
 
     private void program(String name, String script) throws IOException {
-        Files.setPosixFilePermissions(
-                Files.writeString(directory.resolve(name), "#!/bin/sh\n" + script),
-                PosixFilePermissions.fromString("rwxr-xr-x"));
+        Executables.make(Files.writeString(directory.resolve(name), "#!/bin/sh\n" + script));
     }
 
     private Map<String, String> environment() {

@@ -14,7 +14,6 @@ import io.aplomb.platform.compile.Task;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.SystemTest;
-import io.aplomb.testkit.WritesPrograms;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the way of an application's files from the client to a machine's directory. */
-@WritesPrograms
 class ReleasesTest {
     private static final String READER = "nobody";
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.base.SourcePosition;
 import io.aplomb.linux.SystemCallException;
+import io.aplomb.testkit.Executables;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.vip.model.TrackProcess;
 import java.io.IOException;
@@ -31,7 +32,7 @@ class TrackProcessWatcherTest {
     @BeforeEach
     void copy() throws IOException {
         String name = "ap" + Long.toString(System.nanoTime() & 0xff_ffff_ffffL, 36);
-        program = Files.copy(RequiredTool.path("sleep"), directory.resolve(name));
+        program = Executables.make(Files.copy(RequiredTool.path("sleep"), directory.resolve(name)));
     }
 
     @Test
