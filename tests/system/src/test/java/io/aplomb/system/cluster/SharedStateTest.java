@@ -51,9 +51,9 @@ class SharedStateTest {
                         List.of("192.168.1."))) {
             form(lab);
             useSecret(lab);
-            rotateMachineKeys(lab);
             rotateKeys(lab);
             startBalancers(lab);
+            rotateMachineKeys(lab);
             rollOut(lab);
             removeMember(lab);
             assertThat(filesWithPassword(directory)).isEmpty();
