@@ -10,6 +10,7 @@ import io.aplomb.system.cluster.lab.ClusterLab;
 import io.aplomb.system.cluster.lab.ClusterUnderLoad;
 import io.aplomb.system.cluster.lab.RestState;
 import io.aplomb.testkit.Polling;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -23,18 +24,21 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Applies a series of failures to one three-machine cluster under load. After each, every resource
- * must be active exactly once and no change may be lost.
+ * Applies a series of faults to one three-machine cluster under load, on the default timing. After
+ * each, every resource must be active exactly once and no change may be lost. The cluster must do
+ * no more than each fault requires, which for many is nothing.
  */
 @TestInstance(Lifecycle.PER_CLASS)
 @RunsClusters
 class ClusterFailureTest {
+    /** Long enough for the silence timeout and the lease to expire. */
     private static final long BEYOND_LEASE_MS = 3_500;
 
     @TempDir private static Path directory;
 
     private ClusterLab lab;
     private ClusterUnderLoad cluster;
+    private RestState before;
 
     @BeforeAll
     void form() throws Exception {
@@ -49,7 +53,7 @@ class ClusterFailureTest {
 
     @BeforeEach
     void healthy() throws Exception {
-        cluster.awaitHealthy();
+        before = cluster.awaitHealthy();
         cluster.resetGaps();
     }
 
@@ -157,7 +161,6 @@ class ClusterFailureTest {
     void twoMachinesPartitionedFromEachOther_stayHealthy() throws Exception {
         LabMachine holder = cluster.holder();
         LabMachine other = cluster.others(holder).getFirst();
-        RestState before = cluster.awaitHealthy();
         lab.loseFrames(holder, other);
         lab.loseFrames(other, holder);
         Polling.pause(BEYOND_LEASE_MS);
@@ -175,5 +178,140 @@ class ClusterFailureTest {
         }
         cluster.awaitHealthy();
         report("all power cut");
+    }
+
+    private void pauseDaemon(LabMachine machine, long pauseMs) throws Exception {
+        lab.daemon(machine).signal(Signal.STOP);
+        Polling.pause(pauseMs);
+        lab.daemon(machine).signal(Signal.CONT);
+    }
+
+    private static void pauseMachine(LabMachine machine, long pauseMs) throws Exception {
+        machine.signalAll(Signal.STOP);
+        Polling.pause(pauseMs);
+        machine.signalAll(Signal.CONT);
+    }
+
+    /** Moves all resources off a machine, where their stickiness keeps them from returning. */
+    private LabMachine emptied(LabMachine machine) throws Exception {
+        lab.pcs(machine, "node standby %s --wait=60".formatted(machine.name()));
+        lab.pcs(machine, "node unstandby " + machine.name());
+        before = cluster.awaitHealthy();
+        assertThat(before.resourcesOn(machine.name())).isEmpty();
+        return machine;
+    }
+
+    @Test
+    void idleLeaderPausesRepeatedly_nothingHappensOnItsReturn() throws Exception {
+        LabMachine idle = emptied(lab.machine(before.leader()));
+
+        for (int round = 0; round < 2; round++) {
+            pauseDaemon(idle, 1_000);
+            cluster.assertUndisturbedSince(before);
+            pauseMachine(idle, 1_000);
+            cluster.assertUndisturbedSince(before);
+        }
+    }
+
+    @Test
+    void idleMachinePausesBeyondItsLease_isFencedOnce() throws Exception {
+        LabMachine idle = emptied(cluster.others(cluster.holder()).getFirst());
+
+        idle.signalAll(Signal.STOP);
+        cluster.awaitEvacuation(idle);
+        idle.signalAll(Signal.CONT);
+        cluster.awaitHealthy();
+        Polling.pause(BEYOND_LEASE_MS);
+
+        RestState after = cluster.awaitHealthy();
+        assertThat(after.fencedSince(before)).containsExactly(idle.name());
+        assertThat(after.restartedSince(before)).isEmpty();
+    }
+
+    @Test
+    void ownersDaemonPauses_nothingHappens() throws Exception {
+        pauseDaemon(cluster.holder(), 250);
+        cluster.assertUndisturbedSince(before);
+
+        pauseDaemon(cluster.holder(), 10_000);
+        cluster.assertUndisturbedSince(before);
+    }
+
+    @Test
+    void ownersLinkIsSlowAndLossy_nothingHappens() throws Exception {
+        // A second network would hide most of the losses.
+        lab.unplug(cluster.holder(), 1);
+        lab.slow(cluster.holder(), Duration.ofMillis(100));
+        lab.dropShare(cluster.holder(), 5);
+        Polling.pause(BEYOND_LEASE_MS);
+
+        cluster.assertUndisturbedSince(before);
+    }
+
+    @Test
+    void daemonIsKilledOrRestarted_itsSuccessorAdoptsTheResources() throws Exception {
+        LabMachine parent = lab.machine(before.activation(ClusterUnderLoad.PROCESS).machine());
+        LabMachine holder = cluster.holder();
+
+        lab.daemon(holder).kill();
+        Polling.pause(BEYOND_LEASE_MS);
+        lab.startDaemon(holder);
+        cluster.assertUndisturbedSince(before);
+        lab.restartDaemon(parent, Signal.USR1);
+        cluster.assertUndisturbedSince(before);
+
+        // The new daemon must also supervise what it has adopted.
+        cluster.crash(ClusterUnderLoad.PROCESS, before);
+        assertThat(cluster.awaitHealthy().restartedSince(before))
+                .containsExactly(ClusterUnderLoad.PROCESS);
+    }
+
+    @Test
+    void maintenanceMode_leavesResourcesAloneWhateverHappensToTheNode() throws Exception {
+        LabMachine holder = cluster.holder();
+        lab.pcs(holder, "property set maintenance-mode=true");
+        try {
+            lab.pcs(holder, "cluster stop");
+            Polling.pause(BEYOND_LEASE_MS);
+            lab.pcs(holder, "cluster start");
+            assertThat(cluster.awaitHealthy().restartedSince(before)).isEmpty();
+
+            lab.restartDaemon(holder, Signal.TERM);
+            assertThat(cluster.awaitHealthy().restartedSince(before)).isEmpty();
+
+            pauseMachine(holder, BEYOND_LEASE_MS);
+            assertThat(cluster.awaitHealthy().restartedSince(before)).isEmpty();
+        } finally {
+            lab.pcs(cluster.others(holder).getFirst(), "property unset maintenance-mode");
+        }
+        assertThat(cluster.awaitHealthy().restartedSince(before)).isEmpty();
+    }
+
+    @Test
+    void unrelatedStartIsPending_takeoverDoesNotWaitForIt() throws Exception {
+        LabMachine holder = cluster.holder();
+        LabMachine other = cluster.others(holder).getFirst();
+        Path gate = lab.shared().resolve("gate");
+        lab.pcs(
+                other,
+                "resource create slow ocf:aplomb:Marker %s start_after=%s op start timeout=600s --disabled"
+                        .formatted(cluster.markers().parameter(), gate));
+        lab.pcs(other, "constraint location slow prefers " + other.name());
+        lab.pcs(other, "resource enable slow");
+        try {
+            Path log = lab.shared().resolve("markers");
+            lab.await("the start is pending", () -> Files.readString(log).contains(" slow start"));
+
+            holder.powerOff();
+            cluster.awaitTakeover(holder);
+
+            assertThat(cluster.markers().activeSince(0, "slow")).isEmpty();
+        } finally {
+            Files.createFile(gate);
+        }
+        lab.await("the start ends", () -> cluster.markers().activeSince(0, "slow").isPresent());
+        lab.pcs(other, "resource delete slow");
+        lab.bootAgain(holder);
+        cluster.awaitHealthy();
     }
 }

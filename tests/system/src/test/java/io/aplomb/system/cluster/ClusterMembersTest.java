@@ -12,45 +12,76 @@ import io.aplomb.system.Launcher;
 import io.aplomb.system.RunsClusters;
 import io.aplomb.system.cluster.lab.AdminSocket;
 import io.aplomb.system.cluster.lab.ClusterLab;
-import io.aplomb.system.cluster.lab.MarkerLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests machines that join by themselves, networks that are added and removed, and recovery after
- * losing the majority.
+ * Tests, on one cluster of three machines that have joined by themselves, what the members share:
+ * keys, secrets, networks, the configuration and files. The last test removes a member.
  */
+@TestInstance(Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @RunsClusters
 class ClusterMembersTest {
-    @TempDir private Path directory;
+    @TempDir private static Path directory;
 
-    private static ClusterLab withDaemons(Path directory, int machines) throws Exception {
-        List<String> names = List.of("n1", "n2", "n3").subList(0, machines);
-        ClusterLab lab =
+    private ClusterLab lab;
+    private LabMachine n1;
+    private LabMachine n3;
+
+    @BeforeAll
+    void machinesJoinByThemselves() throws Exception {
+        lab =
                 ClusterLab.boot(
-                        directory, Launcher.built(), names, List.of("192.168.1.", "192.168.2."));
+                        directory,
+                        Launcher.built(),
+                        List.of("n1", "n2", "n3"),
+                        List.of("192.168.1.", "192.168.2."));
+        n1 = lab.machine("n1");
+        n3 = lab.machine("n3");
+        SharedStateSteps.writeFirstFiles(lab);
         lab.startDaemons(lab.machines());
-        return lab;
+        List<String> joins =
+                lab.runOrFail(n1, "cluster", "init", "members", "addr=" + n1.address())
+                        .lines()
+                        .filter(line -> line.matches("  echo \\S+ \\| aplomb cluster join .*"))
+                        .map(line -> line.replace("| aplomb", "| " + Launcher.built()))
+                        .toList();
+        assertThat(joins).hasSize(2);
+        lab.machine("n2").runChecked("sh", "-c", joins.getFirst());
+        n3.runChecked("sh", "-c", joins.getLast());
     }
 
-    static ClusterLab formed(Path directory, int machines) throws Exception {
-        ClusterLab lab = withDaemons(directory, machines);
-        List<String> setup = new ArrayList<>(List.of("cluster", "setup", "members"));
-        for (LabMachine machine : lab.machines()) {
-            setup.addAll(List.of(machine.name(), "addr=" + machine.address()));
+    @BeforeEach
+    void allAreOnline() throws Exception {
+        lab.awaitStatus(n1, "Online: [ n1 n2 n3 ]");
+    }
+
+    @AfterEach
+    void repair() throws Exception {
+        lab.repair();
+    }
+
+    @AfterAll
+    void end() throws Exception {
+        if (lab != null) {
+            lab.close();
         }
-        LabMachine first = lab.machine("n1");
-        lab.runOrFail(first, setup.toArray(String[]::new));
-        lab.runOrFail(first, "cluster", "start", "--all", "--wait=60");
-        return lab;
     }
 
     private static String links(LabMachine machine) throws IOException {
@@ -58,51 +89,69 @@ class ClusterMembersTest {
     }
 
     @Test
-    void machineJoinsByItself_andASecondNetworkKeepsItConnected() throws Exception {
-        try (ClusterLab lab = withDaemons(directory, 3)) {
-            LabMachine n1 = lab.machine("n1");
-            LabMachine n3 = lab.machine("n3");
-            List<String> joins =
-                    lab.runOrFail(n1, "cluster", "init", "members", "addr=" + n1.address())
-                            .lines()
-                            .filter(line -> line.matches("  echo \\S+ \\| aplomb cluster join .*"))
-                            .map(line -> line.replace("| aplomb", "| " + Launcher.built()))
-                            .toList();
-            assertThat(joins).hasSize(2);
-            lab.machine("n2").runChecked("sh", "-c", joins.getFirst());
-            n3.runChecked("sh", "-c", joins.getLast());
-            String token = lab.runOrFail(n1, "cluster", "token").lines().findFirst().orElseThrow();
-            lab.awaitStatus(n1, "Online: [ n1 n2 n3 ]");
-            ProgramResult again = lab.run(n3, "cluster", "join", n1.address(), "-p", token);
-            assertThat(again.output()).contains("already a member of the cluster 'members'");
+    @Order(1)
+    void secret_reachesItsResource_alsoAfterTheKeysAreReplaced() throws Exception {
+        lab.pcs(n1, "property set stonith-enabled=false");
+        SharedStateSteps.useSecret(lab);
+        SharedStateSteps.rotateKeys(lab);
+        SharedStateSteps.assertNoFileHasTheSecret(lab);
+        SharedStateSteps.removeUsersOfSecret(lab);
+        lab.pcs(n1, "property unset stonith-enabled");
+    }
 
-            memberThatMissedAnAdmissionLearnsTheFingerprint(lab);
-            formerMemberLearnsNewFingerprints(lab);
-            successorIsAddedAfterAnInterruptedRemoval(lab);
-            watchdogsOfAllNodesAreReported(lab);
+    @Test
+    @Order(2)
+    void member_cannotJoinTwice_andLearnsNewFingerprints() throws Exception {
+        String token = lab.pcs(n1, "cluster token").lines().findFirst().orElseThrow();
+        ProgramResult again = lab.run(n3, "cluster", "join", n1.address(), "-p", token);
+        assertThat(again.output()).contains("already a member of the cluster 'members'");
+        memberThatMissedAnAdmissionLearnsTheFingerprint();
+        formerMemberLearnsNewFingerprints();
+        successorIsAddedAfterAnInterruptedRemoval();
+        watchdogsOfAllNodesAreReported();
+    }
 
-            lab.runOrFail(
-                    n1,
-                    "cluster",
-                    "link",
-                    "add",
-                    "n1=" + n1.address(1),
-                    "n2=" + lab.machine("n2").address(1),
-                    "n3=" + n3.address(1));
-            lab.await(
-                    "the second network works",
-                    () -> {
-                        String links = links(n3);
-                        return links.contains("LINK ID 1") && !links.contains("disconnected");
-                    });
-            lab.unplug(n3, 0);
-            lab.await("the first one does not", () -> links(n3).contains("disconnected"));
-            assertThat(lab.runOrFail(n1, "pcs", "status")).contains("Online: [ n1 n2 n3 ]");
-        }
+    @Test
+    @Order(3)
+    void secondNetwork_keepsAMachineConnected() throws Exception {
+        lab.pcs(
+                n1,
+                "cluster link add n1=%s n2=%s n3=%s"
+                        .formatted(n1.address(1), lab.machine("n2").address(1), n3.address(1)));
+        lab.await(
+                "the second network works",
+                () -> {
+                    String links = links(n3);
+                    return links.contains("LINK ID 1") && !links.contains("disconnected");
+                });
+        lab.unplug(n3, 0);
+        lab.await("the first one does not", () -> links(n3).contains("disconnected"));
+        assertThat(lab.pcs(n1, "status")).contains("Online: [ n1 n2 n3 ]");
+    }
+
+    @Test
+    @Order(4)
+    void configuration_underKillsAndPartitions_isLinearizable() throws Exception {
+        ConfigurationSteps.run(lab);
+    }
+
+    @Test
+    @Order(5)
+    void files_reachTheMembers_orNoneOfThem() throws Exception {
+        SharedStateSteps.startBalancers(lab);
+        SharedStateSteps.rotateMachineKeys(lab);
+        SharedStateSteps.rollOut(lab);
+    }
+
+    @Test
+    @Order(6)
+    void removedMember_isLockedOut() throws Exception {
+        SharedStateSteps.removeMember(lab);
+        SharedStateSteps.assertNoFileHasTheSecret(lab);
     }
 
     /** The daemon of n2 starts with the fingerprint of an earlier n3. */
-    private void memberThatMissedAnAdmissionLearnsTheFingerprint(ClusterLab lab) throws Exception {
+    private void memberThatMissedAnAdmissionLearnsTheFingerprint() throws Exception {
         LabMachine n2 = lab.machine("n2");
         Path known = directory.resolve("n2/state/known-hosts");
         String hosts = Files.readString(known);
@@ -112,13 +161,14 @@ class ClusterMembersTest {
         lab.restartDaemon(n2, Signal.KILL);
         lab.awaitDaemon(n2);
 
-        lab.await("n2 reaches n3", () -> lab.run(n2, "cluster", "enable", "n3").exitCode() == 0);
+        lab.await(
+                "n2 reaches n3",
+                () -> AdminSocket.of(n2).ask("pcs", "cluster", "enable", "n3").succeeded());
         lab.pcs(n2, "cluster disable n3");
     }
 
     /** While n3 is not a member, n2 gets another certificate, as it does when it is replaced. */
-    private void formerMemberLearnsNewFingerprints(ClusterLab lab) throws Exception {
-        LabMachine n1 = lab.machine("n1");
+    private void formerMemberLearnsNewFingerprints() throws Exception {
         lab.pcs(n1, "cluster node remove n3");
         Path known = directory.resolve("n3/state/known-hosts");
         String hosts = Files.readString(known);
@@ -137,8 +187,7 @@ class ClusterMembersTest {
      * admission has configured n3, in an earlier generation. Only n1 has taken the first step of a
      * rotation.
      */
-    private void successorIsAddedAfterAnInterruptedRemoval(ClusterLab lab) throws Exception {
-        LabMachine n1 = lab.machine("n1");
+    private void successorIsAddedAfterAnInterruptedRemoval() throws Exception {
         NodeFiles files = new NodeFiles(directory.resolve("n3/state"));
         Membership configured = files.membership().orElseThrow();
         lab.pcs(n1, "cluster node remove n3");
@@ -164,8 +213,7 @@ class ClusterMembersTest {
         return new Membership(known.cluster(), known.id(), generation, known.members());
     }
 
-    private static void watchdogsOfAllNodesAreReported(ClusterLab lab) throws Exception {
-        LabMachine n1 = lab.machine("n1");
+    private void watchdogsOfAllNodesAreReported() throws Exception {
         Path dog = Files.createFile(lab.shared().resolve("dog"));
         lab.pcs(n1, "property set watchdog-device=" + dog);
         lab.await("all feed it", () -> lab.pcs(n1, "property").contains("have-watchdog: true"));
@@ -174,48 +222,5 @@ class ClusterMembersTest {
                 "have-watchdog is false",
                 () -> lab.pcs(n1, "property").contains("have-watchdog: false"));
         lab.await("it is disarmed", () -> Files.readString(dog).contains("V"));
-    }
-
-    /** Each machine ran alone while the other was off. The second one's changes win. */
-    @Test
-    void bothRanAlone_theFirstRunsNothingUntilTheyReconnect_andYields() throws Exception {
-        try (ClusterLab lab = formed(directory, 2)) {
-            LabMachine n1 = lab.machine("n1");
-            LabMachine n2 = lab.machine("n2");
-            MarkerLog log = new MarkerLog(Files.createFile(lab.shared().resolve("markers")));
-            lab.runOrFail(n1, "property", "set", "stonith-enabled=false");
-            lab.runOrFail(n1, "resource", "create", "m", "ocf:aplomb:Marker", log.parameter());
-            n1.powerOff();
-            lab.awaitStatus(n2, "No quorum: 1 of 2 voters");
-            lab.runOrFail(n2, "quorum", "unblock", "--force");
-            awaitMarker(lab, log, n2);
-            n2.powerOff();
-            lab.bootAgain(n1);
-            lab.awaitDaemon(n1);
-            lab.runOrFail(n1, "cluster", "start");
-            lab.awaitStatus(n1, "No quorum: 1 of 2 voters");
-            assertThat(lab.run(n1, "quorum", "unblock").exitCode()).isEqualTo(1);
-            lab.runOrFail(n1, "quorum", "unblock", "--force");
-            awaitMarker(lab, log, n1);
-            lab.runOrFail(n1, "resource", "create", "later", "ocf:pacemaker:Dummy");
-
-            lab.bootAgain(n2);
-            lab.isolate(n2);
-            lab.awaitDaemon(n2);
-            lab.runOrFail(n2, "cluster", "start");
-            lab.awaitStatus(n2, "n1 may have continued on its own since");
-            lab.awaitStatus(n2, "aplomb stonith confirm n1");
-            lab.heal();
-            lab.awaitStatus(n2, "Online: [ n1 n2 ]");
-            assertThat(lab.runOrFail(n2, "resource", "config")).contains("later");
-            assertThat(log.violations("m")).as(lab.logs()).isEmpty();
-        }
-    }
-
-    private static void awaitMarker(ClusterLab lab, MarkerLog log, LabMachine on) throws Exception {
-        int logPosition = log.length();
-        lab.await(
-                "m is active on " + on.name(),
-                () -> log.activeSince(logPosition, "m").equals(Optional.of(on.name())));
     }
 }

@@ -3,9 +3,11 @@ package io.aplomb.system.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.lab.machine.LabMachine;
+import io.aplomb.system.Launcher;
 import io.aplomb.system.RunsClusters;
 import io.aplomb.system.cluster.lab.ClusterLab;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,7 +18,7 @@ class ClusterRecoverySoak {
 
     @Test
     void majorityLost_remainingMachineContinues() throws Exception {
-        try (ClusterLab lab = ClusterMembersTest.formed(directory, 3)) {
+        try (ClusterLab lab = formed(3)) {
             LabMachine n1 = lab.machine("n1");
             lab.runOrFail(n1, "property", "set", "stonith-enabled=false");
             lab.runOrFail(n1, "resource", "create", "d", "ocf:pacemaker:Dummy", "--wait=60");
@@ -37,7 +39,7 @@ class ClusterRecoverySoak {
 
     @Test
     void oneOfTwoNeverStarts_theOtherContinuesOnOperatorCommand() throws Exception {
-        try (ClusterLab lab = ClusterMembersTest.formed(directory, 2)) {
+        try (ClusterLab lab = formed(2)) {
             LabMachine n1 = lab.machine("n1");
             LabMachine n2 = lab.machine("n2");
             lab.runOrFail(n1, "property", "set", "stonith-enabled=false");
@@ -57,5 +59,14 @@ class ClusterRecoverySoak {
             lab.runOrFail(n2, "cluster", "start");
             lab.awaitStatus(n2, "Online: [ n1 n2 ]");
         }
+    }
+
+    /** Returns a cluster that does not start at boot. */
+    private ClusterLab formed(int machines) throws Exception {
+        List<String> names = List.of("n1", "n2", "n3").subList(0, machines);
+        ClusterLab lab = ClusterLab.boot(directory, Launcher.built(), names, List.of("192.168.1."));
+        lab.form("members");
+        lab.pcs(lab.machine("n1"), "cluster disable --all");
+        return lab;
     }
 }

@@ -83,6 +83,12 @@ public final class ClusterUnderLoad implements AutoCloseable {
         }
         lab.pcs(first, "cluster start --all --wait=60");
         lab.pcs(first, "cluster enable --all");
+        return load(lab, members);
+    }
+
+    /** Adds the resources and the load to a running cluster, and waits until it is healthy. */
+    public static ClusterUnderLoad load(ClusterLab lab, List<LabMachine> members) throws Exception {
+        LabMachine first = members.getFirst();
         MarkerLog log = new MarkerLog(Files.createFile(lab.shared().resolve("markers")));
         for (String command : resources(log)) {
             lab.pcs(first, command);

@@ -37,18 +37,10 @@ public final class ConfiguredCluster implements AutoCloseable {
         }
     }
 
-    /** Sets up a cluster of all machines, as a user would. */
-    public static ConfiguredCluster form(ClusterLab lab) throws Exception {
-        List<String> setup = new ArrayList<>(List.of("pcs", "cluster", "setup", "configured"));
-        for (LabMachine machine : lab.machines()) {
-            setup.add(machine.name());
-            setup.addAll(ClusterLab.addressArguments(machine));
-        }
-        lab.startDaemons(lab.machines());
+    /** Starts the clients on a running cluster of all machines. */
+    public static ConfiguredCluster startClients(ClusterLab lab) throws Exception {
         LabMachine first = lab.machines().getFirst();
-        must(first, setup.toArray(String[]::new));
         must(first, "pcs", "cluster", "enable", "--all");
-        must(first, "pcs", "cluster", "start", "--all");
         // This tests consensus, so absent machines must not be fenced.
         lab.await("changes are accepted", () -> set(first, "stonith-enabled=false"));
         for (String property : Configuration.PROPERTIES) {

@@ -3,64 +3,54 @@ package io.aplomb.system.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.lab.machine.LabMachine;
-import io.aplomb.system.Launcher;
-import io.aplomb.system.RunsClusters;
 import io.aplomb.system.cluster.lab.ClusterLab;
 import io.aplomb.system.cluster.lab.ClusterUnderLoad;
 import io.aplomb.system.cluster.lab.HookReceiver;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests the alerts when machines fail: a script is called once per event, from whichever machine,
- * and a webhook once per root cause.
+ * The steps that test the alerts when machines fail: a script is called once per event, from
+ * whichever machine, and a webhook once per root cause.
  */
-@RunsClusters
-class ClusterAlertTest {
+final class AlertSteps {
     private static final String SCRIPT = "/run/alert.sh";
     private static final String CALLS = "/run/alerts/calls";
     private static final int PORT = 8080;
     private static final Pattern LEADER = Pattern.compile("Current DC: (\\w+)");
 
-    @TempDir private Path directory;
+    private AlertSteps() {}
 
     /** One invocation of the script. */
     private record Call(long number, String what) {}
 
-    @Test
-    void machineDies_eventsAreReportedOnce_andOneCauseIsOneAlarm() throws Exception {
-        try (ClusterLab lab =
-                        ClusterLab.boot(
-                                directory,
-                                Launcher.built(),
-                                List.of("n1", "n2", "n3"),
-                                List.of("192.168.1."));
-                HookReceiver hooks = lab.receiveWebhooks(PORT);
-                ClusterUnderLoad cluster = ClusterUnderLoad.form(lab)) {
+    /** Kills the leader and then a follower. Leaves the cluster healthy, and without alerts. */
+    static void run(ClusterUnderLoad cluster) throws Exception {
+        ClusterLab lab = cluster.lab();
+        try (HookReceiver hooks = lab.receiveWebhooks(PORT)) {
             for (LabMachine machine : lab.machines()) {
                 installScript(machine);
             }
             LabMachine first = lab.machines().getFirst();
-            lab.runOrFail(first, "alert", "create", "id=script", "path=" + SCRIPT);
-            lab.runOrFail(first, "alert", "create", "id=hook", "path=aplomb:webhook");
-            String url = "value=http://192.168.1.200:%d/".formatted(PORT);
-            lab.runOrFail(first, "alert", "recipient", "add", "hook", url);
+            lab.pcs(first, "alert create id=script path=" + SCRIPT);
+            lab.pcs(first, "alert create id=hook path=aplomb:webhook");
+            lab.pcs(
+                    first,
+                    "alert recipient add hook value=http://192.168.1.200:%d/".formatted(PORT));
 
-            LabMachine leader = leader(lab);
-            killMachine(cluster, hooks, leader);
-            LabMachine follower = cluster.others(leader(lab)).getFirst();
-            killMachine(cluster, hooks, follower);
+            killMachine(cluster, hooks, leader(lab));
+            killMachine(cluster, hooks, cluster.others(leader(lab)).getFirst());
+
+            lab.pcs(first, "alert remove script");
+            lab.pcs(first, "alert remove hook");
         }
     }
 
     private static LabMachine leader(ClusterLab lab) throws Exception {
-        Matcher named = LEADER.matcher(lab.runOrFail(lab.machines().getFirst(), "pcs", "status"));
+        Matcher named = LEADER.matcher(lab.pcs(lab.machines().getFirst(), "status"));
         assertThat(named.find()).isTrue();
         return lab.machine(named.group(1));
     }

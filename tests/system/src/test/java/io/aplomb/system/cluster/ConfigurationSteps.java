@@ -1,34 +1,21 @@
 package io.aplomb.system.cluster;
 
 import io.aplomb.lab.machine.LabMachine;
-import io.aplomb.system.Launcher;
-import io.aplomb.system.RunsClusters;
 import io.aplomb.system.cluster.lab.ClusterLab;
 import io.aplomb.system.cluster.lab.ConfiguredCluster;
-import java.nio.file.Path;
-import java.util.List;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests that the configuration is linearizable. Clients on all machines read and change it through
- * the daemons' sockets while leaders are killed and partitioned, and the recorded history is then
- * checked. Each step waits for an observable condition, so timing affects coverage but not
- * correctness.
+ * The steps that test that the configuration is linearizable. Clients on all machines read and
+ * change it through the daemons' sockets while leaders are killed and partitioned, and the recorded
+ * history is then checked. Each step waits for an observable condition, so timing affects coverage
+ * but not correctness.
  */
-@RunsClusters
-class ClusterConfigurationTest {
-    @TempDir private Path directory;
+final class ConfigurationSteps {
+    private ConfigurationSteps() {}
 
-    @Test
-    void configuration_underKillsAndPartitions_isLinearizable() throws Exception {
-        try (ClusterLab lab =
-                        ClusterLab.boot(
-                                directory,
-                                Launcher.built(),
-                                List.of("n1", "n2", "n3"),
-                                List.of("192.168.1.", "192.168.2."));
-                ConfiguredCluster cluster = ConfiguredCluster.form(lab)) {
+    /** Runs the steps on a cluster whose configuration nothing else changes. */
+    static void run(ClusterLab lab) throws Exception {
+        try (ConfiguredCluster cluster = ConfiguredCluster.startClients(lab)) {
             cluster.awaitChanges(lab.machines(), 20);
             leaderKilled(lab, cluster);
             leaderReceivesFromOneOnly(lab, cluster);

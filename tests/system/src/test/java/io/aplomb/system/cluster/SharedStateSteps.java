@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.system.Launcher;
-import io.aplomb.system.RunsClusters;
 import io.aplomb.system.cluster.lab.AdminSocket;
 import io.aplomb.system.cluster.lab.ClusterLab;
 import java.io.IOException;
@@ -17,12 +16,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/** Tests configuration files, secrets, key rotation and the removal of a member on real daemons. */
-@RunsClusters
-class SharedStateTest {
+/**
+ * The steps that test configuration files, secrets, key rotation and the removal of a member, in a
+ * lab with the machines n1, n2 and n3.
+ */
+final class SharedStateSteps {
     private static final String PASSWORD = "correct-horse-4711";
     private static final String MON_CF = "hostgroup %s 127.0.0.1\n";
 
@@ -38,45 +37,31 @@ class SharedStateTest {
     /** Nine restarts of a node, on a machine that may be busy. */
     private static final Duration ROTATION_LIMIT = Duration.ofMinutes(4);
 
-    @TempDir private Path directory;
+    private SharedStateSteps() {}
 
-    @Test
-    void cluster_sharesFilesAndSecrets_replacesItsKeys_andLocksOutARemovedMember()
-            throws Exception {
-        try (ClusterLab lab =
-                ClusterLab.boot(
-                        directory,
-                        Launcher.built(),
-                        List.of("n1", "n2", "n3"),
-                        List.of("192.168.1."))) {
-            form(lab);
-            useSecret(lab);
-            rotateKeys(lab);
-            startBalancers(lab);
-            rotateMachineKeys(lab);
-            rollOut(lab);
-            removeMember(lab);
-            assertThat(filesWithPassword(directory)).isEmpty();
-        }
-    }
-
-    private void form(ClusterLab lab) throws Exception {
-        StringBuilder setup = new StringBuilder("cluster setup shared");
+    /** Writes the file that the daemons start with. */
+    static void writeFirstFiles(ClusterLab lab) throws IOException {
         for (LabMachine machine : lab.machines()) {
             machine.runChecked(
                     "sh",
                     "-c",
                     "printf '%s' > /etc/aplomb/mon.cf".formatted(MON_CF.formatted("old")));
-            setup.append(" %s addr=%s".formatted(machine.name(), machine.address()));
         }
-        lab.startDaemons(lab.machines());
-        LabMachine n1 = lab.machine("n1");
-        lab.pcs(n1, setup + " --start --wait=60");
-        lab.awaitStatus(n1, "Online: [ n1 n2 n3 ]");
-        lab.pcs(n1, "property set stonith-enabled=false");
     }
 
-    private void useSecret(ClusterLab lab) throws Exception {
+    /** Removes what uses the secret. The secret stays. */
+    static void removeUsersOfSecret(ClusterLab lab) throws IOException {
+        for (String command :
+                List.of("resource delete first", "resource delete second", "alert remove hook")) {
+            lab.pcs(lab.machine("n1"), command);
+        }
+    }
+
+    static void assertNoFileHasTheSecret(ClusterLab lab) throws IOException {
+        assertThat(filesWithPassword(lab.shared())).isEmpty();
+    }
+
+    static void useSecret(ClusterLab lab) throws Exception {
         LabMachine n1 = lab.machine("n1");
         String set = "printf %s | %s secret set db".formatted(PASSWORD, Launcher.built());
         lab.await("the cluster accepts a secret", () -> n1.run("sh", "-c", set).exitCode() == 0);
@@ -106,8 +91,8 @@ class SharedStateTest {
         assertThat(result.exitCode()).as(result.text()).isZero();
     }
 
-    private void rotateKeys(ClusterLab lab) throws Exception {
-        String authority = Files.readString(directory.resolve("n3/state/pki/ca.pem"));
+    static void rotateKeys(ClusterLab lab) throws Exception {
+        String authority = Files.readString(lab.shared().resolve("n3/state/pki/ca.pem"));
         List<String> before = sleepers(lab);
 
         var rotated =
@@ -117,7 +102,7 @@ class SharedStateTest {
 
         assertThat(rotated.text()).as(lab::logs).endsWith("n3: no longer trusts the old CA\n");
 
-        assertThat(Files.readString(directory.resolve("n3/state/pki/ca.pem")))
+        assertThat(Files.readString(lab.shared().resolve("n3/state/pki/ca.pem")))
                 .isNotEqualTo(authority);
         startWithSecret(lab, "second");
         assertThat(sleepers(lab))
@@ -127,8 +112,8 @@ class SharedStateTest {
     }
 
     /** The steps that follow show that the machines still reach each other. */
-    private void rotateMachineKeys(ClusterLab lab) throws Exception {
-        Path known = directory.resolve("n1/state/known-hosts");
+    static void rotateMachineKeys(ClusterLab lab) throws Exception {
+        Path known = lab.shared().resolve("n1/state/known-hosts");
         List<String> before =
                 Files.readAllLines(known).stream().filter(line -> !line.startsWith("n1 ")).toList();
 
@@ -154,12 +139,12 @@ class SharedStateTest {
     }
 
     /** The first file starts a component, and one that fails leaves nothing behind. */
-    private void startBalancers(ClusterLab lab) throws Exception {
+    static void startBalancers(ClusterLab lab) throws Exception {
         LabMachine n1 = lab.machine("n1");
         LabMachine n2 = lab.machine("n2");
         Path file =
                 Files.writeString(
-                        directory.resolve("haproxy.cfg"), HAPROXY_CFG.formatted(n1.address()));
+                        lab.shared().resolve("haproxy.cfg"), HAPROXY_CFG.formatted(n1.address()));
         String[] apply = {"config", "apply", file.toString(), "--on", "n1,n2", "--watch", "0"};
         assertThat(lab.run(n1, apply).output())
                 .as("only n1 has the address")
@@ -174,10 +159,10 @@ class SharedStateTest {
         assertThat(n1.runChecked("curl", "-s", "http://" + n2.address())).isEqualTo("served");
     }
 
-    private void rollOut(ClusterLab lab) throws Exception {
+    static void rollOut(ClusterLab lab) throws Exception {
         LabMachine n1 = lab.machine("n1");
         LabMachine n3 = lab.machine("n3");
-        Path file = Files.writeString(directory.resolve("mon.cf"), MON_CF.formatted("new"));
+        Path file = Files.writeString(lab.shared().resolve("mon.cf"), MON_CF.formatted("new"));
         awaitUpToDate(lab, n1);
         lab.pcs(n1, "cluster stop n3");
 
@@ -213,10 +198,10 @@ class SharedStateTest {
     }
 
     /** The removed machine keeps its keys and its membership, as one that was unreachable does. */
-    private void removeMember(ClusterLab lab) throws Exception {
+    static void removeMember(ClusterLab lab) throws Exception {
         LabMachine n1 = lab.machine("n1");
         LabMachine n3 = lab.machine("n3");
-        Path membership = directory.resolve("n3/state/membership");
+        Path membership = lab.shared().resolve("n3/state/membership");
         byte[] kept = Files.readAllBytes(membership);
 
         lab.pcs(n1, "cluster node remove n3");
