@@ -18,7 +18,7 @@ final class CorpusTest {
 
     private static List<Path> states() throws IOException {
         Path directory = ProjectDirectory.root().resolveSibling("shared/golden/pacemaker/xml");
-        assumeTrue(Files.exists(directory), "no " + directory + " here");
+        assumeTrue(Files.exists(directory), "no optional corpus in " + directory);
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(file -> file.toString().endsWith(".xml")).sorted().toList();
         }

@@ -31,7 +31,7 @@ class PacemakerCorpusTest {
     @Test
     void decisions_ofTheCorpus_areThoseOfPacemaker() throws IOException {
         Path directory = corpus();
-        assumeTrue(Files.exists(directory), "no " + directory + " here");
+        assumeTrue(Files.exists(directory), "no optional corpus in " + directory);
         List<String> different = new ArrayList<>();
         int exact = 0;
         for (Path file : states(directory)) {

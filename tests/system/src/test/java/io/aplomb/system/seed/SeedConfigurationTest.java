@@ -3,13 +3,12 @@ package io.aplomb.system.seed;
 import static io.aplomb.system.seed.SeedMachine.BALANCER;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.aplomb.lab.machine.ProgramResult;
 import io.aplomb.system.Launcher;
 import io.aplomb.system.machine.Browser.Page;
-import io.aplomb.testkit.ProjectDirectory;
 import io.aplomb.testkit.RequiredTool;
+import io.aplomb.testkit.SeedFiles;
 import io.aplomb.testkit.SystemTest;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -18,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,17 +26,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Tests the configurations from the courses and the thesis, as published, on a machine that
- * provides what they refer to. If HAProxy also accepts a file, the same test runs against it, which
- * validates the test.
+ * Tests the {@link SeedFiles} on a machine that provides what they refer to. If HAProxy also
+ * accepts a file, the same test runs against it, which validates the test.
  */
 @Timeout(240)
 @Execution(ExecutionMode.CONCURRENT)
 @SystemTest
 class SeedConfigurationTest {
 
-    private static final Path SEEDS =
-            ProjectDirectory.root().resolveSibling("shared").resolve("seed-configs");
+    private static final SeedFiles SEEDS = SeedFiles.selected();
 
     private static final int LOG_TIMEOUT_MS = 30_000;
     private static final int DATAGRAM_BYTES = 65_536;
@@ -56,13 +52,6 @@ class SeedConfigurationTest {
                 case HAPROXY -> RequiredTool.path("haproxy");
             };
         }
-    }
-
-    @BeforeEach
-    void requireSeeds() {
-        assumeTrue(
-                Files.isDirectory(SEEDS),
-                "the seed configurations are not beside the project, at " + SEEDS);
     }
 
     @ParameterizedTest
@@ -112,9 +101,11 @@ class SeedConfigurationTest {
         assertThat(outcome.exitCode()).isEqualTo(1);
         assertThat(outcome.output())
                 .contains(
-                        "acl.haproxy.cfg:11:13: error: 'frontend http_front': unable to find"
+                        errorAt("module16-acl", "admin_back")
+                                + "'frontend http_front': unable to find"
                                 + " required use_backend: 'admin_back'",
-                        "acl.haproxy.cfg:12:17: error: 'frontend http_front': unable to find"
+                        errorAt("module16-acl", "http_back")
+                                + "'frontend http_front': unable to find"
                                 + " required default_backend: 'http_back'")
                 .contains(
                         "is in mode tcp and does not wait for the HTTP request", "add: mode http");
@@ -206,11 +197,13 @@ class SeedConfigurationTest {
         ProgramResult outcome = check(seed("these-keepalived"));
 
         assertThat(outcome.exitCode()).isEqualTo(1);
-        assertThat(outcome.output().lines().filter(line -> line.contains(": error: ")))
-                .hasSize(3)
-                .anyMatch(line -> line.contains(":23:14: error: '192.168.6.ABC:8989' is a place"))
-                .anyMatch(line -> line.contains(":36:13: error: '192.168.X.ABC:80' is a place"))
-                .anyMatch(line -> line.contains(":37:13: error: '192.168.Y.ABC:80' is a place"));
+        assertThat(outcome.output().lines().filter(line -> line.contains(": error: "))).hasSize(3);
+        for (String address :
+                List.of("192.168.6.ABC:8989", "192.168.X.ABC:80", "192.168.Y.ABC:80")) {
+            assertThat(outcome.output())
+                    .contains(
+                            errorAt("these-keepalived", address) + "'" + address + "' is a place");
+        }
     }
 
     /** Uses the substitution shown in docs/guides/migrating-from-haproxy.md. */
@@ -272,15 +265,23 @@ class SeedConfigurationTest {
             machine.origin("web2", "10.5.1.12", 80);
             machine.origin("web3", "10.5.1.13", 80);
 
-            machine.serve(Program.APLOMB.path(), SEEDS.resolve("tp5.nginx.conf"));
+            machine.serve(Program.APLOMB.path(), SEEDS.directory().resolve("tp5.nginx.conf"));
 
             assertThat(machine.firstLines("http://" + BALANCER + "/", 4))
                     .containsExactly("web1", "web2", "web3", "web1");
         }
     }
 
+    /** Returns the start of an error message about the first occurrence of a word in a seed. */
+    private static String errorAt(String name, String word) throws IOException {
+        String file = name + ".haproxy.cfg";
+        int line = SEEDS.lineOf(file, word);
+        int column = Files.readAllLines(seed(name)).get(line - 1).indexOf(word) + 1;
+        return "%s:%d:%d: error: ".formatted(file, line, column);
+    }
+
     private static Path seed(String name) {
-        return SEEDS.resolve(name + ".haproxy.cfg");
+        return SEEDS.directory().resolve(name + ".haproxy.cfg");
     }
 
     private SeedMachine start(String name) throws Exception {

@@ -1,12 +1,11 @@
 package io.aplomb.balancer.haproxy.compile;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.aplomb.balancer.haproxy.syntax.ConfigSource;
 import io.aplomb.base.Bytes;
 import io.aplomb.base.Severity;
-import io.aplomb.testkit.ProjectDirectory;
+import io.aplomb.testkit.SeedFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,12 +15,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * Tests the configurations from the courses and the thesis, if they are present next to the
- * repository.
- */
+/** Tests the configurations of the courses and the thesis, and those that imitate them. */
 class SeedConfigurationsTest {
 
     /** Resolver in which all certificates and error files exist, as on the authors' machines. */
@@ -39,29 +36,40 @@ class SeedConfigurationsTest {
         }
     }
 
-    @Test
-    void load_configurationsThatNameRealAddresses_compile() throws IOException {
+    @ParameterizedTest
+    @EnumSource
+    void load_configurationsThatNameRealAddresses_compile(SeedFiles seeds) throws IOException {
         for (String name : List.of("chapitre59", "module16", "these-corosync")) {
-            LoadResult result = load(name);
+            LoadResult result = load(seeds, name);
 
             assertThat(errorLines(result)).as(name).isEmpty();
             assertThat(result.config()).as(name).isNotNull();
         }
     }
 
-    @Test
-    void load_thesisWithPlaceholders_isRefusedAtEachOfThem() throws IOException {
-        LoadResult result = load("these-keepalived");
+    @ParameterizedTest
+    @EnumSource
+    void load_thesisWithPlaceholders_isRefusedAtEachOfThem(SeedFiles seeds) throws IOException {
+        LoadResult result = load(seeds, "these-keepalived");
 
         assertThat(result.config()).isNull();
-        assertThat(errorLines(result)).isEqualTo(Set.of(23, 36, 37));
+        String file = "these-keepalived.haproxy.cfg";
+        assertThat(errorLines(result))
+                .containsExactlyInAnyOrder(
+                        seeds.lineOf(file, "6.ABC"),
+                        seeds.lineOf(file, "X.ABC"),
+                        seeds.lineOf(file, "Y.ABC"));
     }
 
-    @Test
-    void load_fragmentWithoutItsBackends_isRefusedWhereTheyAreNamed() throws IOException {
-        LoadResult result = load("module16-acl");
+    @ParameterizedTest
+    @EnumSource
+    void load_fragmentWithoutItsBackends_isRefusedWhereTheyAreNamed(SeedFiles seeds)
+            throws IOException {
+        LoadResult result = load(seeds, "module16-acl");
 
-        assertThat(errorLines(result)).isEqualTo(Set.of(11, 12));
+        String file = "module16-acl.haproxy.cfg";
+        assertThat(errorLines(result))
+                .containsExactly(seeds.lineOf(file, "admin_back"), seeds.lineOf(file, "http_back"));
     }
 
     private static Set<Integer> errorLines(LoadResult result) {
@@ -71,12 +79,8 @@ class SeedConfigurationsTest {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private static LoadResult load(String name) throws IOException {
-        Path file =
-                ProjectDirectory.root()
-                        .resolveSibling("shared/seed-configs")
-                        .resolve(name + ".haproxy.cfg");
-        assumeTrue(Files.exists(file), "no " + file + " here");
+    private static LoadResult load(SeedFiles seeds, String name) throws IOException {
+        Path file = seeds.directory().resolve(name + ".haproxy.cfg");
         String text = Files.readString(file, StandardCharsets.ISO_8859_1);
         return HaproxyConfig.load(
                 List.of(new ConfigSource(name, text)),

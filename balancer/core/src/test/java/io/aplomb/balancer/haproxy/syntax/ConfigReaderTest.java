@@ -1,10 +1,9 @@
 package io.aplomb.balancer.haproxy.syntax;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.aplomb.base.Diagnostics;
-import io.aplomb.testkit.ProjectDirectory;
+import io.aplomb.testkit.SeedFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -13,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 final class ConfigReaderTest {
 
@@ -127,11 +128,10 @@ final class ConfigReaderTest {
                 .isEqualTo("maxconn 10");
     }
 
-    @Test
-    void read_seedConfigurations_giveTreesWithoutErrors() throws IOException {
-        Path seeds = ProjectDirectory.root().resolveSibling("shared/seed-configs");
-        assumeThat(Files.isDirectory(seeds)).as("the seed configurations are not here").isTrue();
-        try (Stream<Path> files = Files.list(seeds)) {
+    @ParameterizedTest
+    @EnumSource
+    void read_seedConfigurations_giveTreesWithoutErrors(SeedFiles seeds) throws IOException {
+        try (Stream<Path> files = Files.list(seeds.directory())) {
             for (Path file : files.filter(f -> f.toString().endsWith("haproxy.cfg")).toList()) {
                 String text = Files.readString(file, StandardCharsets.ISO_8859_1);
                 Diagnostics found = new Diagnostics();

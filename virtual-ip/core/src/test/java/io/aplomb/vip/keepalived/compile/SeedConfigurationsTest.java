@@ -1,10 +1,9 @@
 package io.aplomb.vip.keepalived.compile;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.aplomb.base.Severity;
-import io.aplomb.testkit.ProjectDirectory;
+import io.aplomb.testkit.SeedFiles;
 import io.aplomb.vip.keepalived.TestConfigs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,20 +13,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests that the configurations of the course and the thesis compile unmodified. */
+/**
+ * An optional test that the golden files have the published configurations of the course and the
+ * thesis.
+ */
 final class SeedConfigurationsTest {
 
     private static final String SUFFIX = ".keepalived.conf";
 
-    private static Path directory() {
-        Path directory = ProjectDirectory.root().resolveSibling("shared/seed-configs");
-        assumeTrue(Files.exists(directory), "no " + directory + " here");
-        return directory;
-    }
-
     @Test
     void seeds_allOfThem_areTheFourBelow() throws IOException {
-        try (Stream<Path> files = Files.list(directory())) {
+        try (Stream<Path> files = Files.list(SeedFiles.PUBLISHED.directory())) {
             assertThat(files.map(file -> file.getFileName().toString()))
                     .filteredOn(name -> name.endsWith(SUFFIX))
                     .extracting(name -> name.replace(SUFFIX, ""))
@@ -39,7 +35,7 @@ final class SeedConfigurationsTest {
     @ParameterizedTest
     @CsvSource({"module16-master", "module16-backup", "these-master", "these-slave"})
     void load_seed_isTheOneOfTheGoldenFiles(String name) throws IOException {
-        Path seed = directory().resolve(name + SUFFIX);
+        Path seed = SeedFiles.PUBLISHED.directory().resolve(name + SUFFIX);
         String text = Files.readString(seed);
 
         assertThat(TestConfigs.found(TestConfigs.load(text), Severity.ERROR)).isEmpty();
