@@ -4,6 +4,7 @@ import io.aplomb.base.Check;
 import io.aplomb.base.Suggestions;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.base.net.IpNetwork;
+import io.aplomb.host.file.FileTrees;
 import io.aplomb.lab.LabNetwork.Fault;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.net.BridgeNetworks;
@@ -50,12 +51,14 @@ public final class Lab implements AutoCloseable {
 
     private final Topology topology;
     private final LabNetwork wiring;
+    private final Settings settings;
     private final Map<String, LabMachine> machines = new LinkedHashMap<>();
     private final List<Fault> faults = new CopyOnWriteArrayList<>();
 
-    private Lab(Topology topology, LabNetwork wiring) {
+    private Lab(Topology topology, LabNetwork wiring, Settings settings) {
         this.topology = topology;
         this.wiring = wiring;
+        this.settings = settings;
     }
 
     /**
@@ -93,8 +96,9 @@ public final class Lab implements AutoCloseable {
     public static Lab up(Topology topology, Settings settings) throws IOException {
         return new Lab(
                         withoutLoopback(topology),
-                        new LabNetwork.Bridges(BridgeNetworks.create(topology.networks().size())))
-                .start(settings);
+                        new LabNetwork.Bridges(BridgeNetworks.create(topology.networks().size())),
+                        settings)
+                .start();
     }
 
     /**
@@ -106,7 +110,7 @@ public final class Lab implements AutoCloseable {
     public static Lab onLoopback(Topology topology, Settings settings, String reason)
             throws IOException {
         LoopbackLabNetwork wiring = LoopbackLabNetwork.reserve(topology, reason);
-        return new Lab(wiring.topology(), wiring).start(settings);
+        return new Lab(wiring.topology(), wiring, settings).start();
     }
 
     /** Removes the substitute services that run only in loopback mode. */
@@ -114,10 +118,10 @@ public final class Lab implements AutoCloseable {
         return topology.withServices(service -> service.runs() != Runs.ON_LOOPBACK);
     }
 
-    private Lab start(Settings settings) throws IOException {
+    private Lab start() throws IOException {
         try {
             for (MachinePlan plan : topology.machines()) {
-                machines.put(plan.name(), provision(plan, settings));
+                machines.put(plan.name(), provision(plan));
             }
             List<LabMachine> booting =
                     topology.machines().stream()
@@ -139,13 +143,28 @@ public final class Lab implements AutoCloseable {
     }
 
     /** Creates a powered-off machine and populates its disk. */
-    private LabMachine provision(MachinePlan plan, Settings settings) throws IOException {
+    private LabMachine provision(MachinePlan plan) throws IOException {
         List<String> addresses = new ArrayList<>();
         for (Entry<String, IpNetwork> network : topology.networks().entrySet()) {
             IpAddress address = plan.addresses().get(network.getKey());
             addresses.add(address == null ? "" : address + "/" + network.getValue().prefixBits());
         }
         Path disk = settings.directory().resolve(plan.name());
+        populate(plan, disk);
+        LabMachine machine =
+                wiring.machine(plan, machines.size() + 1, disk, settings.layers(), addresses);
+        machine.setVariable(
+                SHARED_DISK,
+                Files.createDirectories(settings.directory().resolve("shared-disk")).toString());
+        plan.services().forEach(machine.services()::add);
+        if (settings.disks()) {
+            machine.addDisk();
+        }
+        return machine;
+    }
+
+    /** Writes the files with which a machine first boots. */
+    private void populate(MachinePlan plan, Path disk) throws IOException {
         new FileSource.Text(topology.hostsFile()).copyTo(disk.resolve("root/etc/hosts"));
         for (PlacedFile file : plan.files()) {
             Path target = disk.resolve("root" + file.path());
@@ -159,16 +178,33 @@ public final class Lab implements AutoCloseable {
         for (String name : plan.aplombAs()) {
             Files.createSymbolicLink(links.resolve(name), settings.aplomb());
         }
-        LabMachine machine =
-                wiring.machine(plan, machines.size() + 1, disk, settings.layers(), addresses);
-        machine.setVariable(
-                SHARED_DISK,
-                Files.createDirectories(settings.directory().resolve("shared-disk")).toString());
-        plan.services().forEach(machine.services()::add);
-        if (settings.disks()) {
-            machine.addDisk();
+    }
+
+    /**
+     * Gives a machine the disk that it had before its first boot. The logs of its services stay.
+     *
+     * @throws IOException if the machine is on, or the lab uses loopback addresses
+     */
+    public void wipe(LabMachine machine) throws IOException {
+        if (!hasNetworks()) {
+            throw new IOException(
+                    "a machine on loopback addresses cannot be wiped; start the lab again");
         }
-        return machine;
+        // The lock is that of LabMachine.boot.
+        synchronized (machine) {
+            if (machine.isOn()) {
+                throw new IOException(
+                        "%1$s is on; `aplomb lab kill %1$s` cuts its power"
+                                .formatted(machine.name()));
+            }
+            if (machine.disk().isPresent()) {
+                machine.disk().get().format();
+                return;
+            }
+            FileTrees.delete(machine.directory().resolve("root"));
+            FileTrees.delete(machine.directory().resolve("work"));
+            populate(topology.machines().get(machines().indexOf(machine)), machine.directory());
+        }
     }
 
     public Topology topology() {

@@ -16,7 +16,7 @@ import java.util.Map;
 public final class LabCommand {
     public static final String NAME = "lab";
 
-    /** The internal supervisor command. Arguments: DIRECTORY MODE TOPOLOGY DISKS. */
+    /** The internal supervisor command. Arguments: DIRECTORY TOPOLOGY MODE DISKS KEPT. */
     public static final String SUPERVISOR = "lab-supervisor";
 
     private static final int OK = 0;
@@ -38,12 +38,16 @@ public final class LabCommand {
     /** Runs a lab until it is asked to stop. */
     public int supervise(Arguments command) {
         List<String> arguments = command.operands();
-        return new LabSupervisor(
-                        Path.of(arguments.get(0)), IsolationMode.valueOf(arguments.get(1)), out)
-                .run(
-                        arguments.get(2),
-                        Path.of(System.getProperty(LAUNCHER, "aplomb")),
-                        Boolean.parseBoolean(arguments.get(3)));
+        try {
+            return new LabSupervisor(
+                            Path.of(arguments.get(0)),
+                            LabOptions.parse(arguments.subList(2, 5)),
+                            out)
+                    .run(arguments.get(1), Path.of(System.getProperty(LAUNCHER, "aplomb")));
+        } catch (IOException invalid) {
+            err.println(invalid.getMessage());
+            return FAILED;
+        }
     }
 
     /** Runs the subcommand after {@code lab}. */
@@ -66,13 +70,20 @@ public final class LabCommand {
                             .start(
                                     arguments.getFirst(),
                                     command.value(LabSpec.NAME, ""),
-                                    command.has(LabSpec.LOOPBACK),
-                                    command.has(LabSpec.DISKS));
+                                    options(command),
+                                    command.has(LabSpec.EMPTY));
             case "down" ->
                     down(labs, selectLab(labs, arguments.isEmpty() ? "" : arguments.getFirst()));
             case "status" -> status(labs, arguments, command.has(LabSpec.JSON));
             default -> runOnLab(labs.directory(selectLab(labs, lab(command))), command, arguments);
         };
+    }
+
+    private static LabOptions options(Arguments up) throws IOException {
+        return new LabOptions(
+                up.has(LabSpec.LOOPBACK) ? IsolationMode.LOOPBACK : IsolationMode.best(),
+                up.has(LabSpec.DISKS),
+                LabOptions.parseKept(up.value(LabSpec.KEEP, "")));
     }
 
     private static String lab(Arguments command) {

@@ -104,6 +104,7 @@ final class LabRequestHandler {
         String done =
                 switch (request) {
                     case "heal" -> heal();
+                    case "wipe" -> wipe(lab.machine(arguments.getFirst()));
                     case "cut" -> cut(arguments);
                     case "slow" -> slow(lab.machine(arguments.getFirst()), arguments.getLast());
                     default -> onTarget(request, arguments.getFirst());
@@ -126,6 +127,11 @@ final class LabRequestHandler {
 
     private static String afterSlash(String target) {
         return target.substring(target.indexOf('/') + 1);
+    }
+
+    private String wipe(LabMachine machine) throws IOException {
+        lab.wipe(machine);
+        return "%1$s has an empty disk; `aplomb lab start %1$s` boots it".formatted(machine.name());
     }
 
     private String heal() throws IOException {

@@ -6,6 +6,8 @@ final class LabSpec {
     static final String NAME = "--name";
     static final String LOOPBACK = "--loopback";
     static final String DISKS = "--disks";
+    static final String EMPTY = "--empty";
+    static final String KEEP = "--keep";
     static final String JSON = "--json";
     static final String FOLLOW = "--follow";
     static final String ONE_WAY = "--one-way";

@@ -42,13 +42,11 @@ final class LabStart {
      * Starts a lab and waits until it is ready, or has failed and been removed.
      *
      * @param name the lab's name; empty to use the topology's
-     * @param loopback whether to use loopback addresses even if networks are available
-     * @param disks whether each machine gets its own disk
+     * @param empty whether to leave the machines of a platform file without the platform
      * @return the exit code
      */
-    int start(String argument, String name, boolean loopback, boolean disks) throws IOException {
-        IsolationMode mode = loopback ? IsolationMode.LOOPBACK : IsolationMode.best();
-        if (disks && (mode != IsolationMode.HERE || Processes.getuid() != 0)) {
+    int start(String argument, String name, LabOptions options, boolean empty) throws IOException {
+        if (options.disks() && (options.mode() != IsolationMode.HERE || Processes.getuid() != 0)) {
             throw new IOException(
                     "--disks needs root and namespaces; without it, a power cut keeps unsynced writes");
         }
@@ -57,15 +55,20 @@ final class LabStart {
                         ? DemoFiles.platform(argument).toString()
                         : argument;
         boolean platform = PlatformTopology.isPlatformFile(topologyName);
-        if (platform) {
+        if (!platform && (empty || !options.kept().isEmpty())) {
+            throw new IOException(
+                    "--empty and --keep need a platform file, but %s is not one"
+                            .formatted(argument));
+        }
+        if (platform && !empty) {
             // A missing local file is reported before any machine boots.
             Source _ = Source.read(topologyName);
         }
-        Optional<Path> directory = boot(topologyName, name, mode, disks);
+        Optional<Path> directory = boot(topologyName, name, options);
         if (directory.isEmpty()) {
             return 1;
         }
-        return platform ? platforms.build(directory.get(), topologyName) : 0;
+        return platform && !empty ? platforms.build(directory.get(), topologyName) : 0;
     }
 
     /**
@@ -73,10 +76,10 @@ final class LabStart {
      *
      * @return its directory, or empty if it has failed and been removed
      */
-    Optional<Path> boot(String topologyName, String name, IsolationMode mode, boolean disks)
-            throws IOException {
-        Topology topology = PlatformTopology.load(topologyName);
-        if (PlatformTopology.isPlatformFile(topologyName) && mode == IsolationMode.LOOPBACK) {
+    Optional<Path> boot(String topologyName, String name, LabOptions options) throws IOException {
+        Topology topology = PlatformTopology.load(topologyName, options.kept());
+        if (PlatformTopology.isPlatformFile(topologyName)
+                && options.mode() == IsolationMode.LOOPBACK) {
             throw new IOException(
                     "the lab of a platform file needs networks"
                             + IsolationMode.whyNoNetworks()
@@ -95,7 +98,7 @@ final class LabStart {
                             .formatted(lab, lab));
         }
         Path directory = labs.create().directory(lab);
-        Process supervisor = startSupervisor(directory, mode, topologyName, disks);
+        Process supervisor = startSupervisor(directory, topologyName, options);
         try (BufferedReader lines = supervisor.inputReader()) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (line.equals(LabSupervisor.READY)) {
@@ -112,13 +115,13 @@ final class LabStart {
         }
     }
 
-    private static Process startSupervisor(
-            Path directory, IsolationMode mode, String topology, boolean disks) throws IOException {
+    private static Process startSupervisor(Path directory, String topology, LabOptions options)
+            throws IOException {
         List<String> command = new ArrayList<>(List.of("setsid"));
         List<String> program = new ArrayList<>(SelfCommand.command());
-        program.addAll(List.of(LabCommand.SUPERVISOR, directory.toString(), mode.name(), topology));
-        program.add(Boolean.toString(disks));
-        command.addAll(mode.command(ScopedDirectory.command(directory, program)));
+        program.addAll(List.of(LabCommand.SUPERVISOR, directory.toString(), topology));
+        program.addAll(options.arguments());
+        command.addAll(options.mode().command(ScopedDirectory.command(directory, program)));
         ProcessBuilder builder =
                 new ProcessBuilder(command)
                         .redirectInput(Path.of("/dev/null").toFile())

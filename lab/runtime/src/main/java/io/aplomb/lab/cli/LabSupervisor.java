@@ -31,17 +31,17 @@ final class LabSupervisor {
     private static final String REQUESTED_REASON = "requested with `lab up --loopback`";
 
     private final Path directory;
-    private final IsolationMode mode;
+    private final LabOptions options;
     private final PrintStream out;
 
-    LabSupervisor(Path directory, IsolationMode mode, PrintStream out) {
+    LabSupervisor(Path directory, LabOptions options, PrintStream out) {
         this.directory = directory;
-        this.mode = mode;
+        this.options = options;
         this.out = out;
     }
 
     /** Starts the lab and runs it until a {@code down} request or a signal arrives. */
-    int run(String topology, Path aplomb, boolean disks) {
+    int run(String topology, Path aplomb) {
         CountDownLatch stopRequested = new CountDownLatch(1);
         CountDownLatch ended = new CountDownLatch(1);
         Runtime.getRuntime()
@@ -49,19 +49,22 @@ final class LabSupervisor {
                         Thread.ofPlatform().unstarted(() -> shutDown(stopRequested, ended)));
         AtomicReference<Function<List<String>, LabReply>> handler =
                 new AtomicReference<>(_ -> new LabReply(1, "the lab is starting"));
-        Settings settings = new Settings(directory, aplomb, List.of(), this::report, disks);
+        Settings settings =
+                new Settings(directory, aplomb, List.of(), this::report, options.disks());
         // Open the socket first, so that a second start with this name fails at once.
         try (var _ =
                         LabControlProtocol.serve(
                                 LabDirectories.socket(directory),
                                 request -> handler.get().apply(request));
-                Lab lab = lab(PlatformTopology.load(topology), settings);
+                Lab lab = lab(PlatformTopology.load(topology, options.kept()), settings);
                 PublishedPorts ports = PublishedPorts.open(lab);
                 LabConsole console = LabConsole.open(lab, directory);
                 EventJournal journal = journal()) {
             LabStatusFormatter status =
                     new LabStatusFormatter(directory.getFileName().toString(), lab, ports, console);
-            handler.set(new LabRequestHandler(lab, mode, status, journal, stopRequested)::handle);
+            handler.set(
+                    new LabRequestHandler(lab, options.mode(), status, journal, stopRequested)
+                            ::handle);
             report(status.text());
             report(READY);
             redirectOutputToLog();
@@ -91,7 +94,7 @@ final class LabSupervisor {
     }
 
     private Lab lab(Topology topology, Settings settings) throws IOException {
-        return mode == IsolationMode.LOOPBACK
+        return options.mode() == IsolationMode.LOOPBACK
                 ? Lab.onLoopback(
                         topology, settings, IsolationMode.whyNoNetworks().orElse(REQUESTED_REASON))
                 : Lab.up(topology, settings);

@@ -14,6 +14,7 @@ import io.aplomb.platform.apply.Source;
 import io.aplomb.platform.model.Alerts;
 import io.aplomb.platform.model.Deployment;
 import io.aplomb.platform.model.Entry;
+import io.aplomb.platform.model.LabPart;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.PlatformFile;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -32,7 +34,7 @@ import java.util.stream.IntStream;
  */
 public final class PlatformTopology {
     /** The machine from which the entry address is published, and on which a drill runs. */
-    public static final String CLIENT = "client";
+    public static final String CLIENT = LabPart.CLIENT;
 
     /** The service that runs a machine's daemon. */
     static final String DAEMON = "aplomb";
@@ -41,6 +43,13 @@ public final class PlatformTopology {
     private static final Pattern APPLICATIONS = Pattern.compile("(?m)^applications\\s*:");
     private static final String POSTGRESQL = "/etc/lab/postgresql.sh";
     private static final int DAEMON_PORT = 2224;
+
+    /** Mounts the repository, which outlives the disks of the machines. */
+    private static final String MOUNT_REPOSITORY =
+            "mkdir -p \"$SHARED_DISK/backups\" %1$s && mount --bind \"$SHARED_DISK/backups\" %1$s"
+                    .formatted(LabPart.REPOSITORY);
+
+    private static final String RECEIVER_FILE = "/etc/lab/alerts.cfg";
 
     private PlatformTopology() {}
 
@@ -52,14 +61,16 @@ public final class PlatformTopology {
     }
 
     /** Loads the topology that an argument of {@code lab up} stands for. */
-    static Topology load(String name) throws IOException {
+    static Topology load(String name, Set<LabPart> kept) throws IOException {
         List<String> known = new ArrayList<>(Topologies.SHIPPED);
         known.addAll(DemoFiles.NAMED_PLATFORMS);
-        return isPlatformFile(name) ? of(Source.describe(name)) : Topologies.load(name, known);
+        return isPlatformFile(name)
+                ? of(Source.describe(name), kept)
+                : Topologies.load(name, known);
     }
 
-    /** Returns the lab for a platform file. */
-    public static Topology of(PlatformFile file) throws IOException {
+    /** Returns the lab for a platform file, with what the kept parts need. */
+    public static Topology of(PlatformFile file, Set<LabPart> kept) throws IOException {
         Platform main = file.main();
         int prefixBits =
                 file.sites().stream().mapToInt(PlatformTopology::prefixBits).min().orElseThrow();
@@ -71,10 +82,10 @@ public final class PlatformTopology {
                             "a lab cannot have the machine '%s': use up to 31 of a-z, 0-9 and -, other than '%s'"
                                     .formatted(name, CLIENT));
                 }
-                machines.add(machine(site, name));
+                machines.add(machine(site, name, kept));
             }
         }
-        machines.add(client(file));
+        machines.add(client(file, kept));
         return new Topology(
                 main.name(),
                 "the platform " + main.name(),
@@ -84,7 +95,7 @@ public final class PlatformTopology {
                         new IpNetwork(main.entry().address().masked(prefixBits), prefixBits)),
                 machines,
                 Map.of(),
-                leftOut(main));
+                leftOut(main, kept));
     }
 
     /** Returns the longest prefix, up to the usual one, that all addresses of a site share. */
@@ -100,8 +111,8 @@ public final class PlatformTopology {
                 .orElse(1);
     }
 
-    private static MachinePlan machine(Platform site, String name) {
-        List<PlacedFile> files = new ArrayList<>(List.of(marker()));
+    private static MachinePlan machine(Platform site, String name, Set<LabPart> kept) {
+        List<PlacedFile> files = markers(kept);
         files.add(
                 new PlacedFile(
                         "/etc/aplomb/token", new FileSource.Text("a secret of this lab alone\n")));
@@ -112,6 +123,9 @@ public final class PlatformTopology {
             files.add(new PlacedFile(path, new FileSource.Resource("common/site.pem")));
         }
         List<ServicePlan> services = new ArrayList<>(List.of(boot(site)));
+        if (kept.contains(LabPart.BACKUPS)) {
+            services.add(new ServicePlan("repository", MOUNT_REPOSITORY, true, Optional.empty()));
+        }
         if (site.database()
                 .filter(each -> each.scheme().equals("postgresql") && each.on().contains(name))
                 .isPresent()) {
@@ -137,11 +151,12 @@ public final class PlatformTopology {
                 true);
     }
 
-    private static PlacedFile marker() {
-        return new PlacedFile(
-                Source.LAB_MARKER,
-                new FileSource.Text(
-                        "The platform commands treat this machine as part of a lab.\n"));
+    private static List<PlacedFile> markers(Set<LabPart> kept) {
+        FileSource text =
+                new FileSource.Text("The platform commands treat this machine as part of a lab.\n");
+        List<PlacedFile> files = new ArrayList<>(List.of(new PlacedFile(Source.LAB_MARKER, text)));
+        kept.forEach(part -> files.add(new PlacedFile(part.marker(), text)));
+        return files;
     }
 
     /**
@@ -173,7 +188,7 @@ public final class PlatformTopology {
         return (site.isRecoverySite() ? site.name() + ": " : "") + String.join(", ", roles);
     }
 
-    private static MachinePlan client(PlatformFile file) throws IOException {
+    private static MachinePlan client(PlatformFile file, Set<LabPart> kept) throws IOException {
         Platform main = file.main();
         Entry entry = main.entry();
         boolean tls = entry.tls().isPresent();
@@ -181,19 +196,50 @@ public final class PlatformTopology {
                 entry.balanced()
                         ? tls ? Entry.HTTPS_PORT : Entry.HTTP_PORT
                         : main.applications().getFirst().port();
+        IpAddress address = freeAddress(file);
+        List<PlacedFile> files = markers(kept);
+        List<ServicePlan> services = new ArrayList<>(List.of(boot(main)));
+        if (kept.contains(LabPart.ALERTS)) {
+            String configuration = receiver(address);
+            files.add(new PlacedFile(RECEIVER_FILE, new FileSource.Text(configuration)));
+            services.add(
+                    new ServicePlan(
+                            "alerts",
+                            "exec aplomb proxy -db -f " + RECEIVER_FILE,
+                            false,
+                            Optional.of(
+                                    new Endpoint(Optional.of(address), LabPart.RECEIVER_PORT))));
+        }
         return new MachinePlan(
                 CLIENT,
                 "a client",
-                Map.of(NETWORK, freeAddress(file)),
-                List.of(marker()),
+                Map.of(NETWORK, address),
+                files,
                 List.of(),
-                List.of(boot(main)),
+                services,
                 List.of(
                         new PublishedPort(
                                 tls ? 8443 : 8080,
                                 new Endpoint(Optional.of(entry.address()), port),
                                 tls)),
                 true);
+    }
+
+    /** Returns the configuration of a proxy that prints the body of each request. */
+    private static String receiver(IpAddress address) {
+        return """
+            frontend alerts
+                mode http
+                bind %s:%d
+                timeout client 1m
+                log stdout format raw daemon
+                log-format "%%[var(txn.alert)]"
+                option dontlognull
+                option http-buffer-request
+                http-request set-var(txn.alert) req.body
+                http-request return status 204
+            """
+                .formatted(address, LabPart.RECEIVER_PORT);
     }
 
     /** Returns an address that differs from the entry's only in its last byte. */
@@ -213,13 +259,16 @@ public final class PlatformTopology {
         throw new IOException("there is no free address for the lab's client");
     }
 
-    private static List<Topology.LeftOut> leftOut(Platform main) {
+    private static List<Topology.LeftOut> leftOut(Platform main, Set<LabPart> kept) {
         List<Topology.LeftOut> parts = new ArrayList<>();
         String reason = "nothing outside the lab can be reached";
-        main.backups().ifPresent(_ -> parts.add(new Topology.LeftOut("backups", reason)));
+        if (main.backups().isPresent() && !kept.contains(LabPart.BACKUPS)) {
+            parts.add(
+                    new Topology.LeftOut("backups", "to rehearse them, use lab up --keep backups"));
+        }
         main.entry().move().ifPresent(_ -> parts.add(new Topology.LeftOut("entry.move", reason)));
-        if (!main.alerts().equals(Alerts.NONE)) {
-            parts.add(new Topology.LeftOut("alerts", reason));
+        if (!main.alerts().equals(Alerts.NONE) && !kept.contains(LabPart.ALERTS)) {
+            parts.add(new Topology.LeftOut("alerts", "to rehearse them, use lab up --keep alerts"));
         }
         if (main.applications().stream()
                 .anyMatch(each -> !each.deployment().limits().equals(Deployment.Limits.NONE))) {

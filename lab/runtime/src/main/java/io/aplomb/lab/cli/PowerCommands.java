@@ -27,10 +27,6 @@ final class PowerCommands {
         if (command.equals("repair")) {
             return repair(machine);
         }
-        if (command.equals("wipe")) {
-            disk(machine).format();
-            return name + " has an empty disk";
-        }
         if (!machine.isOn()) {
             throw new IOException(name + " is off; `aplomb lab start " + name + "` boots it");
         }

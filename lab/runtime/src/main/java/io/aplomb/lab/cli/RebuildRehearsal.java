@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The command {@code aplomb rebuild --lab}. The machines of a lab can reach nothing outside it, so
@@ -45,7 +46,10 @@ record RebuildRehearsal(LabPlatforms platforms, LabDirectories labs) {
             site = source.contents().main();
             Optional<Path> booted =
                     new LabStart(labs, platforms, platforms.out(), platforms.err())
-                            .boot(source.file().toString(), name, IsolationMode.best(), false);
+                            .boot(
+                                    source.file().toString(),
+                                    name,
+                                    new LabOptions(IsolationMode.best(), false, Set.of()));
             if (booted.isEmpty()) {
                 return 1;
             }

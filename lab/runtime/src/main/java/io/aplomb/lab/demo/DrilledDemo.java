@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The steps of the demo: it applies the example's platform file, and drills it. Its methods are
@@ -62,12 +63,12 @@ final class DrilledDemo {
                         output.note("left out: shared files on GlusterFS; to get them, " + advice));
         output.note("left out: backups and a second site; see `aplomb lab up progres`");
         output.heading("aplomb apply");
-        return Lab.up(PlatformTopology.of(source.contents()), settings);
+        return Lab.up(PlatformTopology.of(source.contents(), Set.of()), settings);
     }
 
     /** Returns when the application serves. */
     void apply() throws IOException, InterruptedException {
-        Desired desired = source.compile(platform.inLab());
+        Desired desired = source.compile(platform.inLab(Set.of()));
         Applier.Options options = new Applier.Options(_ -> false, List.of(), false, true);
         new Applier(cluster(), source, desired, options, output::event).apply();
     }

@@ -13,4 +13,13 @@ import java.util.Optional;
 public record Alerts(List<String> mail, Optional<String> mailServer, List<String> webhooks) {
     /** No recipients. */
     public static final Alerts NONE = new Alerts(List.of(), Optional.empty(), List.of());
+
+    /** Returns the receiver of a lab in place of all recipients, if there are any. */
+    Alerts inLab() {
+        if (mail.isEmpty() && webhooks.isEmpty()) {
+            return NONE;
+        }
+        String receiver = "http://%s:%d/".formatted(LabPart.CLIENT, LabPart.RECEIVER_PORT);
+        return new Alerts(List.of(), Optional.empty(), List.of(receiver));
+    }
 }

@@ -12,4 +12,9 @@ import java.util.Optional;
  * @param bandwidthKib the KiB per second to which each job is limited; 0 for no limit
  */
 public record Backups(
-        String location, Optional<String> credentials, String every, int keep, int bandwidthKib) {}
+        String location, Optional<String> credentials, String every, int keep, int bandwidthKib) {
+    /** Returns the same schedule, with the repository of a lab. */
+    Backups inLab() {
+        return new Backups(LabPart.REPOSITORY, Optional.empty(), every, keep, bandwidthKib);
+    }
+}

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The platform at one site, which is one cluster.
@@ -71,10 +72,12 @@ public record Platform(
 
     /**
      * Returns the platform as a lab runs it. Its machines have one disk each, and nothing outside
-     * the lab can be reached, so there are no backups, no alerts, no DNS updates and no provider.
-     * Without systemd, there are no limits.
+     * the lab can be reached, so there are no DNS updates and no provider. Without systemd, there
+     * are no limits.
+     *
+     * @param kept the parts that use the lab's repository or receiver; the others are left out
      */
-    public Platform inLab() {
+    public Platform inLab(Set<LabPart> kept) {
         return new Platform(
                 name,
                 machines,
@@ -84,8 +87,8 @@ public record Platform(
                 applications.stream().map(Application::unlimited).toList(),
                 database.map(each -> each.withDataDirectory("/srv/database/data")),
                 files.map(SharedFiles::onRootDisk),
-                Optional.empty(),
-                Alerts.NONE,
+                kept.contains(LabPart.BACKUPS) ? backups.map(Backups::inLab) : Optional.empty(),
+                kept.contains(LabPart.ALERTS) ? alerts.inLab() : Alerts.NONE,
                 link.map(
                         each ->
                                 new SiteLink(

@@ -18,6 +18,7 @@ import io.aplomb.platform.drill.ReportText;
 import io.aplomb.platform.drill.run.Drill;
 import io.aplomb.platform.drill.run.LabControl;
 import io.aplomb.platform.drill.run.RandomDrill;
+import io.aplomb.platform.model.LabPart;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.node.ApplyLock;
 import io.aplomb.platform.plan.Observed;
@@ -82,7 +83,13 @@ public record PlatformCommands(
     }
 
     static Desired compile(Source source, Platform site) throws IOException {
-        return source.compile(isInLab() ? site.inLab() : site);
+        return source.compile(isInLab() ? site.inLab(keptInLab()) : site);
+    }
+
+    private static Set<LabPart> keptInLab() {
+        return Arrays.stream(LabPart.values())
+                .filter(part -> Files.exists(Path.of(part.marker())))
+                .collect(Collectors.toSet());
     }
 
     private Source source(Arguments command) throws IOException {

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @RunsClusters
+@Order(4)
 class ClusterMembersTest {
     @TempDir private static Path directory;
 

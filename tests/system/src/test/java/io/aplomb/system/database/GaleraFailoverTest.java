@@ -19,11 +19,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests two Galera servers with an arbitrator on a witness. */
 @RunsClusters
+@Order(7)
 class GaleraFailoverTest {
     private static final String CREATE =
             "CREATE TABLE IF NOT EXISTS numbered (id bigint AUTO_INCREMENT PRIMARY KEY)";

@@ -12,11 +12,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a set of Debian's plain PostgreSQL servers. The soak tests have the slower scenarios. */
 @RunsClusters
+@Order(8)
 class PostgresqlFailoverTest {
     @TempDir private Path directory;
 

@@ -5,36 +5,132 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.aplomb.linux.ControlGroup;
 import io.aplomb.system.RunsClusters;
+import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.RequiredTool;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests what one application of a platform, and a client, can get at, and {@link LaptopSteps}. */
+/**
+ * Tests what one application of a platform, and a client, can get at. The same lab then runs the
+ * {@link LaptopSteps}, and is maintained, lost and rebuilt.
+ */
+@TestInstance(Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @RunsClusters
+@Order(1)
 @Timeout(600)
 class ApplicationSeparationTest {
-    @TempDir private Path directory;
+    private static final String PSQL =
+            "PGPASSWORD=$DATABASE_PASSWORD psql -h $DATABASE_HOST -p $DATABASE_PORT -U %s -d %s -Atc";
+    private static final String OWN_PSQL = PSQL.formatted("$DATABASE_USER", "$DATABASE_NAME");
+    private static final String REPOSITORY = "/srv/lab-backups";
+
+    private PlatformLab lab;
+    private SeparatedApplications platform;
+
+    @BeforeAll
+    @Timeout(600)
+    void build(@TempDir Path directory) throws Exception {
+        List.of("psql", "glusterd", "restic", "sshd").forEach(RequiredTool::path);
+        lab = new PlatformLab(directory);
+        platform = new SeparatedApplications(lab, directory);
+        lab.must(
+                """
+                cp -r separation/. .
+                echo 'backups: {to: "sftp:backup@vault.example.org:/backups", credentials: vault}' >>platform.yaml
+                echo 'alerts: {mail: ops@example.org}' >>platform.yaml
+                aplomb lab up platform.yaml --keep backups,alerts
+                """);
+    }
+
+    @AfterAll
+    void printLogsAndRemoveLab() throws Exception {
+        if (lab != null) {
+            lab.printLogsAndRemove();
+        }
+    }
 
     @Test
+    @Order(1)
     void intruderInOneApplication_getsNothingOfTheOther() throws Exception {
-        RequiredTool.path("psql");
-        RequiredTool.path("glusterd");
-        RequiredTool.path("sshd");
-        SeparatedApplications.inLab(
-                directory,
-                "",
-                platform -> {
-                    checkAccounts(platform);
-                    checkFiles(platform);
-                    checkTemplate(platform);
-                    platform.checkDatabases(
-                            "PGPASSWORD=$DATABASE_PASSWORD psql -h $DATABASE_HOST -p $DATABASE_PORT -U %s -d %s -Atc");
-                    checkCache(platform.lab());
-                    new LaptopSteps(platform.lab(), directory).run();
-                    checkPorts(platform);
-                });
+        checkAccounts(platform);
+        checkFiles(platform);
+        checkTemplate(platform);
+        platform.checkDatabases(PSQL);
+        checkCache(lab);
+    }
+
+    @Test
+    @Order(2)
+    void commands_workFromALaptop() throws Exception {
+        new LaptopSteps(lab, platform.directory()).run();
+    }
+
+    @Test
+    @Order(3)
+    void maintain_runsItsCommandOnEachMachine() throws Exception {
+        String maintain = "aplomb maintain -- sh -c \"hostname >>$PWD/patched\"";
+        assertThat(lab.must(lab.on("n1", maintain))).contains("Maintained 3 machines");
+        assertThat(lab.read("patched").lines()).containsExactlyInAnyOrder("n1", "n2", "w");
+        assertThat(platform.as("payroll", OWN_PSQL + " 'SELECT 7'")).isEqualTo("7\n");
+    }
+
+    @Test
+    @Order(4)
+    void allMachinesLost_rebuildRestoresTheDatabaseTheFilesAndTheSecrets() throws Exception {
+        platform.as(
+                "payroll",
+                "echo file >$FILES/kept; %s \"CREATE TABLE kept AS SELECT 'row'\""
+                        .formatted(OWN_PSQL));
+        String key = platform.as("payroll", "echo $BANK_KEY");
+        lab.must(
+                lab.on(
+                        "n1",
+                        "aplomb backup export-key >key; aplomb backup run files; aplomb backup run database"));
+
+        lab.must("aplomb lab kill w");
+        Path alerts = lab.disk("client").resolveSibling("alerts.log");
+        Polling.await(
+                "the alert in the lab's receiver",
+                () -> Files.readString(alerts).contains("node w is lost"),
+                () -> "");
+        lab.must(
+                """
+                set -e; aplomb lab kill n1; aplomb lab kill n2
+                for each in n1 n2 w; do aplomb lab wipe $each; done
+                for each in n1 n2 w; do aplomb lab start $each & done; wait
+                """);
+
+        assertThat(
+                        lab.must(
+                                lab.on(
+                                        "n1",
+                                        "mkdir new; cd new; aplomb rebuild --key ../key --confirm rebuild")))
+                .contains("Reading the backups in " + REPOSITORY, "Rebuilt separation in");
+        assertThat(
+                        platform.as(
+                                "payroll",
+                                "cat $FILES/kept; %s 'TABLE kept'; echo $BANK_KEY"
+                                        .formatted(OWN_PSQL)))
+                .isEqualTo("file\nrow\n" + key);
+    }
+
+    /** This test is the last, because it stops an instance. */
+    @Test
+    @Order(5)
+    void intruder_cannotTakeTheFreePortOfAnotherProgram() throws Exception {
+        checkPorts(platform);
     }
 
     private static void checkAccounts(SeparatedApplications platform) throws Exception {

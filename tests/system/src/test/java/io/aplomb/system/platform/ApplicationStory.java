@@ -15,8 +15,7 @@ record ApplicationStory(PlatformLab lab) {
 
     /** Runs curl on the client, and returns the response with its head. It must be a success. */
     String curl(String options, String path) throws Exception {
-        lab.must(
-                "aplomb lab exec client curl -fsSi %s '%s%s' >page".formatted(options, SITE, path));
+        lab.onClient("curl -fsSi %s '%s%s' >page".formatted(options, SITE, path));
         return lab.read("page");
     }
 

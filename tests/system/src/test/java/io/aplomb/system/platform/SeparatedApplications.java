@@ -32,9 +32,8 @@ record SeparatedApplications(PlatformLab lab, Path directory) {
     String as(String application, String command) throws Exception {
         Path script = Files.writeString(directory.resolve("command"), command);
         int port = application.equals("blog") ? 8081 : 8082;
-        return lab.must(
-                "aplomb lab exec client curl -sS -m 60 --data-binary @%s http://192.0.2.11:%d/"
-                        .formatted(script, port));
+        return lab.onClient(
+                "curl -sS -m 60 --data-binary @%s http://192.0.2.11:%d/".formatted(script, port));
     }
 
     /**

@@ -20,7 +20,7 @@ class WordPressTest {
     @TempDir private Path directory;
 
     @Test
-    void wordPress_afterAReplacement_failsNoRequestInASecondAndABrokenRelease() throws Exception {
+    void wordPress_inAReplacementAndASecondAndABrokenRelease_failsNoRequest() throws Exception {
         PlatformLab lab = new PlatformLab(directory);
         WordPressSite site = new WordPressSite(lab, directory);
         try {
@@ -45,8 +45,8 @@ class WordPressTest {
 
     /** Leaves the new machine as the primary, so that its copy of the database serves the rest. */
     private static void replaceSecondMachine(PlatformLab lab) throws Exception {
-        lab.reinstall("trial", "node2", "node1");
-        lab.must("aplomb lab exec node1 env -C \"$PWD\" aplomb machine replace node2");
+        lab.reinstall("node2", "node1");
+        lab.underLoad(SITE + PAGE, () -> lab.must(lab.on("node1", "aplomb machine replace node2")));
         lab.must("aplomb lab exec node2 grep -r 'an upload' /srv/files/brick/blog");
         lab.switchOver("node2");
     }

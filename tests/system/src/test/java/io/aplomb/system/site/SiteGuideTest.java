@@ -12,11 +12,13 @@ import io.aplomb.testkit.ProjectDirectory;
 import io.aplomb.testkit.RequiredTool;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the examples of docs/guides/sites.md, and then cuts the link between the sites. */
 @RunsClusters
+@Order(3)
 class SiteGuideTest {
 
     @Test

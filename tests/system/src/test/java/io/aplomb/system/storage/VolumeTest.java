@@ -10,11 +10,13 @@ import io.aplomb.system.Launcher;
 import io.aplomb.system.RunsClusters;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the life of a GlusterFS volume on two servers and a witness, while files are written. */
 @RunsClusters
+@Order(5)
 class VolumeTest {
     @Test
     void volume_createdDamagedAndRemoved_losesNoFile(@TempDir Path directory) throws Exception {

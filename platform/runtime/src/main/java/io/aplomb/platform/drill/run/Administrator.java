@@ -74,9 +74,11 @@ final class Administrator {
                 .findFirst();
     }
 
-    /** Creates the file's backup jobs, which a lab leaves out, with a repository in the lab. */
+    /**
+     * Creates the file's backup jobs, if the lab has left them out, with a repository in the lab.
+     */
     void scheduleBackups() throws IOException, InterruptedException {
-        if (source.contents().main().backups().isEmpty()) {
+        if (source.contents().main().backups().isEmpty() || site.platform().backups().isPresent()) {
             return;
         }
         for (SharedFiles files : site.platform().files().stream().toList()) {

@@ -1,4 +1,4 @@
-package io.aplomb.platform.drill.run;
+package io.aplomb.system.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -57,20 +57,21 @@ class PlatformOptionsSoak {
                     .formatted(RCLONE);
 
     @TempDir private Path directory;
-    private OperatedLab lab;
+    private PlatformLab lab;
 
     @BeforeEach
     void startLab() throws Exception {
         RequiredPrivileges.root();
         List.of("restic", "sshd", "python3").forEach(RequiredTool::path);
         List.of(MYSQL.resolve("mysqld"), RCLONE).forEach(RequiredTool::built);
-        lab = new OperatedLab(directory, PLATFORM);
+        lab = new PlatformLab(directory);
+        lab.upEmpty(PLATFORM);
     }
 
     @AfterEach
     void printLogsAndRemoveLab() throws Exception {
         if (lab != null) {
-            lab.sh("cat mail.log s3.log");
+            lab.run("cat mail.log s3.log");
             lab.printLogsAndRemove();
         }
     }

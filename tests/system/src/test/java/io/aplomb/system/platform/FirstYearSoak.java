@@ -1,4 +1,4 @@
-package io.aplomb.platform.drill.run;
+package io.aplomb.system.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.platform.apply.Cluster;
 import io.aplomb.platform.drill.Report;
+import io.aplomb.platform.drill.run.LedgerClients;
 import io.aplomb.platform.plan.Health;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.ProjectDirectory;
@@ -56,7 +57,7 @@ class FirstYearSoak {
     private static final Pattern BLOCK = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
 
     private Path directory;
-    private OperatedLab lab;
+    private PlatformLab lab;
     private RebuildChapter rebuild;
 
     @BeforeAll
@@ -66,10 +67,8 @@ class FirstYearSoak {
         assertThat(blocks(page("fr/exploitation.md")))
                 .isEqualTo(blocks(page("guides/operations.md")));
         directory = temporary;
-        lab =
-                new OperatedLab(
-                        directory,
-                        PLATFORM.replace("2.13}", "2.13, spare: 192.0.2.22, extra: 192.0.2.14}"));
+        lab = new PlatformLab(directory);
+        lab.upEmpty(PLATFORM.replace("2.13}", "2.13, spare: 192.0.2.22, extra: 192.0.2.14}"));
         lab.must("aplomb lab kill spare && aplomb lab kill extra");
         for (String each : List.of("node1", "node2", "node3")) {
             lab.prepare(each, each);
@@ -145,8 +144,8 @@ class FirstYearSoak {
         }
     }
 
-    private void planned(String event, String survivor, OperatedLab.Work work) throws Exception {
-        Report.Requests requests = lab.underLoad(event, survivor, work).requests();
+    private void planned(String event, String survivor, PlatformLab.Work work) throws Exception {
+        Report.Requests requests = lab.ledger().underLoad(event, survivor, work).requests();
         assertThat(requests.failed()).as(requests.firstFailure()).isZero();
     }
 
@@ -154,7 +153,7 @@ class FirstYearSoak {
     @Order(1)
     void deadPrimary_isReplacedAtAnotherAddress_andDoesNothingWhenItComesBack() throws Exception {
         lab.must(lab.on("node1", "aplomb db switchover database --to node2"));
-        lab.underLoad("the loss of node2", "node1", () -> destroy("node2", "node1"));
+        lab.ledger().underLoad("the loss of node2", "node1", () -> destroy("node2", "node1"));
         lab.must("aplomb lab start spare");
         lab.prepare("spare", "node2");
         edit("192.0.2.12", "192.0.2.22");
@@ -212,13 +211,14 @@ class FirstYearSoak {
                 "node2",
                 () -> {
                     Files.createFile(directory.resolve("broken"));
-                    assertThat(lab.sh(lab.on("node1", maintain)).output())
+                    assertThat(lab.run(lab.on("node1", maintain)).output())
                             .contains("upgrading node", "the command exited with status 1");
                     assertThat(Files.readAllLines(directory.resolve("patched"))).hasSize(1);
                     Polling.await(
                             "the alert",
                             () ->
-                                    lab.sh("grep 'a maintenance has stopped' *.disk/var/tmp/alerts")
+                                    lab.run(
+                                                    "grep 'a maintenance has stopped' *.disk/var/tmp/alerts")
                                             .output()
                                             .contains("status 1"),
                             () -> "");
@@ -227,7 +227,7 @@ class FirstYearSoak {
                     List<String> rebooted =
                             lab.rebootingOnRequest(
                                     () -> {
-                                        assertThat(lab.sh(lab.on("node1", maintain)).output())
+                                        assertThat(lab.run(lab.on("node1", maintain)).output())
                                                 .as("it ends with the reboot of its machine")
                                                 .doesNotContain("Maintained");
                                         assertThat(lab.must(lab.on("node2", follow)))
@@ -252,7 +252,7 @@ class FirstYearSoak {
                 "node1",
                 () -> {
                     edit(ENGINE + ",", ENGINE + ", settings: {max_conections: 150},");
-                    assertThat(lab.sh(lab.on("node1", apply)).output())
+                    assertThat(lab.run(lab.on("node1", apply)).output())
                             .containsAnyOf(
                                     "unrecognized configuration parameter",
                                     "Unknown system variable");
@@ -284,33 +284,35 @@ class FirstYearSoak {
     @Order(4)
     void deadMachine_isReplacedAtTheSameAddress() throws Exception {
         String replace = guide("A machine is dead", 0).replace("node2", "node1");
-        lab.underLoad(
-                "the loss and the replacement of node1",
-                "node2",
-                () -> {
-                    destroy("node1", "node2");
-                    lab.reinstall("node1", "node1");
-                    lab.killAt("node2", replace, "the identity of the former server");
-                    lab.must(lab.on("node2", replace));
-                });
+        lab.ledger()
+                .underLoad(
+                        "the loss and the replacement of node1",
+                        "node2",
+                        () -> {
+                            destroy("node1", "node2");
+                            lab.reinstallAs("node1", "node1");
+                            lab.killAt("node2", replace, "the identity of the former server");
+                            lab.must(lab.on("node2", replace));
+                        });
         assertComplete("node1");
     }
 
     @Test
     @Order(5)
     void lostDisk_isFilledAgain() throws Exception {
-        lab.underLoad(
-                "the loss of a disk",
-                "node1",
-                () -> {
-                    lab.must(
-                            lab.on(
-                                    "node2",
-                                    "mkdir /srv/lost; mv /srv/files /srv/database /srv/lost; kill -9 $(pgrep -x 'postgres|mariadbd') || true"));
-                    String replace = guide("A disk is dead", 0);
-                    lab.killAt("node1", replace, "creating the brick");
-                    lab.must(lab.on("node1", replace));
-                });
+        lab.ledger()
+                .underLoad(
+                        "the loss of a disk",
+                        "node1",
+                        () -> {
+                            lab.must(
+                                    lab.on(
+                                            "node2",
+                                            "mkdir /srv/lost; mv /srv/files /srv/database /srv/lost; kill -9 $(pgrep -x 'postgres|mariadbd') || true"));
+                            String replace = guide("A disk is dead", 0);
+                            lab.killAt("node1", replace, "creating the brick");
+                            lab.must(lab.on("node1", replace));
+                        });
         assertComplete("node2");
     }
 
@@ -360,14 +362,14 @@ class FirstYearSoak {
         Polling.await(
                 "the quorum",
                 () ->
-                        lab.sh(lab.on("node1", "aplomb status"))
+                        lab.run(lab.on("node1", "aplomb status"))
                                 .output()
                                 .matches("(?is).*node2[^\n]*offline.*"),
                 () -> "");
 
         assertThatThrownBy(() -> cluster.volumes().requireCompleteWithout("files", "node2"))
                 .hasMessageContaining("node1 has missed some changes");
-        assertThat(lab.sh(lab.on("node1", guide("A machine is dead", 0))).output())
+        assertThat(lab.run(lab.on("node1", guide("A machine is dead", 0))).output())
                 .contains("node2 may have the only good copy");
 
         lab.must("aplomb lab start " + lab.computer("node2"));
@@ -380,17 +382,19 @@ class FirstYearSoak {
     @Test
     @Order(8)
     void deadWitness_isReplaced() throws Exception {
-        lab.underLoad(
-                "the loss and the replacement of the witness",
-                "node1",
-                () -> {
-                    destroy("node3", "node1");
-                    lab.reinstall("node3", "node3");
-                    lab.must(
-                            lab.on(
-                                    "node1",
-                                    guide("A machine is dead", 0).replace("node2", "node3")));
-                });
+        lab.ledger()
+                .underLoad(
+                        "the loss and the replacement of the witness",
+                        "node1",
+                        () -> {
+                            destroy("node3", "node1");
+                            lab.reinstallAs("node3", "node3");
+                            lab.must(
+                                    lab.on(
+                                            "node1",
+                                            guide("A machine is dead", 0)
+                                                    .replace("node2", "node3")));
+                        });
         assertComplete();
         lab.must("test -e node3.disk/var/lib/aplomb/arbiters/files/brick/web/old.bin");
     }

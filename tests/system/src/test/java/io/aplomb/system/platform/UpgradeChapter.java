@@ -1,4 +1,4 @@
-package io.aplomb.platform.drill.run;
+package io.aplomb.system.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,7 +7,7 @@ import io.aplomb.testkit.NewPostgresql;
 import java.util.List;
 
 /** The chapter of {@link FirstYearSoak} that upgrades PostgreSQL on node1 and node2. */
-record UpgradeChapter(OperatedLab lab) {
+record UpgradeChapter(PlatformLab lab) {
     private static final List<String> SERVERS = List.of("node1", "node2");
 
     /** The time for which a balancer holds a new connection. */
@@ -23,29 +23,31 @@ record UpgradeChapter(OperatedLab lab) {
             lab.must(lab.on(each, NewPostgresql.installation()));
         }
         Report.Trial checked =
-                lab.underLoad(
-                        "the check of the upgrade",
-                        "node1",
-                        () -> {
-                            lab.killAt("node1", check, "running pg_upgrade");
-                            assertThat(lab.must(lab.on("node1", check)))
-                                    .contains("The pause will last");
-                        });
+                lab.ledger()
+                        .underLoad(
+                                "the check of the upgrade",
+                                "node1",
+                                () -> {
+                                    lab.killAt("node1", check, "running pg_upgrade");
+                                    assertThat(lab.must(lab.on("node1", check)))
+                                            .contains("The pause will last");
+                                });
         assertThat(checked.requests().failed()).as(checked.requests().firstFailure()).isZero();
         assertVersion(15);
 
         Report.Trial upgraded =
-                lab.underLoad(
-                        "the upgrade",
-                        "node1",
-                        () -> {
-                            lab.killAt("node1", upgrade, "the pause has begun");
-                            assertThat(lab.must(lab.on("node1", THROUGH_BALANCER)))
-                                    .as("a connection that was opened in the pause")
-                                    .contains("PostgreSQL 18.");
-                            lab.must(lab.on("node1", upgrade));
-                            lab.must(lab.on("node1", confirm));
-                        });
+                lab.ledger()
+                        .underLoad(
+                                "the upgrade",
+                                "node1",
+                                () -> {
+                                    lab.killAt("node1", upgrade, "the pause has begun");
+                                    assertThat(lab.must(lab.on("node1", THROUGH_BALANCER)))
+                                            .as("a connection that was opened in the pause")
+                                            .contains("PostgreSQL 18.");
+                                    lab.must(lab.on("node1", upgrade));
+                                    lab.must(lab.on("node1", confirm));
+                                });
         if (upgraded.writes().orElseThrow().pauseMs() < HOLD_MS) {
             assertThat(upgraded.requests().failed())
                     .as(upgraded.requests().firstFailure())

@@ -1,4 +1,4 @@
-package io.aplomb.platform.drill.run;
+package io.aplomb.system.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +6,7 @@ import io.aplomb.api.platform.BackupStatus;
 import io.aplomb.cluster.pcs.ShellQuoting;
 import io.aplomb.platform.apply.Source;
 import io.aplomb.platform.drill.Report;
+import io.aplomb.platform.drill.run.LedgerClients;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.RequiredTool;
@@ -28,7 +29,7 @@ final class RebuildChapter {
     private static final String HEADING = "All machines are lost";
     private static final List<String> MACHINES = List.of("node1", "node2", "node3");
 
-    private final OperatedLab lab;
+    private final PlatformLab lab;
     private final Path directory;
     private Instant target = Instant.EPOCH;
     private Instant loss = Instant.EPOCH;
@@ -38,7 +39,7 @@ final class RebuildChapter {
 
     private long latestRow;
 
-    RebuildChapter(OperatedLab lab, Path directory) {
+    RebuildChapter(PlatformLab lab, Path directory) {
         this.lab = lab;
         this.directory = directory;
     }
@@ -52,21 +53,25 @@ final class RebuildChapter {
     /** Exports the key, and chooses the present as the time to which the rehearsal returns. */
     void markTime() throws Exception {
         lab.must(lab.on("node1", guide(0)));
-        lab.underLoad(
-                "a backup",
-                "node1",
-                () -> {
-                    lab.must(lab.on("node1", "aplomb backup run files"));
-                    earliestRow = lastRow(lab.on("node1", query()));
-                    target = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
-                    Polling.await("the next second", () -> Instant.now().isAfter(target), () -> "");
-                    // The query may have read a replica, which is less than 40 rows behind.
-                    latestRow = lastRow(lab.on("node1", query())) + 40;
-                });
+        lab.ledger()
+                .underLoad(
+                        "a backup",
+                        "node1",
+                        () -> {
+                            lab.must(lab.on("node1", "aplomb backup run files"));
+                            earliestRow = lastRow(lab.on("node1", query()));
+                            target = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
+                            Polling.await(
+                                    "the next second",
+                                    () -> Instant.now().isAfter(target),
+                                    () -> "");
+                            // The query may have read a replica, which is less than 40 rows behind.
+                            latestRow = lastRow(lab.on("node1", query())) + 40;
+                        });
     }
 
     void run() throws Exception {
-        Report.Trial trial = lab.underLoad("the rebuild", "node1", this::loseAndRebuild);
+        Report.Trial trial = lab.ledger().underLoad("the rebuild", "node1", this::loseAndRebuild);
         assertThat(trial.writes().orElseThrow().announced()).isPresent();
 
         assertThat(lab.must(lab.on("node1", "cd rebuilt; aplomb apply")))
@@ -98,7 +103,7 @@ final class RebuildChapter {
                         .map(each -> "aplomb lab kill %s & ".formatted(lab.computer(each)))
                         .collect(Collectors.joining("", "", "wait")));
         loss = Instant.now();
-        lab.noteLoss();
+        lab.ledger().noteLoss();
 
         try {
             assertThat(rehearse()).isBetween(earliestRow, latestRow);
@@ -159,7 +164,7 @@ final class RebuildChapter {
                                             "aplomb", "lab", "exec", "node1", "sh", "-c",
                                             query())));
         } finally {
-            lab.sh(
+            lab.run(
                     elsewhere
                             + "for each in node1 node2; do aplomb lab logs $each/aplomb | tail -n 60; done; aplomb lab down");
         }
@@ -168,12 +173,12 @@ final class RebuildChapter {
     private void rebuild() throws Exception {
         Platform old = Source.describe(directory.resolve("platform.yaml").toString()).main();
         List<String> computers = MACHINES.stream().map(lab::computer).toList();
-        lab.reinstall(computers.get(1), "node1");
-        lab.reinstall(computers.get(2), "node2");
-        lab.reinstall(computers.get(0), "vote");
+        lab.reinstallAs(computers.get(1), "node1");
+        lab.reinstallAs(computers.get(2), "node2");
+        lab.reinstallAs(computers.get(0), "vote");
         lab.must("mkdir rebuilt");
 
-        assertThat(lab.sh(lab.on("node1", "cd rebuilt; " + guide(1))).output())
+        assertThat(lab.run(lab.on("node1", "cd rebuilt; " + guide(1))).output())
                 .contains("Wrote platform.yaml", "restore the database as of", "--confirm rebuild");
         lab.must("diff -r web rebuilt/web && cmp platform.yaml rebuilt/platform.yaml");
         String machines =
@@ -192,7 +197,7 @@ final class RebuildChapter {
                 "node1",
                 rebuild,
                 "recovering in a temporary server\\|the former directory\\|is restored");
-        assertThat(lab.sh(lab.on("node1", "aplomb apply")).output())
+        assertThat(lab.run(lab.on("node1", "aplomb apply")).output())
                 .contains("a rebuild has not ended");
         lab.killAt("node1", rebuild, "] restore the shared files");
         lab.killAt("node1", rebuild, "] continue the backups");

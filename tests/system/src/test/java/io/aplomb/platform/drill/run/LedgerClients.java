@@ -28,13 +28,13 @@ import java.util.Optional;
 /**
  * The drill's clients as a program for a lab's client machine, with one ledger for its whole life.
  * Each pair of input lines begins and ends a trial, whose result it prints as JSON. The first names
- * a machine that stays up.
+ * a machine that stays up. It is in this package because the clients are not public.
  *
  * @param directory has the platform file, and for each machine a link {@code NAME.disk} to its disk
  */
-record LedgerClients(Path directory) implements Power {
+public record LedgerClients(Path directory) implements Power {
     /** The line within a trial that stops the clients until the platform has been rebuilt. */
-    static final String LOSS = "all machines are lost";
+    public static final String LOSS = "all machines are lost";
 
     private static final Duration LIMIT = Duration.ofMinutes(2);
 

@@ -1,4 +1,4 @@
-package io.aplomb.platform.drill.run;
+package io.aplomb.system.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -49,17 +49,16 @@ class SiteReplacementSoak {
             """;
 
     @TempDir private Path directory;
-    private OperatedLab lab;
+    private PlatformLab lab;
 
     @BeforeEach
     void startLab() throws Exception {
         RequiredPrivileges.root();
         List.of("psql", "glusterd", "python3", "rsync", "curl").forEach(RequiredTool::path);
-        lab =
-                new OperatedLab(
-                        directory,
-                        FirstYearSoak.PLATFORM.replace(
-                                "2.13}", "2.13, annex1: 192.0.2.21, arbiter: 192.0.2.31}"));
+        lab = new PlatformLab(directory);
+        lab.upEmpty(
+                FirstYearSoak.PLATFORM.replace(
+                        "2.13}", "2.13, annex1: 192.0.2.21, arbiter: 192.0.2.31}"));
     }
 
     @AfterEach
@@ -102,22 +101,22 @@ class SiteReplacementSoak {
                 "the takeover",
                 Duration.ofMinutes(3),
                 1_000,
-                () -> lab.sh(failover).status() == 0,
+                () -> lab.run(failover).exitCode() == 0,
                 () -> "");
         assertVisits("192.0.2.101", 2);
     }
 
     private void unlink() throws Exception {
-        lab.reinstall("node2", "annex2");
-        lab.reinstall("node3", "annex3");
+        lab.reinstallAs("node2", "annex2");
+        lab.reinstallAs("node3", "annex3");
         write(ANNEX);
         String apply = FirstYearSoak.guide(HEADING, 1);
-        assertThat(lab.sh(lab.on("annex1", apply)).output()).contains("site arbitrator none");
+        assertThat(lab.run(lab.on("annex1", apply)).output()).contains("site arbitrator none");
 
         lab.must(lab.on("annex1", FirstYearSoak.guide(HEADING, 0)));
         lab.must("aplomb lab kill arbiter");
         lab.killAt("annex1", apply, "] unlink the site");
-        assertThat(lab.sh(lab.on("annex1", apply)).output()).contains("would hide its files");
+        assertThat(lab.run(lab.on("annex1", apply)).output()).contains("would hide its files");
         lab.must(lab.on("annex1", FirstYearSoak.guide(HEADING, 2)));
 
         assertVisits("192.0.2.101", 3);
@@ -126,7 +125,7 @@ class SiteReplacementSoak {
     }
 
     private void addSuccessor() throws Exception {
-        lab.reinstall("node1", "third1");
+        lab.reinstallAs("node1", "third1");
         write(ANNEX + RECOVERY_SITE.formatted("third", "third1", "192.0.2.11", "192.0.2.100"));
         applyAtBoth("annex1", "third1");
 

@@ -1,4 +1,4 @@
-package io.aplomb.platform.drill.run;
+package io.aplomb.system.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -59,7 +59,8 @@ class RebuildSoak {
             throws Exception {
         RequiredPrivileges.root();
         List.of("psql", "glusterd", "python3", "openssl").forEach(RequiredTool::path);
-        OperatedLab lab = new OperatedLab(directory, FirstYearSoak.PLATFORM);
+        PlatformLab lab = new PlatformLab(directory);
+        lab.upEmpty(FirstYearSoak.PLATFORM);
         try {
             lab.must(CERTIFICATE);
             for (String each : List.of("node1", "node2", "node3")) {
@@ -88,7 +89,7 @@ class RebuildSoak {
         }
     }
 
-    private static void adopt(OperatedLab lab) throws Exception {
+    private static void adopt(PlatformLab lab) throws Exception {
         lab.must(lab.on("node1", FirstYearSoak.ENGINE.equals("postgresql") ? POSTGRESQL : MARIADB));
         lab.must(lab.on("node1", sql("CREATE TABLE first_day AS SELECT 42 AS n")));
         lab.must(
@@ -96,7 +97,7 @@ class RebuildSoak {
                         "node1",
                         "mkdir -p /var/www/uploads; head -c 3000000 /dev/urandom | tee old.bin >/var/www/uploads/old.bin; printf old >password"));
 
-        assertThat(lab.sh(lab.on("node1", FirstYearSoak.guide(HEADING, 0))).output())
+        assertThat(lab.run(lab.on("node1", FirstYearSoak.guide(HEADING, 0))).output())
                 .contains("--confirm adopt:database");
         String confirmed = FirstYearSoak.guide(HEADING, 1).strip();
         if (Boolean.getBoolean("commands")) {
