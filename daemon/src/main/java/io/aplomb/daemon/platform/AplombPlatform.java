@@ -4,6 +4,7 @@ import io.aplomb.api.platform.Action;
 import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.api.platform.ApplicationStatus;
 import io.aplomb.api.platform.ClusterOverview;
+import io.aplomb.api.platform.ClusterOverview.NodeState;
 import io.aplomb.api.platform.ClusterOverview.NodeStatus;
 import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
@@ -341,12 +342,21 @@ public final class AplombPlatform implements Platform {
         PlatformSnapshot now = snapshot();
         for (MachineStatus status : now.machines()) {
             String name = status.name();
-            // Only the daemon can reach the cluster's store.
+            // Only the daemon can reach the cluster's store. A busy machine may have been too
+            // slow for the snapshot, but it must not be left out of a change while it is online.
+            ClusterOverview overview = now.cluster();
             Transport transport =
-                    name.equals(self) && now.cluster() != null ? nodeClient : this::sendIfReachable;
+                    overview != null && (name.equals(self) || isOnline(overview, name))
+                            ? nodeClient
+                            : this::sendIfReachable;
             machines.add(ConfigRpc.remote(name, transport));
         }
         return machines;
+    }
+
+    private static boolean isOnline(ClusterOverview overview, String machine) {
+        return overview.nodes().stream()
+                .anyMatch(node -> node.name().equals(machine) && node.state() == NodeState.ONLINE);
     }
 
     /** Returns the name of this machine. */
