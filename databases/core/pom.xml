@@ -13,6 +13,8 @@
     <description>Replicated databases: the committed state, elections and the steps of each node.</description>
 
     <properties>
+        <!-- The simulations run long enough for the optimizing compiler. -->
+        <test.jvm.options>-XX:+UseParallelGC -Xms1g</test.jvm.options>
         <mutation.classes>io.aplomb.databases.*</mutation.classes>
     </properties>
 
