@@ -22,6 +22,10 @@
             <artifactId>aplomb-linux</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.aplomb</groupId>
+            <artifactId>aplomb-host</artifactId>
+        </dependency>
+        <dependency>
             <groupId>org.snakeyaml</groupId>
             <artifactId>snakeyaml-engine</artifactId>
         </dependency>
