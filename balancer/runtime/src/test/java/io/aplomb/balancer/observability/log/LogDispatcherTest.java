@@ -10,6 +10,7 @@ import io.aplomb.balancer.model.LogTarget.Format;
 import io.aplomb.balancer.model.LogTarget.Sampling;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.linux.Descriptors;
+import io.aplomb.testkit.Polling;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -155,12 +156,17 @@ final class LogDispatcherTest {
     }
 
     @Test
-    void log_unreachableTarget_countsDropsAndDoesNotBlock() {
+    void log_unreachableTarget_countsDropsAndDoesNotBlock() throws Exception {
         LogTarget target = target(inet(1, true), Format.RAW, 1_024, 7, 0, null);
         int lines = 20_000;
         for (int i = 0; i < lines; i++) {
             log(target, INFO, "nobody listens");
         }
+        // Closing waits only a second for the queue.
+        Polling.await(
+                "every line is counted",
+                () -> dispatcher.dropped() >= lines,
+                () -> dispatcher.dropped() + " were dropped");
         dispatcher.close();
 
         assertThat(dispatcher.sent()).isZero();
