@@ -18,7 +18,9 @@ import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("the stores of all tests have the same IDs, which Ratis registers for the whole JVM")
 class StoreDiskTest {
     private static Path log(StoreNode node) {
         StoreDirectory directory = new StoreDirectory(node.directory());

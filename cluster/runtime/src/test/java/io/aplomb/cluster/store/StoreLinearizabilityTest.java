@@ -15,12 +15,14 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Clients on all nodes read, write and compare-and-set while leaders are killed and partitioned.
  * The history is then checked for linearizability. Timing affects which cases are exercised, not
  * the verdict.
  */
+@Isolated("the stores of all tests have the same IDs, which Ratis registers for the whole JVM")
 class StoreLinearizabilityTest {
     private static final int REGISTERS = 3;
     private static final int VALUES = 4;

@@ -13,7 +13,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("the stores of all tests have the same IDs, which Ratis registers for the whole JVM")
 class StoreMembersTest {
     @Test
     void members_addedReplacedAndRemovedUnderLoad_loseNothing(@TempDir Path root) throws Exception {

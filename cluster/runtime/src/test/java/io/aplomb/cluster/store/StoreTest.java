@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("the stores of all tests have the same IDs, which Ratis registers for the whole JVM")
 class StoreTest {
     @Test
     void submit_fromAnyNode_isAppliedOnAll(@TempDir Path root) throws Exception {

@@ -11,8 +11,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Tests that the shipped timers tolerate bad links, and that failover does not wait for them. */
+@Isolated("the stores of all tests have the same IDs, which Ratis registers for the whole JVM")
 class StoreTimingsTest {
     /** Timers that never expire during a test, so that every election must be an early one. */
     private static final StoreTimings WITHOUT_TIMERS =

@@ -22,7 +22,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("the stores of all tests have the same IDs, which Ratis registers for the whole JVM")
 class StoreTlsTest {
     private static final NodeSubject NODE = new NodeSubject("test", "n1", UUID.randomUUID());
 
