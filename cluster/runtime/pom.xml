@@ -12,6 +12,11 @@
     <artifactId>aplomb-cluster-runtime</artifactId>
     <description>Cluster: replicated store, heartbeats, resource agents, watchdog, and the cluster commands.</description>
 
+    <properties>
+        <!-- Without the optimizing compiler, the arithmetic of certificates and TLS is several times slower. -->
+        <test.jvm.options>-XX:+UseParallelGC -Xms1g</test.jvm.options>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.aplomb</groupId>

@@ -12,6 +12,11 @@
     <artifactId>aplomb-platform-runtime</artifactId>
     <description>The platform file: the commands init, plan, apply and drill.</description>
 
+    <properties>
+        <!-- The tests of interrupted operations run long enough for the optimizing compiler. -->
+        <test.jvm.options>-XX:+UseParallelGC -Xms1g</test.jvm.options>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.aplomb</groupId>
