@@ -145,9 +145,9 @@ final class CommandLineProgram {
         }
         return new TargetDispatch(
                         System.getenv(),
-                        words ->
+                        tokens ->
                                 parse(
-                                        Stream.concat(all.stream().limit(index), words.stream())
+                                        Stream.concat(all.stream().limit(index), tokens.stream())
                                                 .toList()),
                         out,
                         err)

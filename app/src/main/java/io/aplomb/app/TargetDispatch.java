@@ -26,7 +26,7 @@ record TargetDispatch(
         try {
             Invocation invocation = Invocation.of(line);
             return switch (Target.of(invocation, environment, Path.of(""))) {
-                case HERE -> parser.applyAsInt(invocation.localWords());
+                case HERE -> parser.applyAsInt(invocation.localArguments());
                 case SSH -> new SshTarget(environment, out, err).run(invocation);
                 case LAB -> new LabPlatforms(environment, out, err).run(invocation);
             };

@@ -58,7 +58,7 @@ final class AdviceParser {
         try {
             arguments =
                     Invocation.supports(arguments.getFirst())
-                            ? Invocation.of(arguments).localWords()
+                            ? Invocation.of(arguments).localArguments()
                             : arguments;
             return ofCommand(
                     arguments.getFirst().equals("pcs")

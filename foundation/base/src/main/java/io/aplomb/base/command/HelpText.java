@@ -79,17 +79,17 @@ public final class HelpText {
     }
 
     /** Fills lines with words. Further lines are indented by the length of the start. */
-    private static String wrap(String start, String[] words) {
+    private static String wrap(String start, String[] tokens) {
         StringBuilder text = new StringBuilder();
-        StringBuilder line = new StringBuilder(start).append(words[0]);
-        for (int i = 1; i < words.length; i++) {
-            if (line.length() + 1 + words[i].length() > COLUMNS) {
+        StringBuilder line = new StringBuilder(start).append(tokens[0]);
+        for (int i = 1; i < tokens.length; i++) {
+            if (line.length() + 1 + tokens[i].length() > COLUMNS) {
                 text.append(line).append('\n');
                 line = new StringBuilder(" ".repeat(start.length()));
             } else {
                 line.append(' ');
             }
-            line.append(words[i]);
+            line.append(tokens[i]);
         }
         return text.append(line).append('\n').toString();
     }

@@ -40,22 +40,24 @@ public record LabPlatforms(Map<String, String> environment, PrintStream out, Pri
                 && (!name.isEmpty() || !Files.exists(Path.of(invocation.file())))) {
             Path lab = labs.directory(LabCommand.selectLab(labs, name));
             List<String> machines = invocation.machine().map(List::of).orElse(running(lab));
-            return runOn(lab, firstMember(lab, machines), invocation.words());
+            return runOn(lab, firstMember(lab, machines), invocation.tokens());
         }
         PlatformFile file = Source.describe(invocation.file());
         if (name.isEmpty() && labs.isUp(file.main().name())) {
             name = file.main().name();
         }
         Path lab = labs.directory(LabCommand.selectLab(labs, name));
-        List<String> words = invocation.localWords();
+        List<String> tokens = invocation.localArguments();
         return switch (invocation.command()) {
-            case "plan", "apply" -> runOnSites(lab, file.sites(), words);
+            case "plan", "apply" -> runOnSites(lab, file.sites(), tokens);
             case "drill" ->
                     runOn(
                             lab,
                             PlatformTopology.CLIENT,
-                            invocation.with(PlatformSpec.LAB_DIRECTORY + "=" + lab).localWords());
-            default -> runOn(lab, firstMember(lab, Target.machines(invocation, file)), words);
+                            invocation
+                                    .with(PlatformSpec.LAB_DIRECTORY + "=" + lab)
+                                    .localArguments());
+            default -> runOn(lab, firstMember(lab, Target.machines(invocation, file)), tokens);
         };
     }
 

@@ -86,11 +86,11 @@ record FileTransfer(
     private static List<LocalFile> option(Invocation line, String option, Use use) {
         List<LocalFile> files = new ArrayList<>();
         for (int i = 1; i <= line.arguments().size(); i++) {
-            String word = line.words().get(i);
+            String word = line.tokens().get(i);
             if (word.startsWith(option + "=")) {
                 Path path = Path.of(word.substring(option.length() + 1));
                 files.add(new LocalFile(i, option + "=", path, use));
-            } else if (line.words().get(i - 1).equals(option)) {
+            } else if (line.tokens().get(i - 1).equals(option)) {
                 files.add(new LocalFile(i, "", Path.of(word), use));
             }
         }
@@ -101,7 +101,7 @@ record FileTransfer(
         return line.operands().stream()
                 .skip(position)
                 .limit(1)
-                .map(index -> new LocalFile(index, "", Path.of(line.words().get(index)), use))
+                .map(index -> new LocalFile(index, "", Path.of(line.tokens().get(index)), use))
                 .toList();
     }
 
@@ -130,7 +130,7 @@ record FileTransfer(
     /** Runs the command on a machine, and returns its exit code. */
     int run(Ssh ssh) throws IOException, InterruptedException {
         if (files.isEmpty() && bundle.isEmpty()) {
-            return ssh.attach(aplomb(invocation.words()));
+            return ssh.attach(aplomb(invocation.tokens()));
         }
         String directory = lastLine(ssh, CREATE_DIRECTORY, List.of());
         if (!directory.matches("/var/tmp/aplomb-bundle\\.\\w+")) {
@@ -151,13 +151,13 @@ record FileTransfer(
         return code;
     }
 
-    private static List<String> aplomb(List<String> words) {
-        List<String> command = new ArrayList<>(words);
+    private static List<String> aplomb(List<String> tokens) {
+        List<String> command = new ArrayList<>(tokens);
         command.addFirst("aplomb");
         return command;
     }
 
-    /** Sends the files that the command reads, and returns the words that name the copies. */
+    /** Sends the files that the command reads, and returns the arguments that name the copies. */
     private List<String> send(Ssh ssh, String directory) throws IOException, InterruptedException {
         Invocation line = invocation;
         if (bundle.isPresent()) {
@@ -165,16 +165,16 @@ record FileTransfer(
             send(ssh, directory + "/bundle", bundle.get()::writeBundle);
             line = line.with(PlatformSpec.BUNDLE + "=" + directory + "/bundle");
         }
-        List<String> words = new ArrayList<>(line.words());
+        List<String> tokens = new ArrayList<>(line.tokens());
         for (LocalFile each : files) {
-            words.set(each.index(), each.prefix() + each.copyIn(directory));
+            tokens.set(each.index(), each.prefix() + each.copyIn(directory));
             if (each.use() == Use.READ) {
                 try (InputStream contents = Files.newInputStream(each.path())) {
                     send(ssh, each.copyIn(directory), contents::transferTo);
                 }
             }
         }
-        return words;
+        return tokens;
     }
 
     private static void send(Ssh ssh, String copy, Ssh.Input contents)

@@ -12,15 +12,15 @@ import java.util.Set;
 
 /**
  * A command line that acts on a platform, divided into the options that select its {@link Target}
- * and the words for its parser. The words after {@code --} are never examined. Immutable.
+ * and the arguments for its parser. The arguments after {@code --} are never examined. Immutable.
  *
- * @param words the command and its other arguments, as they were typed
+ * @param tokens the command and its other arguments, as they were typed
  * @param fileOption the value of {@code --file}
  * @param lab the value of {@code --lab}, which is an empty text if the option names no lab
  * @param machine the value of {@code --on}
  */
 public record Invocation(
-        List<String> words,
+        List<String> tokens,
         Optional<String> fileOption,
         Optional<String> lab,
         Optional<String> machine) {
@@ -50,7 +50,7 @@ public record Invocation(
 
     /** Copies the list. */
     public Invocation {
-        words = List.copyOf(words);
+        tokens = List.copyOf(tokens);
     }
 
     /** Returns whether a command acts on a platform. */
@@ -64,11 +64,11 @@ public record Invocation(
      * @throws IOException if an option lacks its value, or the file is named twice
      */
     public static Invocation of(List<String> line) throws IOException {
-        List<String> words = new ArrayList<>(line);
-        Optional<String> file = remove(words, FILE);
-        Optional<String> lab = remove(words, LAB);
-        Optional<String> machine = takesOn(line.getFirst()) ? remove(words, ON) : Optional.empty();
-        Invocation invocation = new Invocation(words, file, lab, machine);
+        List<String> tokens = new ArrayList<>(line);
+        Optional<String> file = remove(tokens, FILE);
+        Optional<String> lab = remove(tokens, LAB);
+        Optional<String> machine = takesOn(line.getFirst()) ? remove(tokens, ON) : Optional.empty();
+        Invocation invocation = new Invocation(tokens, file, lab, machine);
         if (file.isPresent() && invocation.fileOperand().isPresent()) {
             throw new IOException(
                     "both %s and %s are given as the platform file; remove one"
@@ -101,20 +101,20 @@ public record Invocation(
     }
 
     /** Removes an option from a list, and returns its value. */
-    private static Optional<String> remove(List<String> words, String option) throws IOException {
-        int index = indexOf(words, option);
+    private static Optional<String> remove(List<String> tokens, String option) throws IOException {
+        int index = indexOf(tokens, option);
         if (index < 0) {
             return Optional.empty();
         }
-        String word = words.remove(index);
+        String word = tokens.remove(index);
         String value = word.equals(option) ? "" : word.substring(option.length() + 1);
-        if (word.equals(option) && index < words.size() && isValue(option, words.get(index))) {
-            value = words.remove(index);
+        if (word.equals(option) && index < tokens.size() && isValue(option, tokens.get(index))) {
+            value = tokens.remove(index);
         }
         if (value.isEmpty() && !option.equals(LAB)) {
             throw new IOException(
-                    "%s needs a value; see: aplomb %s --help".formatted(option, words.getFirst()));
-        } else if (indexOf(words, option) >= 0) {
+                    "%s needs a value; see: aplomb %s --help".formatted(option, tokens.getFirst()));
+        } else if (indexOf(tokens, option) >= 0) {
             throw new IOException("%s is given twice; remove one".formatted(option));
         }
         return Optional.of(value);
@@ -126,22 +126,22 @@ public record Invocation(
                 && !(option.equals(LAB) && (word.contains(".") || word.contains("/")));
     }
 
-    private static int indexOf(List<String> words, String option) {
-        for (int i = 1; i < end(words); i++) {
-            if (words.get(i).equals(option) || words.get(i).startsWith(option + "=")) {
+    private static int indexOf(List<String> tokens, String option) {
+        for (int i = 1; i < end(tokens); i++) {
+            if (tokens.get(i).equals(option) || tokens.get(i).startsWith(option + "=")) {
                 return i;
             }
         }
         return -1;
     }
 
-    private static int end(List<String> words) {
-        return words.contains(END_OF_OPTIONS) ? words.indexOf(END_OF_OPTIONS) : words.size();
+    private static int end(List<String> tokens) {
+        return tokens.contains(END_OF_OPTIONS) ? tokens.indexOf(END_OF_OPTIONS) : tokens.size();
     }
 
     /** Returns the name of the command. */
     public String command() {
-        return words.getFirst();
+        return tokens.getFirst();
     }
 
     /** Returns whether the command reads the platform file. */
@@ -156,33 +156,33 @@ public record Invocation(
 
     private Optional<String> fileOperand() {
         return WITH_FILE_OPERAND.contains(command())
-                ? operands().stream().findFirst().map(words::get)
+                ? operands().stream().findFirst().map(tokens::get)
                 : Optional.empty();
     }
 
     /** Returns whether the command is to print its help. */
     public boolean asksForHelp() {
-        return Arguments.asksForHelp(words);
+        return Arguments.asksForHelp(tokens);
     }
 
     boolean has(String option) {
-        return indexOf(words, option) >= 0;
+        return indexOf(tokens, option) >= 0;
     }
 
-    /** Returns the words between the command and {@code --}. */
+    /** Returns the arguments between the command and {@code --}. */
     List<String> arguments() {
-        return words.subList(1, end(words));
+        return tokens.subList(1, end(tokens));
     }
 
     /** Returns the indexes of the subcommand and of the operands. */
     List<Integer> operands() {
         List<String> flags = CommandTable.get(command()).select(arguments()).flagNames();
         List<Integer> operands = new ArrayList<>();
-        for (int i = 1; i < words.size(); i++) {
-            String word = words.get(i);
-            if (i > end(words) || word.equals("-") || !word.startsWith("-")) {
+        for (int i = 1; i < tokens.size(); i++) {
+            String word = tokens.get(i);
+            if (i > end(tokens) || word.equals("-") || !word.startsWith("-")) {
                 operands.add(i);
-            } else if (i < end(words) && !word.contains("=") && !flags.contains(word)) {
+            } else if (i < end(tokens) && !word.contains("=") && !flags.contains(word)) {
                 i++;
             }
         }
@@ -191,13 +191,13 @@ public record Invocation(
 
     /** Returns this command line with another argument, at the end of its options. */
     public Invocation with(String argument) {
-        List<String> more = new ArrayList<>(words);
-        more.add(end(words), argument);
+        List<String> more = new ArrayList<>(tokens);
+        more.add(end(tokens), argument);
         return new Invocation(more, fileOption, lab, machine);
     }
 
-    /** Returns the words for a parser that sees this computer's files. */
-    public List<String> localWords() {
-        return readsFile() && fileOption.isPresent() ? with(FILE + "=" + file()).words : words;
+    /** Returns the arguments for a parser that sees this computer's files. */
+    public List<String> localArguments() {
+        return readsFile() && fileOption.isPresent() ? with(FILE + "=" + file()).tokens : tokens;
     }
 }

@@ -70,10 +70,10 @@ public final class PlatformSpec {
      * @throws IOException if it is not valid
      */
     public static Arguments parse(Invocation invocation) throws IOException {
-        List<String> words = invocation.localWords();
+        List<String> tokens = invocation.localArguments();
         try {
             Arguments command =
-                    CommandTable.get(invocation.command()).parse(words.subList(1, words.size()));
+                    CommandTable.get(invocation.command()).parse(tokens.subList(1, tokens.size()));
             if (command.name().equals("rebuild")) {
                 String _ = key(command);
             }

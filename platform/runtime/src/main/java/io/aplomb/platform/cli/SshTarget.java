@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The {@link Target} of a computer that is not a machine of the platform. It passes the words of a
- * command to {@code aplomb} on a node. Before that, it prepares the machines for a command that
- * builds the platform, since they may lack Aplomb.
+ * The {@link Target} of a computer that is not a machine of the platform. It passes the arguments
+ * of a command to {@code aplomb} on a node. Before that, it prepares the machines for a command
+ * that builds the platform, since they may lack Aplomb.
  */
 public record SshTarget(Map<String, String> environment, PrintStream out, PrintStream err) {
     /** The name of the confirmation of {@link Installation}s. */

@@ -160,7 +160,7 @@ class SshTargetTest {
     }
 
     @Test
-    void otherCommands_passTheirWords_andReturnTheExitCode() throws IOException {
+    void otherCommands_passTheirArguments_andReturnTheExitCode() throws IOException {
         Files.writeString(directory.resolve("192.0.2.12"), "name n2\n" + RUNNING);
         Files.writeString(directory.resolve("code"), "7");
 

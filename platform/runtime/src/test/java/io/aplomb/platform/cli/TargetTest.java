@@ -116,13 +116,13 @@ class TargetTest {
         "maintain --file a.yaml --lab -- ls --file b, '', a.yaml, maintain --file=a.yaml -- ls --file b",
         "db --file=a.yaml --lab trial status --json, trial, a.yaml, db status --json"
     })
-    void options_areRemovedFromTheWords(String line, String lab, String file, String rest)
+    void options_areRemovedFromTheArguments(String line, String lab, String file, String rest)
             throws IOException {
         Invocation invocation = invocation(line);
 
         assertThat(invocation.lab()).hasValue(lab);
         assertThat(invocation.file()).isEqualTo(file);
-        assertThat(String.join(" ", invocation.localWords())).isEqualTo(rest);
+        assertThat(String.join(" ", invocation.localArguments())).isEqualTo(rest);
     }
 
     @ParameterizedTest
