@@ -63,6 +63,8 @@
         <test.threads.factor>2</test.threads.factor>
         <!-- Most test JVMs end before the optimizing compiler pays off. Modules with long simulations override this. -->
         <test.jvm.options>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms512m</test.jvm.options>
+        <!-- The options of those modules. With its usual inlining, that compiler takes about as much processor time as it saves. -->
+        <test.jvm.optimized>-XX:FreqInlineSize=60 -XX:InlineSmallCode=800 -XX:MaxInlineLevel=6 -XX:+UseParallelGC -Xms1g</test.jvm.optimized>
         <!-- The profile "coverage" sets this. -->
         <coverage.agent/>
         <!-- For the profile "mutation": the classes to mutate, and the tests to run on them. -->
@@ -588,7 +590,7 @@
                 <artifactId>maven-surefire-plugin</artifactId>
                 <version>${maven-surefire-plugin.version}</version>
                 <configuration>
-                    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading -Xshare:auto -Djdk.virtualThreadScheduler.parallelism=32 ${test.jvm.options} @{coverage.agent}</argLine>
+                    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading -Xshare:auto -XX:+UseCompactObjectHeaders -XX:+UseTransparentHugePages -Djdk.virtualThreadScheduler.parallelism=32 ${test.jvm.options} @{coverage.agent}</argLine>
                     <systemPropertyVariables>
                         <aplomb.systemTests>${aplomb.systemTests}</aplomb.systemTests>
                         <aplomb.skipFile>${maven.multiModuleProjectDirectory}/target/skipped-tests/${project.artifactId}.tsv</aplomb.skipFile>

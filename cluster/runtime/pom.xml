@@ -14,7 +14,7 @@
 
     <properties>
         <!-- Without the optimizing compiler, the arithmetic of certificates and TLS is several times slower. -->
-        <test.jvm.options>-XX:+UseParallelGC -Xms1g</test.jvm.options>
+        <test.jvm.options>${test.jvm.optimized}</test.jvm.options>
     </properties>
 
     <dependencies>

@@ -14,7 +14,7 @@
 
     <properties>
         <!-- The tests of interrupted operations run long enough for the optimizing compiler. -->
-        <test.jvm.options>-XX:+UseParallelGC -Xms1g</test.jvm.options>
+        <test.jvm.options>${test.jvm.optimized}</test.jvm.options>
     </properties>
 
     <dependencies>

@@ -14,7 +14,7 @@
 
     <properties>
         <!-- The simulations run long enough to gain from the optimizing compiler. -->
-        <test.jvm.options>-XX:+UseParallelGC -Xms1g</test.jvm.options>
+        <test.jvm.options>${test.jvm.optimized}</test.jvm.options>
     </properties>
 
     <dependencies>
