@@ -123,15 +123,8 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
         List.of("psql", "glusterd", "restic", "rsync", "python3").forEach(RequiredTool::path);
         String platform = template.formatted(directory.resolve("backups"));
         Files.writeString(directory.resolve("platform.yaml"), platform);
-        // The lab cannot read a directory as haproxy.cfg, and so leaves its machines empty.
-        Files.writeString(
-                directory.resolve("empty.yaml"),
-                platform.replace("2.100}", "2.100, haproxy: web}"));
-        assertThat(
-                        sh(
-                                "cp -r '%s/examples/platforms/portal/web' . && aplomb lab up empty.yaml"
-                                        .formatted(ProjectDirectory.root())))
-                .contains("The lab is still up");
+        sh("cp -r '%s/examples/platforms/portal/web' .".formatted(ProjectDirectory.root()));
+        assertThat(sh("aplomb lab up platform.yaml --empty && echo ready")).endsWith("\nready\n");
 
         for (String machine : machines) {
             while (run(machine).isEmpty()) {

@@ -182,7 +182,7 @@ class SecretRotationSoak {
         lab.must(copyKey + "next.pem");
         assertThat(galeraAccepts("former.pem")).isFalse();
         assertThat(galeraAccepts("next.pem")).isTrue();
-        lab.must(NODE + "aplomb db clone database node1");
+        lab.must(NODE + "aplomb db clone database node1 --confirm node1:/srv/database/data");
         assertThat(lab.must(NODE + "aplomb db status database")).doesNotContain("arbitrator on");
         assertThat(lab.must(APPLY)).contains("No changes");
     }
