@@ -33,6 +33,10 @@ daemon_options='-XX:TieredStopAtLevel=1 -XX:TrimNativeHeapInterval=10000 -XX:Min
   -XX:-ShrinkHeapInSteps -XX:NewRatio=5 -XX:CompileThresholdScaling=0.5 -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0
   -Dorg.apache.ratis.thirdparty.io.netty.allocator.maxOrder=4 -Djdk.internal.foreign.DowncallLinker.USE_SPEC=false'
 
+# `status` ends before the optimizing compiler pays off. It reads many kinds of records from JSON, each only a few times, and
+# reflection through method handles would generate about 100 classes for them.
+status_options='-XX:TieredStopAtLevel=1 -XX:-UsePerfData -Djdk.reflect.useNativeAccessorOnly=true'
+
 # cache_directory JAR: prints the directory of the jar's start-up caches. JDK 25 would run the classes of a cache that was made
 # from another jar, so the name has a checksum. It covers the jar's index, which is at its end and has the checksum of each entry,
 # and MariaDB's driver, which is beside the jar and on its class path.
@@ -67,6 +71,7 @@ launch() {
     vrrp | mon) ;;
     *) [ ! -f "$caches/command.aot" ] || cache=$caches/command.aot ;;
   esac
+  [ "${1:-}" != status ] || jvm_options="$jvm_options $status_options"
   # `proxy -m MEGABYTES`: JVM limits can only be set at start-up. Half goes to the heap, half to direct buffers.
   if [ "${1:-}" = proxy ]; then
     before=
