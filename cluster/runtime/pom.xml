@@ -15,6 +15,8 @@
     <properties>
         <!-- Without the optimizing compiler, the arithmetic of certificates and TLS is several times slower. -->
         <test.jvm.options>${test.jvm.optimized}</test.jvm.options>
+        <!-- All stores in a JVM share the threads of gRPC, and each node starts a second JVM as its watchdog. -->
+        <test.classes.mode>same_thread</test.classes.mode>
     </properties>
 
     <dependencies>

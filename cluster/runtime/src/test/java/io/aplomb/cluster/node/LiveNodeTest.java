@@ -37,11 +37,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests real nodes on loopback addresses. */
-@Execution(ExecutionMode.CONCURRENT)
 class LiveNodeTest {
     @TempDir Path directory;
 

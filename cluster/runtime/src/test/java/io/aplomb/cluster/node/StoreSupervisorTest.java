@@ -36,11 +36,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests supervised stores with TLS on loopback addresses, without the rest of their nodes. */
-@Execution(ExecutionMode.CONCURRENT)
 class StoreSupervisorTest {
     /** The supervisor's limits are multiples of the deadline, which is shortened to save time. */
     private static final StoreTimings TIMINGS =
