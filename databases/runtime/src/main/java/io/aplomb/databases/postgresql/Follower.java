@@ -171,14 +171,10 @@ final class Follower {
     /** Replaces a slot that the primary has invalidated, and ends a stale connection to it. */
     private void reserveSlot(Session primary) throws IOException {
         String slot = Upstream.slot(environment.node());
-        String own = "FROM pg_replication_slots WHERE slot_name = '%s'".formatted(slot);
-        primary.execute("SELECT pg_terminate_backend(active_pid) " + own);
         primary.execute(
-                "SELECT pg_drop_replication_slot(slot_name) %s AND wal_status = 'lost'"
-                        .formatted(own));
-        primary.execute(
-                "SELECT pg_create_physical_replication_slot('%s', true) WHERE NOT EXISTS (SELECT %s)"
-                        .formatted(slot, own));
+                "SELECT pg_terminate_backend(active_pid) FROM pg_replication_slots WHERE slot_name = '%s'"
+                        .formatted(slot));
+        new ReplicationSlot(slot).reserve(primary);
     }
 
     private boolean isStreaming() throws IOException {

@@ -76,16 +76,10 @@ final class Primary {
      * replica tries again, and reports it.
      */
     private void reserveSlots() {
-        String slots = slots().map(name -> "('" + name + "')").collect(Collectors.joining(", "));
-        if (slots.isEmpty()) {
-            return;
-        }
         try {
-            instance.session()
-                    .execute(
-                            ("SELECT pg_create_physical_replication_slot(name, true) FROM (VALUES %s) AS wanted (name)"
-                                            + " WHERE name NOT IN (SELECT slot_name FROM pg_replication_slots)")
-                                    .formatted(slots));
+            for (String name : slots().toList()) {
+                new ReplicationSlot(name).create(instance.session());
+            }
         } catch (IOException failed) {
             LOG.warn("cannot create the replication slots: {}", failed.getMessage());
         }

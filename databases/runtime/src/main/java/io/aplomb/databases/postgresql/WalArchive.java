@@ -52,7 +52,7 @@ record WalArchive(DataDirectory data) {
      */
     BackupEngine.LogFiles files(Session primary, String reader, String position)
             throws IOException {
-        reserve(primary, slot(reader));
+        new ReplicationSlot(slot(reader)).reserve(primary);
         long untilMs = System.currentTimeMillis();
         Lsn lsn =
                 Lsn.parse(
@@ -165,7 +165,7 @@ record WalArchive(DataDirectory data) {
                 "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name ~ '^%s[0-9a-f]{32}$' AND slot_name NOT IN ('%s')"
                         .formatted(SLOT_PREFIX, wanted));
         for (Map.Entry<String, String> each : positionsByReader.entrySet()) {
-            reserve(session, slot(each.getKey()));
+            new ReplicationSlot(slot(each.getKey())).reserve(session);
             Optional<End> archived = End.parse(each.getValue());
             if (archived.isPresent()) {
                 // The position may be the start of a segment, and the next copy begins before it.
@@ -176,16 +176,6 @@ record WalArchive(DataDirectory data) {
                                         slot(each.getKey())));
             }
         }
-    }
-
-    private static void reserve(Session session, String slot) throws IOException {
-        String own = "FROM pg_replication_slots WHERE slot_name = '%s'".formatted(slot);
-        session.execute(
-                "SELECT pg_drop_replication_slot(slot_name) %s AND wal_status = 'lost'"
-                        .formatted(own));
-        session.execute(
-                "SELECT pg_create_physical_replication_slot('%s', true) WHERE NOT EXISTS (SELECT %s)"
-                        .formatted(slot, own));
     }
 
     private static String slot(String reader) {

@@ -31,6 +31,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -40,7 +44,10 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests what can obstruct a clone or a switchover of two real servers. The handover comes last. */
+/**
+ * Tests what can obstruct the archive, a clone or a switchover of two real servers. The handover
+ * comes last.
+ */
 @SystemTest
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.MethodName.class)
@@ -116,6 +123,31 @@ final class PostgresqlObstaclesTest {
 
     private void shell(Node node, String script) throws Exception {
         account.run("sh", "-ec", "cd $0; " + script, node.data().toString());
+    }
+
+    @Test
+    void archive_whileTheRetentionCreatesItsSlot_succeeds() throws Exception {
+        WalArchive archive = new WalArchive(primary.instance().data());
+        CyclicBarrier together = new CyclicBarrier(2);
+        try (Session first = primary.instance().connect(Session.MONITOR, Polling.LIMIT);
+                Session second = primary.instance().connect(Session.MONITOR, Polling.LIMIT);
+                ExecutorService threads = Executors.newSingleThreadExecutor()) {
+            for (int i = 0; i < 200; i++) {
+                Future<?> retention =
+                        threads.submit(
+                                () -> {
+                                    together.await();
+                                    archive.retain(second, Map.of("job", ""));
+                                    return true;
+                                });
+                together.await();
+                // The retention begins with one more statement.
+                first.execute("SELECT count(*) FROM pg_replication_slots");
+                assertThat(archive.files(first, "job", "").files()).isNotEmpty();
+                retention.get();
+                archive.retain(first, Map.of());
+            }
+        }
     }
 
     @Test
