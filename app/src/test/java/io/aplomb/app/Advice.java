@@ -114,7 +114,9 @@ record Advice(List<String> arguments, boolean whole) {
             if (!arguments.isEmpty()
                     && !arguments.getFirst().endsWith(":")
                     && (introduced || AdviceParser.NAMES.contains(arguments.getFirst()))) {
-                all.add(new Advice(arguments, whole && !text.contains("...")));
+                // A message that fills in a value offers a line to copy too.
+                boolean complete = whole || (before.endsWith(": ") && arguments.contains(VALUE));
+                all.add(new Advice(arguments, complete && !text.contains("...")));
             }
         }
     }

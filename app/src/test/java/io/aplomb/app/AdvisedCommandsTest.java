@@ -70,13 +70,15 @@ class AdvisedCommandsTest {
                 fail("to go on: aplomb volume heal "
                         + "files --hard " + disk);
                 fail("try: aplomb resource clean web", "then: aplomb mend");
+                fail("a new one is needed: aplomb backup create " + job);
                 """;
         assertThat(problems(Advice.inJava(source)))
                 .satisfiesExactly(
                         problem -> assertThat(problem).contains("no command 'db repair'"),
                         problem -> assertThat(problem).contains("no option '--hard'"),
                         problem -> assertThat(problem).contains("unknown command 'resource clean'"),
-                        problem -> assertThat(problem).contains("no command 'mend'"));
+                        problem -> assertThat(problem).contains("no command 'mend'"),
+                        problem -> assertThat(problem).contains("an operand is missing"));
     }
 
     @Test

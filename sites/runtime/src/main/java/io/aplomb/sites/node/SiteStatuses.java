@@ -72,7 +72,9 @@ public final class SiteStatuses {
     }
 
     static String notAdded(Item item, String site) {
-        return "%s is missing at %s; run there: aplomb site add %1$s".formatted(item.label(), site);
+        String place = item.kind() == Item.Kind.DIRECTORY ? " MACHINE:DIRECTORY" : "";
+        return "%s is missing at %s; run there: aplomb site add %s %s"
+                .formatted(item.label(), site, item.kind().label(), item.name() + place);
     }
 
     private static String terms(Pairing site) {

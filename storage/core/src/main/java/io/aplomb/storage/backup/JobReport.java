@@ -85,11 +85,7 @@ public final class JobReport {
                                         ? "backup %s has writes that a failover has lost, so the archived log does not continue it"
                                                 .formatted(last.snapshot())
                                         : "the archived log continues no backup")
-                .map(
-                        reason ->
-                                reason
-                                        + "; a new one is needed: aplomb backup create "
-                                        + job.name());
+                .map(reason -> reason + "; a new one is needed: aplomb backup run " + job.name());
     }
 
     static String lastVerified(Job job) {
