@@ -1,7 +1,8 @@
 package io.aplomb.cluster.store;
 
 import java.io.IOException;
-import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -20,9 +21,9 @@ import org.apache.ratis.server.RaftServer;
  *   <li>New members become listeners and catch up without a vote.
  *   <li>If the leader is to be removed, it transfers leadership first, because it would otherwise
  *       keep acting as the leader.
- *   <li>New voters replace old ones one at a time, so that new members never form a majority in a
- *       single step.
- *   <li>The remaining old members are removed.
+ *   <li>Each further step adds or removes one voter, so that any old majority overlaps any new one.
+ *       A new leader of Ratis leaves a joint configuration without having committed it.
+ *   <li>The remaining old listeners are removed.
  * </ol>
  *
  * If the change is interrupted, the membership is that of a completed step, and the same change can
@@ -63,8 +64,8 @@ final class MemberChange {
             }
         }
         transferIfLeaving(target);
-        promote(target);
-        set(target);
+        replaceVoters(target);
+        update(_ -> target);
     }
 
     void add(Member member, boolean votes) throws StoreException, InterruptedException {
@@ -103,32 +104,39 @@ final class MemberChange {
         }
     }
 
-    /**
-     * Promotes the new voters one at a time, each replacing an old voter if there is one to
-     * replace.
-     */
-    private void promote(Members target) throws StoreException, InterruptedException {
+    /** Promotes each new voter and then removes an old one, and finally removes the rest. */
+    private void replaceVoters(Members target) throws StoreException, InterruptedException {
+        // Voters that are behind go first, because they may be down.
+        Iterator<Member> leaving =
+                members().voters().stream()
+                        .filter(voter -> !target.votes(voter.id()))
+                        .sorted(Comparator.comparingLong(this::commitIndex))
+                        .iterator();
         for (Member voter : target.voters()) {
-            Members now = members();
-            if (now.votes(voter.id())) {
-                continue;
+            if (!members().votes(voter.id())) {
+                update(now -> now.withPromoted(voter.id()));
+                if (leaving.hasNext()) {
+                    removeVoter(leaving.next());
+                }
             }
-            List<Member> voters = new ArrayList<>(now.voters());
-            List<Member> listeners = new ArrayList<>(now.listeners());
-            listeners.removeIf(listener -> listener.id().equals(voter.id()));
-            if (voters.size() > 2) {
-                voters.stream()
-                        .filter(old -> !target.votes(old.id()) && !isLeader(old))
-                        .findFirst()
-                        .ifPresent(voters::remove);
-            }
-            voters.add(voter);
-            set(new Members(voters, listeners));
+        }
+        while (leaving.hasNext()) {
+            removeVoter(leaving.next());
         }
     }
 
-    private boolean isLeader(Member member) {
-        return RatisConversions.peerId(member.id()).equals(division.getInfo().getLeaderId());
+    private void removeVoter(Member voter) throws StoreException, InterruptedException {
+        update(now -> now.withoutVoter(voter.id()));
+    }
+
+    /** Returns the index up to which a member is known to have committed, or the least long. */
+    private long commitIndex(Member member) {
+        String id = member.id().toString();
+        return division.getCommitInfos().stream()
+                .filter(info -> info.getServer().getId().toStringUtf8().equals(id))
+                .mapToLong(CommitInfoProto::getCommitIndex)
+                .max()
+                .orElse(Long.MIN_VALUE);
     }
 
     private void transferIfLeaving(Members target) throws StoreException, InterruptedException {
@@ -169,10 +177,6 @@ final class MemberChange {
                 });
     }
 
-    private void set(Members next) throws StoreException, InterruptedException {
-        update(_ -> next);
-    }
-
     /** Applies a function to the current members until it has nothing left to change. */
     private void update(UnaryOperator<Members> step) throws StoreException, InterruptedException {
         retryUntil(
@@ -190,16 +194,11 @@ final class MemberChange {
     }
 
     private void awaitCaughtUp(Member member) throws StoreException, InterruptedException {
-        String id = member.id().toString();
         retryUntil(
                 "let " + member.name() + " catch up",
-                leader -> {
-                    long committed = division.getRaftLog().getLastCommittedIndex();
-                    return division.getCommitInfos().stream()
-                            .filter(info -> info.getServer().getId().toStringUtf8().equals(id))
-                            .mapToLong(CommitInfoProto::getCommitIndex)
-                            .anyMatch(reached -> committed - reached < CAUGHT_UP_LAG);
-                },
+                leader ->
+                        commitIndex(member)
+                                > division.getRaftLog().getLastCommittedIndex() - CAUGHT_UP_LAG,
                 leader -> "");
     }
 

@@ -59,6 +59,12 @@ public record Members(List<Member> voters, List<Member> listeners) {
                 listeners.stream().filter(member -> !member.id().equals(id)).toList());
     }
 
+    /** Returns a copy without a voter. Any other ID changes nothing. */
+    Members withoutVoter(MemberId id) {
+        return new Members(
+                voters.stream().filter(voter -> !voter.id().equals(id)).toList(), listeners);
+    }
+
     public Stream<Member> all() {
         return Stream.concat(voters.stream(), listeners.stream());
     }

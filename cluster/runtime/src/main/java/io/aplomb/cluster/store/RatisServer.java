@@ -1,6 +1,7 @@
 package io.aplomb.cluster.store;
 
 import io.aplomb.cluster.store.ratis.CacheEviction;
+import io.aplomb.cluster.store.ratis.InterruptedAdmission;
 import io.aplomb.cluster.store.ratis.RatisProcess;
 import java.io.Closeable;
 import java.io.IOException;
@@ -121,6 +122,7 @@ final class RatisServer implements Closeable {
     void start() throws IOException {
         try {
             server.start();
+            InterruptedAdmission.resume(division);
         } catch (IOException | RuntimeException failed) {
             close();
             throw unwrap(failed);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.host.logging.LogLine;
 import io.aplomb.host.logging.RecentLines;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -14,6 +15,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Isolated("the stores of all tests have the same IDs, which Ratis registers for the whole JVM")
 class StoreMembersTest {
@@ -98,6 +101,68 @@ class StoreMembersTest {
             get(change);
             assertThat(two.store().status().members()).isEqualTo(all);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void promotion_interruptedByAnElection_isCompleted(int voters, @TempDir Path root)
+            throws Exception {
+        try (StoreCluster cluster = new StoreCluster(root, null, StoreCluster.STEADY)) {
+            StoreNode joiner = startWithListener(cluster, voters);
+            StoreNode leader = cluster.leader();
+            cluster.blackOut();
+
+            CompletableFuture<Void> promotion = leader.store().addMember(joiner.member(), true);
+            cluster.await("the leader to step down", () -> !leader.leads());
+            cluster.heal();
+
+            get(promotion);
+            get(joiner.submit("count+"));
+            cluster.settle();
+            assertThat(joiner.machine().get("count")).isEqualTo("1");
+            assertThat(joiner.store().members().voters()).hasSize(voters + 1);
+        }
+    }
+
+    @Test
+    void promotion_interruptedByARestartOfBothNodes_isCompleted(@TempDir Path root)
+            throws Exception {
+        try (StoreCluster cluster = new StoreCluster(root, null, StoreCluster.STEADY)) {
+            StoreNode joiner = startWithListener(cluster, 1);
+            StoreNode founder = cluster.leader();
+            // The joiner stops after the joint configuration, and before the new one arrives.
+            cluster.impair(Duration.ofMillis(400), 0);
+            long before = founder.store().status().commitIndex();
+            var _ = founder.store().addMember(joiner.member(), true);
+            cluster.await(
+                    "the commit of the joint configuration",
+                    () -> founder.store().status().commitIndex() > before);
+            cluster.kill(joiner);
+            cluster.nodes().forEach(StoreNode::close);
+            cluster.impair(Duration.ZERO, 0);
+
+            founder.open();
+            joiner.open();
+            cluster.heal();
+
+            get(joiner.submit("count+"));
+            cluster.settle();
+            assertThat(joiner.machine().get("count")).isEqualTo("1");
+            assertThat(joiner.store().members().voters()).hasSize(2);
+        }
+    }
+
+    /** Starts some voters, and returns a listener that has joined them. */
+    private static StoreNode startWithListener(StoreCluster cluster, int voters) throws Exception {
+        for (int i = 1; i <= voters; i++) {
+            cluster.add("n" + i, "a", Member.ORDINARY);
+        }
+        StoreNode joiner = cluster.add("joiner", "a", Member.ORDINARY);
+        cluster.bootstrap(cluster.others(joiner));
+        joiner.join(1);
+        get(cluster.leader().store().addMember(joiner.member(), false));
+        cluster.settle();
+        return joiner;
     }
 
     private static int count(StoreNode at, AtomicBoolean enough) {

@@ -37,8 +37,8 @@ import org.jspecify.annotations.Nullable;
  * entries (SegmentedRaftLogWorker.syncWithSnapshot). The follower then shuts down, or waits forever
  * for a write that was dropped.
  *
- * <p>It also applies {@link ListenerTimer}, {@link ListenerVote} and {@link VoteRequests}. Ratis
- * instantiates this class by name.
+ * <p>It also applies {@link InterruptedAdmission}, {@link ListenerTimer}, {@link ListenerVote},
+ * {@link TruncatedConfigurations} and {@link VoteRequests}. Ratis instantiates this class by name.
  */
 public final class GatedGrpc implements RpcType {
     /** Releases gRPC's threads if the disk hangs. The leader then retries. */
@@ -61,6 +61,7 @@ public final class GatedGrpc implements RpcType {
             @Override
             public LogAppender newLogAppender(
                     RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
+                InterruptedAdmission.forgetPromotedListeners(division);
                 return new PromptAppender(division, leader, follower);
             }
         };
@@ -129,10 +130,20 @@ public final class GatedGrpc implements RpcType {
 
         private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request)
                 throws IOException, InterruptedException {
-            if (request.getEntriesList().stream().anyMatch(LogEntryProto::hasConfigurationEntry)) {
-                ListenerTimer.stop(division(request.getServerRequest()), TIMEOUT);
+            if (request.getEntriesList().stream().noneMatch(LogEntryProto::hasConfigurationEntry)) {
+                return server.appendEntriesAsync(request);
             }
-            return server.appendEntriesAsync(request);
+            RaftServer.Division division = division(request.getServerRequest());
+            ListenerTimer.stop(division, TIMEOUT);
+            return server.appendEntriesAsync(request)
+                    .thenApply(
+                            reply -> {
+                                if (reply.getServerReply().getSuccess()) {
+                                    TruncatedConfigurations.restore(
+                                            division, request.getEntriesList());
+                                }
+                                return reply;
+                            });
         }
 
         private RaftServer.Division division(RaftRpcRequestProto request) throws IOException {

@@ -49,10 +49,14 @@ final class PrivateMembers {
     }
 
     static void writeStatic(String type, String name, Object value) {
+        write(field(type, name), null, value);
+    }
+
+    static void write(Field field, @Nullable Object target, Object value) {
         try {
-            field(type, name).set(null, value);
+            field.set(target, value);
         } catch (IllegalAccessException denied) {
-            throw new LinkageError(type + "." + name, denied);
+            throw new LinkageError(field.toString(), denied);
         }
     }
 

@@ -28,6 +28,10 @@
  *       Remove this once Ratis promotes a listener without waiting under its monitor.
  *   <li>{@code ListenerVote}: the private methods that set the role, and that a vote holds the
  *       monitor. Remove this once a listener of Ratis votes when it is asked.
+ *   <li>{@code InterruptedAdmission}: the private members that it uses, and that a new leader
+ *       creates the appenders of the voters before it reads the listeners.
+ *   <li>{@code TruncatedConfigurations}: the private methods that it calls. Remove this once Ratis
+ *       truncates its log before it adopts new configurations.
  *   <li>{@code CacheEviction}: the field of the log that holds that thread. Remove this once Ratis
  *       closes its log without waiting under the lock.
  *   <li>{@code org.apache.ratis.util.AtomicFileOutputStream}, which this module replaces: its

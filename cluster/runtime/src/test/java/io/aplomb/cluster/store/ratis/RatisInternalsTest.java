@@ -47,6 +47,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests each use of Ratis's internals against real Ratis servers. Their election timeout is one
@@ -214,6 +216,25 @@ class RatisInternalsTest {
         assertThatThrownBy(() -> gated.appendEntries(forSuccessor))
                 .hasMessage("b has received a request for c");
         assertThat(former.appendEntries(forSuccessor).getServerReply().getSuccess()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void configuration_thatReplacesAnEntry_isAdoptedOnlyThroughTheGate(boolean gate)
+            throws Exception {
+        Node follower = start(peers.getLast());
+        AppendEntriesRequestProto.Builder request = promotion(peer("c")).toBuilder();
+        request.getServerRequestBuilder().setReplyId(follower.server().getId().toByteString());
+        RaftServer server =
+                gate
+                        ? GatedGrpc.gated(follower.server(), new LogGate(Duration.ZERO))
+                        : follower.server();
+        server.appendEntries(request.build());
+        request.setLeaderTerm(TERM + 1).getEntriesBuilder(0).setTerm(TERM + 1);
+
+        assertThat(server.appendEntries(request.build()).getServerReply().getSuccess()).isTrue();
+
+        assertThat(follower.division().getRaftConf().getCurrentPeers()).hasSize(gate ? 3 : 2);
     }
 
     private AppendEntriesRequestProto promotion(RaftPeer listener) throws IOException {
