@@ -27,7 +27,10 @@ class ConsoleCertificateTest {
                                         .createSocket(
                                                 server.getInetAddress(), server.getLocalPort());
                 SSLSocket accepted = (SSLSocket) server.accept()) {
-            Thread.ofVirtual().start(accepted::getSession);
+            Thread handshake = Thread.ofVirtual().start(accepted::getSession);
+            socket.startHandshake();
+            // Closing skips the available input, and hangs if the handshake reads it first.
+            handshake.join();
             return HostIdentity.fingerprint(
                     (X509Certificate) socket.getSession().getPeerCertificates()[0]);
         }
