@@ -130,6 +130,7 @@ final class FakeProxies {
                 dead ? (long) (atS % MINUTE_S) - DIES_S : (long) atS,
                 (long) (atS / MINUTE_S) * (name.equals(FAILING_SERVER) ? BACK_S - DIES_S : 0),
                 5 + number,
-                up && number < SERVERS ? Wave.of(machine + name, 10).traffic(atS) : NO_TRAFFIC);
+                up && number < SERVERS ? Wave.of(machine + name, 10).traffic(atS) : NO_TRAFFIC,
+                "");
     }
 }

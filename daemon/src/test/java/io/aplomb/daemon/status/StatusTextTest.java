@@ -27,7 +27,7 @@ class StatusTextTest {
         var traffic = new ProxyStatus.Traffic(3, 0, 0, 40, 0, 0, 0, 0, 0, 0);
         var server =
                 new ProxyStatus.ServerStatus(
-                        "s1", "10.0.0.5:80", "DOWN", "L4CON", 1, false, 0, 0, 0, 0, traffic);
+                        "s1", "10.0.0.5:80", "DOWN", "L4CON", 1, false, 0, 0, 0, 0, traffic, "");
         var proxy =
                 new ProxyStatus(
                         1,

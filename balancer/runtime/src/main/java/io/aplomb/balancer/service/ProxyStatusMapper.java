@@ -13,8 +13,10 @@ import io.aplomb.balancer.observability.stats.StatsSnapshot;
 import io.aplomb.balancer.state.BackendRuntime;
 import io.aplomb.balancer.state.Counter;
 import io.aplomb.balancer.state.RunningProxies;
+import io.aplomb.balancer.state.ServerRuntime;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Converts a load balancer's statistics to its status in the platform snapshot. */
 final class ProxyStatusMapper {
@@ -79,11 +81,12 @@ final class ProxyStatusMapper {
                 row.number(Column.QCUR),
                 row.number(Column.DOWNTIME),
                 traffic(row, upstreamRequestRate(row)),
-                servers.stream().map(ProxyStatusMapper::server).toList(),
+                servers.stream().map(server -> server(server, running)).toList(),
                 running == null ? 0 : running.counters().sum(Counter.VISITS));
     }
 
-    private static ServerStatus server(StatsRow row) {
+    private static ServerStatus server(StatsRow row, @Nullable BackendRuntime backend) {
+        ServerRuntime running = backend == null ? null : backend.server(row.name());
         return new ServerStatus(
                 row.name(),
                 row.text(Column.ADDR),
@@ -95,7 +98,8 @@ final class ProxyStatusMapper {
                 row.number(Column.LASTCHG),
                 row.number(Column.DOWNTIME),
                 row.number(Column.RTIME),
-                traffic(row, upstreamRequestRate(row)));
+                traffic(row, upstreamRequestRate(row)),
+                running == null ? "" : running.ejection());
     }
 
     /**

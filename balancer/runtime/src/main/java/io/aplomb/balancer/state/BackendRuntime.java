@@ -698,7 +698,7 @@ public final class BackendRuntime implements ProxyFacts {
     private void refresh() {
         if (servers.stream().noneMatch(Ejections::serves)) {
             // A server that often fails is better than none.
-            servers.forEach(server -> server.eject(false));
+            servers.forEach(server -> server.eject(null));
         }
         rotation.update(servers);
     }

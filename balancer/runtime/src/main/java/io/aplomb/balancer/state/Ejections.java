@@ -32,7 +32,7 @@ public final class Ejections {
         }
         long lengthMs = history.eject(settings, nowMs);
         nextReturnMs = Math.min(nextReturnMs, history.untilMs());
-        server.eject(true);
+        server.eject(settings.errors() + " consecutive failures");
         backend.change(
                 server,
                 _ -> List.of(new HealthEffect.Republish(), new HealthEffect.RequeuePending()));
@@ -62,7 +62,7 @@ public final class Ejections {
             if (nowMs < untilMs) {
                 nextMs = Math.min(nextMs, untilMs);
             } else if (server.isEjected()) {
-                server.eject(false);
+                server.eject(null);
                 backend.change(server, _ -> List.of(new HealthEffect.Republish()));
                 log.warn(
                         backend,

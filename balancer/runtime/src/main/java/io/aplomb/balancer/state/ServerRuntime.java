@@ -11,6 +11,7 @@ import io.aplomb.balancer.upstream.health.PassiveHealthCheck;
 import io.aplomb.balancer.upstream.health.ServerHealth;
 import io.aplomb.balancer.upstream.health.ServerState;
 import io.aplomb.base.net.IpAddress;
+import java.util.Objects;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +57,7 @@ public final class ServerRuntime implements Candidate, ServerFacts {
     private volatile boolean draining;
     private volatile boolean inMaintenance;
     private volatile boolean suspended;
-    private volatile boolean ejected;
+    private volatile @Nullable String ejection;
     private volatile ServerFeedback feedback = new ServerFeedback();
     private volatile long lastSessionMs = -1;
 
@@ -428,12 +429,17 @@ public final class ServerRuntime implements Candidate, ServerFacts {
 
     /** Returns whether the server is ejected from rotation as an outlier. */
     public boolean isEjected() {
-        return ejected;
+        return ejection != null;
     }
 
-    /** Sets the ejection flag. The caller must then have the backend refresh the balancer. */
-    void eject(boolean now) {
-        ejected = now;
+    /** Returns the reason for which the server is ejected, or an empty string. */
+    public String ejection() {
+        return Objects.requireNonNullElse(ejection, "");
+    }
+
+    /** Ejects the server, or restores it for null. The backend must then refresh the balancer. */
+    void eject(@Nullable String reason) {
+        ejection = reason;
     }
 
     /** Returns the measurements from live traffic. */
@@ -493,7 +499,7 @@ public final class ServerRuntime implements Candidate, ServerFacts {
 
     @Override
     public boolean usable() {
-        return up && !draining && !inMaintenance && !suspended && !ejected;
+        return up && !draining && !inMaintenance && !suspended && ejection == null;
     }
 
     /**
@@ -560,7 +566,7 @@ public final class ServerRuntime implements Candidate, ServerFacts {
         sessionRate.continueFrom(previous.sessionRate);
         if (config.endpoint().equals(previous.config.endpoint())) {
             feedback = previous.feedback;
-            ejected = previous.ejected && backend.safeguards().ejections() != null;
+            ejection = backend.safeguards().ejections() == null ? null : previous.ejection;
         }
     }
 

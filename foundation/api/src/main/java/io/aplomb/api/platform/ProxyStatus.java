@@ -117,6 +117,9 @@ public record ProxyStatus(
      * @param check the last check result, such as {@code L7OK/200 in 1ms}
      * @param sinceS seconds since the last status change
      * @param responseMs the mean response time of the last 1024 requests
+     * @param ejection why the balancer has taken the server out of rotation although it passes its
+     *     health check, such as {@code 5 consecutive failures}; otherwise empty. An ejection does
+     *     not change {@code status}.
      */
     public record ServerStatus(
             String name,
@@ -129,5 +132,16 @@ public record ProxyStatus(
             long sinceS,
             long downtimeS,
             long responseMs,
-            Traffic traffic) {}
+            Traffic traffic,
+            String ejection) {
+        public ServerStatus {
+            // An older version does not send it.
+            ejection = Objects.requireNonNullElse(ejection, "");
+        }
+
+        /** Returns whether the server is out of rotation because it fails real requests. */
+        public boolean isEjected() {
+            return !ejection.isEmpty();
+        }
+    }
 }

@@ -274,7 +274,7 @@ final class FakeCluster implements Cluster {
                         0,
                         0,
                         faulty ? nowMs / 500 : 0);
-        return new ServerStatus(server, address, status, "", 1, false, 0, 0, 0, 0, traffic);
+        return new ServerStatus(server, address, status, "", 1, false, 0, 0, 0, 0, traffic, "");
     }
 
     @Override
