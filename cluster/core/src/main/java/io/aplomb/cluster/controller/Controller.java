@@ -79,6 +79,9 @@ public final class Controller {
     private String stopReason = "";
     private @Nullable String leader;
 
+    /** Why this node may not join; null if it may. */
+    private @Nullable String exclusion;
+
     /** The latest Raft term seen. Inputs from older terms are stale. */
     private long knownTerm;
 
@@ -133,6 +136,10 @@ public final class Controller {
                 generations.markOff(confirmed.node());
             }
             case Input.LeaseChanged changed -> leaseChanged(changed.status(), now);
+            case Input.Excluded(Map<String, String> causes) -> {
+                exclusion = causes.get(self);
+                leaderRole.excluded(causes);
+            }
             case Input.LeaveRequested _ -> leaving = true;
             case Input.Tick _ -> {
                 // Only the duty cycle below.
@@ -532,7 +539,8 @@ public final class Controller {
     private void join(ClusterState current, LeaseStatus status, Now now) {
         if (leaving) {
             leave();
-        } else if (!generations.mustWait(current)
+        } else if (exclusion == null
+                && !generations.mustWait(current)
                 && isMember(current)
                 && hearsMajority(current.membership(), status.heard())
                 && mayTry(now)) {
@@ -591,7 +599,8 @@ public final class Controller {
             phase = Phase.OUT;
             retryAtNs = Long.MIN_VALUE;
         } else if (mayTry(now)) {
-            String cause = "it stopped its resources: " + stopReason;
+            String cause =
+                    exclusion != null ? exclusion : "it stopped its resources: " + stopReason;
             submit(
                     new Command.NodeDown(
                             self, current.sessionNumber(self), true, cause, now.wallMs()));

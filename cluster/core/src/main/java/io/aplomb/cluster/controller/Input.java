@@ -1,6 +1,7 @@
 package io.aplomb.cluster.controller;
 
 import io.aplomb.cluster.lease.LeaseStatus;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** An input to a node's controller. */
@@ -52,6 +53,13 @@ public sealed interface Input {
 
     /** The watchdog sent its status. It does so on every change, and several times a second. */
     record LeaseChanged(LeaseStatus status) implements Input {}
+
+    /**
+     * The list of the nodes that may not serve because of their network paths has changed.
+     *
+     * @param causes the reason for each, by node name
+     */
+    record Excluded(Map<String, String> causes) implements Input {}
 
     /** The operator requested a clean shutdown of this node. */
     record LeaveRequested() implements Input {}

@@ -103,6 +103,10 @@ final class LeaderRole {
         losses.received(from, ack, state, now);
     }
 
+    void excluded(Map<String, String> causes) {
+        losses.excluded(causes);
+    }
+
     void notCommitted(Command command, Now now) {
         inFlight.notCommitted(command, now);
     }

@@ -6,6 +6,7 @@ import io.aplomb.cluster.lease.LeaseStatus;
 import io.aplomb.cluster.lease.Suspicion;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeLosses {
     private final LeaseRevocations revocations = new LeaseRevocations();
+    private Map<String, String> exclusions = Map.of();
+
+    /** Sets the causes to record when the sessions of excluded nodes end. */
+    void excluded(Map<String, String> causes) {
+        exclusions = Map.copyOf(causes);
+    }
 
     void received(String from, NodeMessage.RevocationAck ack, ClusterState state, Now now) {
         state.membership()
@@ -73,7 +80,7 @@ final class NodeLosses {
             boolean toBeFenced,
             Now now) {
         if (level == Suspicion.Level.STOPPED) {
-            String cause = "its watchdog stopped its resources";
+            String cause = exclusions.getOrDefault(node, "its watchdog stopped its resources");
             return new Command.NodeDown(node, session.number(), true, cause, now.wallMs());
         }
         boolean lost = toBeFenced || (level != null && level.isAtLeast(Suspicion.Level.SILENT));
@@ -91,7 +98,7 @@ final class NodeLosses {
                 node,
                 session.number(),
                 false,
-                cause(level, toBeFenced),
+                exclusions.getOrDefault(node, cause(level, toBeFenced)),
                 now.wallMs(),
                 session.revocations());
     }

@@ -110,6 +110,21 @@ class ControllerTest {
         lease(Map.of());
     }
 
+    @Test
+    void excludedNode_joinsOnlyAfterItsReturn() {
+        on(new Input.Excluded(Map.of("n1", "its paths are faulty")));
+        on(new Input.Restored(state));
+        on(new Input.Follows("n2", 1));
+        commit(new Command.BecomeLeader("n2", 1));
+        lease(Map.of());
+        advanceTime(MINUTE_MS);
+        assertThat(submitted(Command.NodeUp.class)).isEmpty();
+
+        on(new Input.Excluded(Map.of()));
+
+        assertThat(submitted(Command.NodeUp.class)).hasSize(1);
+    }
+
     private static Command.NodeUp up(String node) {
         return new Command.NodeUp(node, node.equals("n1") ? "process 1" : "1", Map.of(), 0);
     }

@@ -7,11 +7,16 @@ import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.controller.FencingRecord;
 import io.aplomb.cluster.controller.Membership;
 import io.aplomb.cluster.controller.Reply;
+import io.aplomb.cluster.path.PathFault;
+import io.aplomb.cluster.path.Requirements;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * This machine's node of a running cluster, as used by the command implementations.
@@ -57,6 +62,20 @@ public interface ClusterNode {
     /** Returns the receiver of this machine's timeline events. */
     default EventSink eventSink() {
         return EventSink.NONE;
+    }
+
+    /**
+     * Makes this node probe its network paths, and take part in excluding the nodes whose paths are
+     * faulty. Call it at most once.
+     *
+     * @param requirements returns what the service needs in a state, or empty if there is no
+     *     service yet. It must not block
+     */
+    default void supervisePaths(Function<ClusterState, Optional<Requirements>> requirements) {}
+
+    /** Returns the nodes that are excluded because of their network paths, by name. */
+    default Map<String, PathFault> excluded() {
+        return Map.of();
     }
 
     /** Returns the current status of this node and of its links. */

@@ -22,6 +22,8 @@ import io.aplomb.cluster.link.Links;
 import io.aplomb.cluster.link.Peer;
 import io.aplomb.cluster.model.SafetySettings;
 import io.aplomb.cluster.notify.AlertService;
+import io.aplomb.cluster.path.PathFault;
+import io.aplomb.cluster.path.Requirements;
 import io.aplomb.cluster.pki.ClusterIdentity;
 import io.aplomb.cluster.pki.NodeSubject;
 import io.aplomb.cluster.secret.SecretSource;
@@ -42,6 +44,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -92,6 +95,7 @@ final class LiveNode implements ClusterNode {
     private final Consumer<Long> superseded;
     private final AtomicBoolean rejoining = new AtomicBoolean();
     private final StoreSupervisor store;
+    private final PathSupervisor paths;
     private final SavedMembership savedMembership;
     private final RetriedWrite<ClusterState> savedConfiguration;
     private final CountDownLatch left = new CountDownLatch(1);
@@ -172,6 +176,7 @@ final class LiveNode implements ClusterNode {
             this.spool = AgentSpool.open(paths, requests, settings.program());
             parts.complete();
         }
+        this.paths = new PathSupervisor(this, watchdog.handle(), store, loop::submit);
         var _ = links.ended().whenComplete((_, error) -> linksEnded(error));
         loop.start();
         store.start();
@@ -350,6 +355,16 @@ final class LiveNode implements ClusterNode {
                 unavailableReason());
     }
 
+    @Override
+    public void supervisePaths(Function<ClusterState, Optional<Requirements>> requirements) {
+        paths.start(requirements);
+    }
+
+    @Override
+    public Map<String, PathFault> excluded() {
+        return paths.excluded();
+    }
+
     private String unavailableReason() {
         String reason = failureReason.isEmpty() ? store.problem() : failureReason;
         return reason.isEmpty() ? controller.waitReason() : reason;
@@ -447,6 +462,7 @@ final class LiveNode implements ClusterNode {
      */
     private void close(boolean leaving) {
         closed = true;
+        paths.close();
         loop.close();
         stopping.cancel();
         alerts.close();
@@ -616,6 +632,9 @@ final class LiveNode implements ClusterNode {
 
     /** Connects the store to the rest of this node. */
     private final class StoreOwner implements StoreSupervisor.Owner {
+        /** Whether the last loss of the quorum was due to an exclusion, which has its own alarm. */
+        private volatile boolean explained;
+
         @Override
         public void submit(Input input) {
             loop.submit(input);
@@ -633,10 +652,15 @@ final class LiveNode implements ClusterNode {
 
         @Override
         public void quorumChanged(boolean present, String description) {
-            alerts.sendLocal(
-                    new AlertEvent.QuorumChanged(self, present, description),
-                    stateMachine.state(),
-                    System.currentTimeMillis());
+            if (!present) {
+                explained = excluded().containsKey(self);
+            }
+            if (!explained) {
+                alerts.sendLocal(
+                        new AlertEvent.QuorumChanged(self, present, description),
+                        stateMachine.state(),
+                        System.currentTimeMillis());
+            }
             degraded((present ? "quorum regained: " : "quorum lost: ") + description);
         }
 

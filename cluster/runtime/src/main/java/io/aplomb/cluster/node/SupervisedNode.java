@@ -7,16 +7,22 @@ import io.aplomb.cluster.controller.FencingRecord;
 import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.controller.Membership;
 import io.aplomb.cluster.controller.Reply;
+import io.aplomb.cluster.path.PathFault;
+import io.aplomb.cluster.path.Requirements;
 import io.aplomb.cluster.store.Store;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +44,7 @@ final class SupervisedNode implements ClusterNode {
     private final StateFeed feed = new StateFeed();
 
     private volatile LiveNode node;
+    private @Nullable Function<ClusterState, Optional<Requirements>> requirements;
     private boolean stopped;
 
     /** A function that starts a node, as {@link LiveNode#start} does. */
@@ -68,6 +75,9 @@ final class SupervisedNode implements ClusterNode {
     private LiveNode start() throws IOException {
         LiveNode started = starter.start(state, settings, this::reinitialize);
         started.subscribeState(feed::publish);
+        if (requirements != null) {
+            started.supervisePaths(requirements);
+        }
         return started;
     }
 
@@ -176,6 +186,22 @@ final class SupervisedNode implements ClusterNode {
     @Override
     public CompletableFuture<Reply> changeMembership(Membership known, Membership wanted) {
         return node.changeMembership(known, wanted);
+    }
+
+    @Override
+    public void supervisePaths(Function<ClusterState, Optional<Requirements>> source) {
+        lock.lock();
+        try {
+            requirements = source;
+            node.supervisePaths(source);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public Map<String, PathFault> excluded() {
+        return node.excluded();
     }
 
     @Override

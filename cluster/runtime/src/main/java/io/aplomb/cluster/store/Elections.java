@@ -78,6 +78,12 @@ final class Elections implements AutoCloseable {
         }
     }
 
+    /** Gives up the leadership, and does not seek it again for a time. */
+    void resign(Duration time) {
+        votes.withdraw(time);
+        Thread.ofVirtual().start(() -> server.stepDown(timings.electionMax().toMillis()));
+    }
+
     /** Returns the names of the voters to which the last connection attempt failed. */
     List<String> refusingVoters() {
         List<String> names = new ArrayList<>();

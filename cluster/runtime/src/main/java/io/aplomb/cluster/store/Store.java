@@ -430,6 +430,16 @@ public final class Store implements AutoCloseable {
         }
     }
 
+    /**
+     * Gives up the leadership without the help of another node, and acts for a time as if this node
+     * were down. The others elect a successor, at once if they call {@link #onPeerDead}.
+     */
+    public void resign(Duration time) {
+        if (!stopped) {
+            elections.resign(time);
+        }
+    }
+
     /** Returns the names of the other voters whose stores do not accept connections. */
     public List<String> refusingVoters() {
         return stopped ? List.of() : elections.refusingVoters();

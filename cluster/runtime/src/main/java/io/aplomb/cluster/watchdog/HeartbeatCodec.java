@@ -5,6 +5,8 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.aplomb.base.Check;
 import io.aplomb.cluster.lease.Heartbeat;
 import io.aplomb.cluster.link.Peer;
+import io.aplomb.cluster.path.PathCodec;
+import io.aplomb.cluster.path.PathProbe;
 import io.aplomb.cluster.watchdog.proto.HeartbeatProto;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -19,12 +21,21 @@ import javax.crypto.Mac;
  */
 final class HeartbeatCodec {
 
+    /** The tag and the length of the padding. */
+    private static final int PADDING_HEADER_BYTES = 3;
+
     private final String self;
     private final Map<String, Mac> outgoing = new HashMap<>();
     private final Map<String, Mac> incoming = new HashMap<>();
 
+    /** The content of an authenticated datagram. */
+    sealed interface Content {}
+
     /** An authenticated heartbeat. */
-    record Received(String sender, Heartbeat heartbeat) {}
+    record Received(String sender, Heartbeat heartbeat) implements Content {}
+
+    /** An authenticated probe. */
+    record Probed(String sender, PathProbe probe) implements Content {}
 
     HeartbeatCodec(HeartbeatNetwork network) {
         self = network.self();
@@ -48,11 +59,46 @@ final class HeartbeatCodec {
                 .toByteArray();
     }
 
+    /** Returns the datagram of a probe, with its padding. */
+    byte[] encode(String peer, PathProbe probe) {
+        ByteString body = PathCodec.encode(probe);
+        HeartbeatProto.Datagram datagram =
+                HeartbeatProto.Datagram.newBuilder()
+                        .setSender(self)
+                        .setProbe(body)
+                        .setMac(
+                                ByteString.copyFrom(
+                                        signProbe(Check.present(outgoing.get(peer), peer), body)))
+                        .build();
+        int missingBytes =
+                probe.paddedBytes() - datagram.getSerializedSize() - PADDING_HEADER_BYTES;
+        return missingBytes <= 0
+                ? datagram.toByteArray()
+                : datagram.toBuilder()
+                        .setPadding(ByteString.copyFrom(new byte[missingBytes]))
+                        .build()
+                        .toByteArray();
+    }
+
+    private static byte[] signProbe(Mac mac, ByteString probe) {
+        mac.update((byte) 0);
+        return mac.doFinal(probe.toByteArray());
+    }
+
     /** Returns the content of a datagram, or empty if it is malformed or not authentic. */
-    Optional<Received> decode(ByteBuffer bytes) {
+    Optional<Content> decode(ByteBuffer bytes) {
         try {
             HeartbeatProto.Datagram datagram = HeartbeatProto.Datagram.parseFrom(bytes);
             Mac mac = incoming.get(datagram.getSender());
+            if (mac != null && !datagram.getProbe().isEmpty()) {
+                return MessageDigest.isEqual(
+                                signProbe(mac, datagram.getProbe()),
+                                datagram.getMac().toByteArray())
+                        ? Optional.of(
+                                new Probed(
+                                        datagram.getSender(), PathCodec.probe(datagram.getProbe())))
+                        : Optional.empty();
+            }
             byte[] body = datagram.getBody().toByteArray();
             if (mac == null
                     || !MessageDigest.isEqual(mac.doFinal(body), datagram.getMac().toByteArray())) {

@@ -1,9 +1,13 @@
 package io.aplomb.cluster.watchdog;
 
+import io.aplomb.cluster.lease.Heartbeat;
 import io.aplomb.cluster.lease.LeaseConfiguration;
 import io.aplomb.cluster.lease.LeaseKeeper;
 import io.aplomb.cluster.lease.LeaseStatus;
 import io.aplomb.cluster.link.Peer;
+import io.aplomb.cluster.path.PathProbe;
+import io.aplomb.cluster.path.PathProber;
+import io.aplomb.cluster.path.PathReport;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,13 +18,15 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
 /**
- * Runs the {@link LeaseKeeper} of the watchdog process. A dedicated thread sends and receives the
- * heartbeats, so that stopping resources never delays them.
+ * Runs the {@link LeaseKeeper} and the {@link PathProber} of the watchdog process. A dedicated
+ * thread sends and receives the heartbeats, so that stopping resources never delays them.
  *
  * <p>Thread-safe. The clock is read under the lock, so the keeper's time never decreases.
  */
@@ -41,8 +47,9 @@ final class HeartbeatService implements Closeable {
     private final HeartbeatSockets sockets;
     private final AddressResolution resolution = new AddressResolution();
     private final LeaseKeeper keeper;
+    private final PathProber prober;
     private final Runnable onChange;
-    private final List<HeartbeatCodec.Received> arrived = new ArrayList<>();
+    private final List<HeartbeatCodec.Content> arrived = new ArrayList<>();
     private HeartbeatNetwork network;
     private HeartbeatCodec codec;
     private LeaseConfiguration configuration;
@@ -50,6 +57,7 @@ final class HeartbeatService implements Closeable {
     /** The status with which later ones are compared to detect a change. */
     private LeaseStatus observed;
 
+    private Map<String, PathReport> paths = Map.of();
     private long wallOffsetNs;
     private boolean paused;
     private boolean closed;
@@ -79,6 +87,7 @@ final class HeartbeatService implements Closeable {
         // The start time is unique on this machine, and the process ID covers a reboot.
         long incarnation = nowNs ^ (ProcessHandle.current().pid() << 40);
         this.keeper = new LeaseKeeper(network.self(), incarnation, previousLeaseMs, nowNs);
+        this.prober = new PathProber(network.self(), incarnation);
         keeper.configure(configuration, nowNs);
         keeper.restore(state.lease(), nowNs);
         this.observed = keeper.status(nowNs);
@@ -103,13 +112,28 @@ final class HeartbeatService implements Closeable {
 
     private void applyMembers() {
         sockets.update(network);
-        keeper.setPeers(network.peers().stream().map(Peer::name).collect(Collectors.toSet()));
+        Set<String> names = network.peers().stream().map(Peer::name).collect(Collectors.toSet());
+        keeper.setPeers(names);
+        prober.setPeers(names);
     }
 
     synchronized void configure(LeaseConfiguration next) {
         configuration = next;
         keeper.configure(next, BootClock.nowNs());
         selector.wakeup();
+    }
+
+    synchronized void configure(PathProber.Settings settings) {
+        long nowMs = BootClock.nowNs() / NS_PER_MS;
+        prober.configure(settings, nowMs);
+        if (prober.dueMs(nowMs) <= nowMs) {
+            selector.wakeup();
+        }
+    }
+
+    /** Returns the reports on the paths, as of the last exchange. */
+    synchronized Map<String, PathReport> paths() {
+        return paths;
     }
 
     synchronized void keepalive(boolean leaderContact) {
@@ -161,12 +185,23 @@ final class HeartbeatService implements Closeable {
         boolean drained = sockets.receive(this::receive);
         // Read once, because it is a costly call. It must not precede the arrival of a heartbeat.
         long nowNs = BootClock.nowNs();
-        arrived.forEach(each -> keeper.receive(each.sender(), each.heartbeat(), nowNs));
+        long nowMs = nowNs / NS_PER_MS;
+        for (HeartbeatCodec.Content content : arrived) {
+            switch (content) {
+                case HeartbeatCodec.Received(String sender, Heartbeat heartbeat) ->
+                        keeper.receive(sender, heartbeat, nowNs);
+                case HeartbeatCodec.Probed(String sender, PathProbe probe) ->
+                        prober.receive(sender, probe, nowMs);
+            }
+        }
         arrived.clear();
         sockets.bindMissing(nowNs);
         List<LeaseKeeper.Outgoing> due = keeper.poll(nowNs);
         for (LeaseKeeper.Outgoing each : due) {
             sockets.send(each.peer(), codec.encode(each.peer(), each.heartbeat()));
+        }
+        for (PathProber.Outgoing each : prober.poll(nowMs)) {
+            sockets.sendOnFirstNetwork(each.peer(), codec.encode(each.peer(), each.probe()));
         }
         if (!due.isEmpty() && !paused) {
             paused = true;
@@ -176,11 +211,15 @@ final class HeartbeatService implements Closeable {
         paused = false;
         LeaseStatus status = keeper.status(nowNs);
         resolution.update(network, status, configuration.timing());
-        if (status.differsFrom(observed)) {
+        Map<String, PathReport> reports = prober.reports(nowMs);
+        if (status.differsFrom(observed) || !reports.equals(paths)) {
+            paths = reports;
             observed = status;
             onChange.run();
         }
-        return drained ? Math.max(0, keeper.dueNs(nowNs) - nowNs) : -1;
+        long dueNs =
+                Math.min(keeper.dueNs(nowNs), TimeUnit.MILLISECONDS.toNanos(prober.dueMs(nowMs)));
+        return drained ? Math.max(0, dueNs - nowNs) : -1;
     }
 
     private void alignWithWallClock() {
@@ -188,6 +227,7 @@ final class HeartbeatService implements Closeable {
         if (Math.abs(offsetNs - wallOffsetNs) > MIN_REALIGNMENT_NS) {
             wallOffsetNs = offsetNs;
             keeper.align(offsetNs);
+            prober.align(offsetNs / NS_PER_MS);
         }
     }
 

@@ -119,7 +119,17 @@ final class HeartbeatSockets implements Closeable {
 
     /** Sends a datagram to a peer on every network. A failure counts as a lost datagram. */
     void send(String peer, byte[] datagram) {
-        for (Route route : routes.getOrDefault(peer, List.of())) {
+        send(routes.getOrDefault(peer, List.of()), datagram);
+    }
+
+    /** Sends a datagram on the first network only, which is the one that the services use. */
+    void sendOnFirstNetwork(String peer, byte[] datagram) {
+        List<Route> all = routes.getOrDefault(peer, List.of());
+        send(all.subList(0, Math.min(1, all.size())), datagram);
+    }
+
+    private void send(List<Route> selected, byte[] datagram) {
+        for (Route route : selected) {
             DatagramChannel channel = senders.get(route);
             try {
                 if (channel != null) {

@@ -5,9 +5,12 @@ import io.aplomb.cluster.lease.LeaseConfiguration;
 import io.aplomb.cluster.lease.LeasePhase;
 import io.aplomb.cluster.lease.LeaseStatus;
 import io.aplomb.cluster.link.Peer;
+import io.aplomb.cluster.path.PathProber;
+import io.aplomb.cluster.path.PathReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -261,6 +264,26 @@ public final class LeaseWatchdog {
     /** Returns a future that completes once a status reflects all earlier calls. */
     public CompletableFuture<Void> acknowledgement() {
         return outbox.acknowledgement();
+    }
+
+    /**
+     * Configures the probes of the network paths. Call this twice a second. It has no effect on a
+     * process of another build.
+     */
+    public void probePaths(PathProber.Settings settings) {
+        if (!supervisor.isOfOtherBuild()) {
+            outbox.send(new WatchdogCommand.ProbePaths(settings));
+        }
+    }
+
+    /** Returns the last {@linkplain PathProber#reports reports}; none while there is no process. */
+    public Map<String, PathReport> paths() {
+        return outbox.paths();
+    }
+
+    /** Sets the listener for changes of {@link #paths}, which must not block. */
+    public void onPaths(Runnable listener) {
+        outbox.onPaths(listener);
     }
 
     /** Returns the last status. */

@@ -163,6 +163,7 @@ final class LeaseWatchdogCore {
             case WatchdogCommand.Shutdown _ -> exiting = true;
             case WatchdogCommand.ConfigureLease _,
                     WatchdogCommand.ConfigureNetwork _,
+                    WatchdogCommand.ProbePaths _,
                     WatchdogCommand.Mark _ -> {}
         }
     }

@@ -3,6 +3,8 @@ package io.aplomb.cluster.watchdog;
 import io.aplomb.base.Check;
 import io.aplomb.cluster.lease.LeaseConfiguration;
 import io.aplomb.cluster.lease.LeaseStatus;
+import io.aplomb.cluster.path.PathProber;
+import io.aplomb.cluster.path.PathReport;
 import io.aplomb.cluster.watchdog.LeaseWatchdogSettings.HardwareWatchdogSettings;
 import io.aplomb.cluster.watchdog.LeaseWatchdogSettings.SelfFence;
 import io.aplomb.linux.BootTimer;
@@ -16,6 +18,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -68,6 +72,10 @@ public final class LeaseWatchdogProcess {
 
     private WatchdogMessage.@Nullable Status published;
     private Optional<HardwareWatchdogSettings> hardwareSettings = Optional.empty();
+
+    /** The reports on the paths that were sent last; null unless the daemon has asked for them. */
+    private @Nullable Map<String, PathReport> publishedPaths;
+
     private long mark;
     private boolean ended;
 
@@ -204,6 +212,7 @@ public final class LeaseWatchdogProcess {
         long nowNs = BootClock.nowNs();
         hardwareWatchdog.feed(core.shouldFeed(nowNs), nowNs).ifPresent(this::reportMessage);
         publish(snapshot.status());
+        publishPaths(heartbeats.paths());
     }
 
     /** Returns whether a process that has neither a lease nor a daemon may exit. */
@@ -245,6 +254,7 @@ public final class LeaseWatchdogProcess {
     private void greet() {
         mark = 0;
         published = null;
+        publishedPaths = null;
         Optional<WatchdogState> state = Optional.ofNullable(heartbeats).map(this::state);
         daemon.send(
                 new WatchdogMessage.Hello(
@@ -279,6 +289,10 @@ public final class LeaseWatchdogProcess {
             case WatchdogCommand.ConfigureNetwork(HeartbeatNetwork network) ->
                     service.configure(network);
             case WatchdogCommand.Keepalive(boolean contact) -> service.keepalive(contact);
+            case WatchdogCommand.ProbePaths(PathProber.Settings settings) -> {
+                service.configure(settings);
+                publishedPaths = Objects.requireNonNullElse(publishedPaths, Map.of());
+            }
             case WatchdogCommand.Mark(long number) -> mark = number;
             case WatchdogCommand.Attach _,
                     WatchdogCommand.Register _,
@@ -321,6 +335,13 @@ public final class LeaseWatchdogProcess {
                     new WatchdogMessage.Status(
                             lease, mark, core.isStopping(), core.ids(), hardwareWatchdog.isOpen());
             daemon.send(published);
+        }
+    }
+
+    private void publishPaths(Map<String, PathReport> paths) {
+        if (publishedPaths != null && !publishedPaths.equals(paths)) {
+            publishedPaths = paths;
+            daemon.send(new WatchdogMessage.Paths(paths));
         }
     }
 

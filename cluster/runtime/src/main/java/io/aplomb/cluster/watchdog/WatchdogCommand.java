@@ -1,6 +1,7 @@
 package io.aplomb.cluster.watchdog;
 
 import io.aplomb.cluster.lease.LeaseConfiguration;
+import io.aplomb.cluster.path.PathProber;
 import java.util.Set;
 
 /** A command from the daemon to the lease watchdog. */
@@ -46,6 +47,9 @@ sealed interface WatchdogCommand {
 
     /** Gives up the lease, and stops all guarded resources regardless of the expiry policy. */
     record Surrender(String reason) implements WatchdogCommand {}
+
+    /** Configures the probes of the network paths, and requests {@link WatchdogMessage.Paths}. */
+    record ProbePaths(PathProber.Settings settings) implements WatchdogCommand {}
 
     /** Makes the watchdog exit once it has finished the stops in progress. */
     record Shutdown() implements WatchdogCommand {}

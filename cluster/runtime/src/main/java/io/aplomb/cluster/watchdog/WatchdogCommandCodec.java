@@ -3,6 +3,7 @@ package io.aplomb.cluster.watchdog;
 import com.google.protobuf.ByteString;
 import io.aplomb.cluster.lease.LeaseConfiguration;
 import io.aplomb.cluster.link.Peer;
+import io.aplomb.cluster.path.PathProber;
 import io.aplomb.cluster.watchdog.LeaseWatchdogSettings.HardwareWatchdogSettings;
 import io.aplomb.cluster.watchdog.LeaseWatchdogSettings.SelfFence;
 import io.aplomb.cluster.watchdog.proto.WatchdogProto;
@@ -49,6 +50,12 @@ final class WatchdogCommandCodec {
                     case WatchdogCommand.Keepalive(boolean contact) -> out.setKeepalive(contact);
                     case WatchdogCommand.Mark(long number) -> out.setMark(number);
                     case WatchdogCommand.Surrender(String reason) -> out.setSurrender(reason);
+                    case WatchdogCommand.ProbePaths(PathProber.Settings settings) ->
+                            out.setProbePaths(
+                                    WatchdogProto.Command.ProbePaths.newBuilder()
+                                            .setTimeoutMs(settings.timeoutMs())
+                                            .setMaxBytes(settings.maxBytes())
+                                            .setReport(settings.report()));
                     case WatchdogCommand.Shutdown _ -> out.setShutdown(true);
                 };
         return filled.build();
@@ -75,6 +82,12 @@ final class WatchdogCommandCodec {
             case KEEPALIVE -> new WatchdogCommand.Keepalive(in.getKeepalive());
             case MARK -> new WatchdogCommand.Mark(in.getMark());
             case SURRENDER -> new WatchdogCommand.Surrender(in.getSurrender());
+            case PROBE_PATHS ->
+                    new WatchdogCommand.ProbePaths(
+                            new PathProber.Settings(
+                                    in.getProbePaths().getTimeoutMs(),
+                                    in.getProbePaths().getMaxBytes(),
+                                    in.getProbePaths().getReport()));
             case SHUTDOWN -> new WatchdogCommand.Shutdown();
             case BODY_NOT_SET -> throw new IllegalArgumentException("unknown command");
         };

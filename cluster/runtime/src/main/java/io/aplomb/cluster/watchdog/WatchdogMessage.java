@@ -1,6 +1,8 @@
 package io.aplomb.cluster.watchdog;
 
 import io.aplomb.cluster.lease.LeaseStatus;
+import io.aplomb.cluster.path.PathReport;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -33,6 +35,9 @@ sealed interface WatchdogMessage {
             Set<String> registered,
             boolean deviceFed)
             implements WatchdogMessage {}
+
+    /** The reports on the network paths, by node name, sent whenever they change. */
+    record Paths(Map<String, PathReport> reports) implements WatchdogMessage {}
 
     /** A report for the log and the timeline. */
     record Report(WatchdogReport report) implements WatchdogMessage {}

@@ -1,6 +1,7 @@
 package io.aplomb.cluster.watchdog;
 
 import io.aplomb.cluster.lease.LeaseExpiryPolicy;
+import io.aplomb.cluster.path.PathCodec;
 import io.aplomb.cluster.watchdog.proto.WatchdogProto;
 import java.util.Optional;
 import java.util.Set;
@@ -18,6 +19,8 @@ final class WatchdogMessageCodec {
         return switch (message) {
             case WatchdogMessage.Hello hello -> out.setHello(helloToProto(hello)).build();
             case WatchdogMessage.Status status -> out.setStatus(statusToProto(status)).build();
+            case WatchdogMessage.Paths paths ->
+                    out.setPaths(PathCodec.encode(paths.reports())).build();
             case WatchdogMessage.Report(WatchdogReport report) ->
                     out.setReport(toProto(report)).build();
         };
@@ -27,6 +30,7 @@ final class WatchdogMessageCodec {
         return switch (message.getBodyCase()) {
             case HELLO -> fromProto(message.getHello());
             case STATUS -> fromProto(message.getStatus());
+            case PATHS -> new WatchdogMessage.Paths(PathCodec.reports(message.getPaths()));
             case REPORT -> new WatchdogMessage.Report(fromProto(message.getReport()));
             case BODY_NOT_SET -> throw new IllegalArgumentException("unknown message");
         };

@@ -4,6 +4,7 @@ import io.aplomb.cluster.lease.LeaseConfiguration;
 import io.aplomb.cluster.lease.LeaseExpiryPolicy;
 import io.aplomb.cluster.lease.LeasePhase;
 import io.aplomb.cluster.lease.LeaseStatus;
+import io.aplomb.cluster.path.PathReport;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,6 +44,8 @@ final class WatchdogOutbox {
     private LeaseStatus status;
     private Set<String> starting = Set.of();
     private @Nullable WatchdogConnection connection;
+    private Map<String, PathReport> paths = Map.of();
+    private Runnable pathListener = () -> {};
     private boolean hearsAll;
     private boolean stopping;
     private boolean deviceFed;
@@ -94,6 +97,7 @@ final class WatchdogOutbox {
 
     synchronized void disconnect() {
         connection = null;
+        paths = Map.of();
         stopping = false;
     }
 
@@ -211,6 +215,21 @@ final class WatchdogOutbox {
             due.clear();
         }
         done.forEach(future -> future.complete(null));
+    }
+
+    synchronized void receive(WatchdogConnection from, WatchdogMessage.Paths received) {
+        if (from == connection) {
+            paths = received.reports();
+            pathListener.run();
+        }
+    }
+
+    synchronized void onPaths(Runnable listener) {
+        pathListener = listener;
+    }
+
+    synchronized Map<String, PathReport> paths() {
+        return paths;
     }
 
     private boolean isCurrent(LeaseStatus.Peer peer) {

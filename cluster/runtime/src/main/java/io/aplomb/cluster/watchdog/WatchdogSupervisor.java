@@ -58,7 +58,7 @@ final class WatchdogSupervisor {
     /** A process that is starting or ready, but not initialized. */
     private @Nullable WatchdogConnection successor;
 
-    private boolean otherBuild;
+    private volatile boolean otherBuild;
     private int failedStarts;
 
     WatchdogSupervisor(
@@ -101,6 +101,11 @@ final class WatchdogSupervisor {
     int pid() {
         WatchdogConnection connection = current;
         return connection == null ? 0 : connection.pid();
+    }
+
+    /** Returns whether the current process may not know the commands of this build. */
+    boolean isOfOtherBuild() {
+        return otherBuild;
     }
 
     /** Ends the supervision, and hands the current process over to the caller. */
@@ -207,9 +212,10 @@ final class WatchdogSupervisor {
             if (ready) {
                 successor = null;
                 use(next);
-                outbox.initialize(next, previousLeaseMs.getAsInt());
+
                 WatchdogMessage.Hello hello = next.awaitHello(0).orElseThrow();
                 otherBuild = !hello.build().equals(launcher.build());
+                outbox.initialize(next, previousLeaseMs.getAsInt());
                 String notes = hello.notes();
                 LOG.info(
                         "the lease watchdog is process {}{}",
@@ -265,6 +271,7 @@ final class WatchdogSupervisor {
                         case WatchdogMessage.Status status -> outbox.receive(connection, status);
                         case WatchdogMessage.Report(WatchdogReport report) ->
                                 reports.accept(report);
+                        case WatchdogMessage.Paths paths -> outbox.receive(connection, paths);
                         case WatchdogMessage.Hello _ -> {}
                     }
                 });

@@ -11,6 +11,10 @@ import io.aplomb.cluster.lease.LeaseStatus;
 import io.aplomb.cluster.lease.LeaseTiming;
 import io.aplomb.cluster.lease.Suspicion;
 import io.aplomb.cluster.link.Peer;
+import io.aplomb.cluster.path.PathProbe;
+import io.aplomb.cluster.path.PathProber;
+import io.aplomb.cluster.path.PathReport;
+import io.aplomb.cluster.path.PathState;
 import io.aplomb.cluster.watchdog.proto.WatchdogProto;
 import io.aplomb.linux.Poller;
 import java.io.IOException;
@@ -115,6 +119,7 @@ final class WatchdogWarmup {
                         LeasePhase.ACTIVE,
                         true,
                         Map.of("a", new Suspicion(1, Suspicion.Level.SUSPECT)));
+        PathReport report = new PathReport(Map.of("a", PathState.DOUBTFUL), ByteString.EMPTY);
         try (HeartbeatService service = new HeartbeatService(state, 1, () -> {})) {
             for (int i = 1; i <= ITERATIONS; i++) {
                 Heartbeat heartbeat =
@@ -127,8 +132,13 @@ final class WatchdogWarmup {
                                 sender,
                                 new Heartbeat.Grant(1, 1));
                 service.receive(ByteBuffer.wrap(other.encode("a", heartbeat)));
+                service.configure(new PathProber.Settings(1, 1, ByteString.EMPTY));
+                service.receive(
+                        ByteBuffer.wrap(
+                                other.encode("a", new PathProbe(1, i, false, 1, 0, report))));
                 service.keepalive(true);
                 service.exchange();
+                encode(new WatchdogMessage.Paths(service.paths()));
                 encode(
                         new WatchdogMessage.Status(
                                 service.snapshot().status(), 1, false, Set.of(), false));

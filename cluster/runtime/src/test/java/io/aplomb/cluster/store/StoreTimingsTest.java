@@ -75,6 +75,28 @@ class StoreTimingsTest {
     }
 
     @Test
+    void leaderThatResigns_isReplacedByTheServerThatItCouldNotReach() throws Exception {
+        try (StoreCluster cluster = new StoreCluster(root, null, StoreCluster.STEADY)) {
+            StoreNode one = cluster.add("n1", "a", Member.ORDINARY);
+            StoreNode other = cluster.add("n2", "a", Member.ORDINARY);
+            cluster.bootstrap(List.of(one, other, cluster.add("w", "a", Member.WITNESS)));
+            StoreNode leader = cluster.leader(List.of(one, other));
+            StoreNode behind = leader == one ? other : one;
+            get(behind.submit("warm=1"));
+            cluster.relay(leader, behind).silence();
+            cluster.relay(behind, leader).silence();
+            get(leader.submit("kept=1"));
+
+            leader.store().resign(Duration.ofMinutes(5));
+            cluster.reportDead(leader);
+
+            cluster.await("the successor", behind::leads);
+            get(behind.store().barrier());
+            assertThat(behind.machine().all()).containsKey("kept");
+        }
+    }
+
+    @Test
     void suspicionByAMinority_leavesTheLeaderInPlace() throws Exception {
         try (StoreCluster cluster = StoreCluster.of(root, 3, WITHOUT_TIMERS)) {
             StoreNode leader = cluster.leader();

@@ -2,6 +2,7 @@ package io.aplomb.cluster.watchdog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.aplomb.cluster.lease.Heartbeat;
 import io.aplomb.cluster.lease.LeaseConfiguration;
 import io.aplomb.cluster.lease.LeaseExpiryPolicy;
@@ -9,6 +10,9 @@ import io.aplomb.cluster.lease.LeasePhase;
 import io.aplomb.cluster.lease.LeaseStatus;
 import io.aplomb.cluster.lease.LeaseTiming;
 import io.aplomb.cluster.link.Peer;
+import io.aplomb.cluster.path.PathProbe;
+import io.aplomb.cluster.path.PathReport;
+import io.aplomb.cluster.path.PathState;
 import io.aplomb.cluster.watchdog.proto.HeartbeatProto;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
@@ -124,6 +128,31 @@ class HeartbeatServiceTest {
     }
 
     @Test
+    void largeProbe_hasItsExactSize_andIsAuthenticated() {
+        PathProbe probe =
+                new PathProbe(
+                        1,
+                        2,
+                        true,
+                        8_972,
+                        1_472,
+                        new PathReport(
+                                Map.of("c", PathState.LOSSY), ByteString.copyFromUtf8("report")));
+        HeartbeatNetwork impostor = HeartbeatNetwork.create("b").withMembers(List.of(a, b, c));
+        HeartbeatCodec receiver = new HeartbeatCodec(ofA);
+
+        byte[] genuine = new HeartbeatCodec(ofB).encode("a", probe);
+
+        assertThat(genuine).hasSize(1_472);
+        assertThat(receiver.decode(ByteBuffer.wrap(genuine)))
+                .contains(new HeartbeatCodec.Probed("b", probe));
+        assertThat(
+                        receiver.decode(
+                                ByteBuffer.wrap(new HeartbeatCodec(impostor).encode("a", probe))))
+                .isEmpty();
+    }
+
+    @Test
     void malformedDatagrams_areIgnored() throws Exception {
         byte[] genuine = new HeartbeatCodec(ofB).encode("a", grant(request()));
         Random random = new Random(1);
@@ -176,6 +205,7 @@ class HeartbeatServiceTest {
         socket.receive(packet);
         return new HeartbeatCodec(ofB)
                 .decode(ByteBuffer.wrap(packet.getData(), 0, packet.getLength()))
+                .map(HeartbeatCodec.Received.class::cast)
                 .orElseThrow()
                 .heartbeat();
     }

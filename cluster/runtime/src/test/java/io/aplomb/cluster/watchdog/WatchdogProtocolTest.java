@@ -11,6 +11,7 @@ import io.aplomb.cluster.lease.LeasePhase;
 import io.aplomb.cluster.lease.LeaseStatus;
 import io.aplomb.cluster.lease.Suspicion;
 import io.aplomb.cluster.link.Peer;
+import io.aplomb.cluster.path.PathProber;
 import io.aplomb.cluster.watchdog.LeaseWatchdogSettings.HardwareWatchdogSettings;
 import io.aplomb.cluster.watchdog.LeaseWatchdogSettings.SelfFence;
 import io.aplomb.cluster.watchdog.proto.WatchdogProto;
@@ -131,6 +132,12 @@ class WatchdogProtocolTest {
             case 8 -> new WatchdogCommand.ConfigureNetwork(state(random).network());
             case 9 -> new WatchdogCommand.Starting(Set.copyOf(arguments(random)));
             case 10 -> new WatchdogCommand.Keepalive(random.nextBoolean());
+            case 11 ->
+                    new WatchdogCommand.ProbePaths(
+                            new PathProber.Settings(
+                                    random.nextInt(),
+                                    random.nextInt(),
+                                    ByteString.copyFromUtf8(text(random))));
             default -> new WatchdogCommand.Register(hold(random));
         };
     }

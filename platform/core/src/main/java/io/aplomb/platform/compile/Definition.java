@@ -80,9 +80,14 @@ public record Definition(String id, List<Element> elements) {
 
     /** Returns whether a CIB has a node in standby. */
     public static boolean isStandby(Element cib, String node) {
+        return hasAttribute(cib, node, "standby", "on");
+    }
+
+    /** Returns whether a node has a permanent attribute with a value. */
+    public static boolean hasAttribute(Element cib, String node, String name, String value) {
         return cib.childOrEmpty(CONFIGURATION).childOrEmpty("nodes").children().stream()
                 .filter(each -> node.equals(each.attribute("uname")))
-                .anyMatch(each -> "on".equals(pairs(each, "instance_attributes").get("standby")));
+                .anyMatch(each -> value.equals(pairs(each, "instance_attributes").get(name)));
     }
 
     static Stream<Element> members(Element cib) {
@@ -120,6 +125,19 @@ public record Definition(String id, List<Element> elements) {
                                         each -> each.is("nvpair") ? each.id() : each.name()))
                         .toList();
         return new Element(element.name(), element.attributes(), children, 0);
+    }
+
+    /** Returns the machines on which its constraints let its resource run. */
+    public List<String> machines() {
+        List<String> banned = namedIn("ban").toList();
+        return namedIn("location").filter(machine -> !banned.contains(machine)).toList();
+    }
+
+    private Stream<String> namedIn(String suffix) {
+        return elements.stream()
+                .filter(element -> element.id().equals(constraint(id, suffix)))
+                .flatMap(location -> location.childOrEmpty("rule").children("expression").stream())
+                .map(expression -> expression.attribute("value", ""));
     }
 
     /** Returns the parameters of its resource. */

@@ -66,6 +66,10 @@ final class RunningSite {
         this.journal = done;
     }
 
+    Element cib() {
+        return cib;
+    }
+
     /** Plans another platform, for which the machines have all packages and accounts. */
     Plan plan(Platform next) {
         Desired wanted = compile(next);

@@ -9,6 +9,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.grpc.server.GrpcServices;
@@ -54,7 +55,11 @@ public final class GatedGrpc implements RpcType {
         return new GrpcFactory(parameters) {
             @Override
             public GrpcServices newRaftServerRpc(RaftServer server) {
-                RaftServer gated = gated(server, new LogGate(TIMEOUT));
+                RaftServer gated =
+                        gated(
+                                server,
+                                new LogGate(TIMEOUT),
+                                () -> VoteRequests.of(server).isWithdrawn());
                 return VoteRequests.wrap((GrpcServicesImpl) super.newRaftServerRpc(gated));
             }
 
@@ -71,15 +76,16 @@ public final class GatedGrpc implements RpcType {
      * Wraps a server in a dynamic proxy, because only a few of the interface's many methods need
      * the gate.
      */
-    static RaftServer gated(RaftServer server, LogGate gate) {
+    static RaftServer gated(RaftServer server, LogGate gate, BooleanSupplier withdrawn) {
         return (RaftServer)
                 Proxy.newProxyInstance(
                         RaftServer.class.getClassLoader(),
                         new Class<?>[] {RaftServer.class},
-                        new Calls(server, gate));
+                        new Calls(server, gate, withdrawn));
     }
 
-    private record Calls(RaftServer server, LogGate gate) implements InvocationHandler {
+    private record Calls(RaftServer server, LogGate gate, BooleanSupplier withdrawn)
+            implements InvocationHandler {
         @Override
         public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments)
                 throws Throwable {
@@ -125,6 +131,9 @@ public final class GatedGrpc implements RpcType {
                 throw new IOException(
                         "%s has received a request for %s"
                                 .formatted(server.getId(), request.getReplyId().toStringUtf8()));
+            }
+            if (withdrawn.getAsBoolean()) {
+                throw new IOException(server.getId() + " has resigned as the leader");
             }
         }
 

@@ -41,6 +41,7 @@ public final class VoteRequests {
     private final GrpcServicesImpl transport;
     private final Map<RaftPeerId, Long> suspectedUntilNs = new ConcurrentHashMap<>();
     private final Set<Pending> inFlight = ConcurrentHashMap.newKeySet();
+    private volatile long withdrawnUntilNs = System.nanoTime();
 
     private record Pending(RaftPeerId peer, CompletableFuture<RequestVoteReplyProto> reply) {}
 
@@ -65,6 +66,18 @@ public final class VoteRequests {
 
     GrpcServicesImpl transport() {
         return transport;
+    }
+
+    /**
+     * Keeps this node out of the elections for a time. It refuses entries too, or a witness that
+     * leads would find it up to date and hand the leadership back to it.
+     */
+    public void withdraw(Duration time) {
+        withdrawnUntilNs = System.nanoTime() + time.toNanos();
+    }
+
+    boolean isWithdrawn() {
+        return System.nanoTime() - withdrawnUntilNs < 0;
     }
 
     /** Fails the pending vote requests to a peer, and those that are made within the given time. */
@@ -129,6 +142,9 @@ public final class VoteRequests {
         Pending pending = new Pending(peer, reply);
         inFlight.add(pending);
         try {
+            if (isWithdrawn()) {
+                throw new IOException("this node has resigned as the leader");
+            }
             if (isSuspected(peer)) {
                 throw new IOException(peer + " is suspected");
             }

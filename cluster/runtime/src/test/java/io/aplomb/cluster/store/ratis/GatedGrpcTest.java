@@ -33,7 +33,8 @@ class GatedGrpcTest {
 
     private final List<Object> arrived = new ArrayList<>();
     private final CompletableFuture<AppendEntriesReplyProto> onDisk = new CompletableFuture<>();
-    private final RaftServer server = GatedGrpc.gated(follower(), new LogGate(Duration.ZERO));
+    private final RaftServer server =
+            GatedGrpc.gated(follower(), new LogGate(Duration.ZERO), () -> false);
     private boolean ready = true;
 
     private RaftServer follower() {

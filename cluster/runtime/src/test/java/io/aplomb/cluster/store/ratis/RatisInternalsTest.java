@@ -159,7 +159,8 @@ class RatisInternalsTest {
                         Thread.onSpinWait();
                     }
                 };
-        RaftServer gated = GatedGrpc.gated(listener.server(), new LogGate(Duration.ZERO));
+        RaftServer gated =
+                GatedGrpc.gated(listener.server(), new LogGate(Duration.ZERO), () -> false);
         FutureTask<AppendEntriesReplyProto> reply =
                 new FutureTask<>(() -> gated.appendEntries(promotion(self)));
 
@@ -211,7 +212,7 @@ class RatisInternalsTest {
             throws Exception {
         RaftServer former = start(peers.getLast()).server();
         AppendEntriesRequestProto forSuccessor = promotion(peer("c"));
-        RaftServer gated = GatedGrpc.gated(former, new LogGate(Duration.ZERO));
+        RaftServer gated = GatedGrpc.gated(former, new LogGate(Duration.ZERO), () -> false);
 
         assertThatThrownBy(() -> gated.appendEntries(forSuccessor))
                 .hasMessage("b has received a request for c");
@@ -227,7 +228,8 @@ class RatisInternalsTest {
         request.getServerRequestBuilder().setReplyId(follower.server().getId().toByteString());
         RaftServer server =
                 gate
-                        ? GatedGrpc.gated(follower.server(), new LogGate(Duration.ZERO))
+                        ? GatedGrpc.gated(
+                                follower.server(), new LogGate(Duration.ZERO), () -> false)
                         : follower.server();
         server.appendEntries(request.build());
         request.setLeaderTerm(TERM + 1).getEntriesBuilder(0).setTerm(TERM + 1);

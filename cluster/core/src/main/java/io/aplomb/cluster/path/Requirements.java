@@ -1,0 +1,48 @@
+package io.aplomb.cluster.path;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The nodes that a service needs. Immutable.
+ *
+ * @param parts the parts of the service, such as an application or a complete copy of the data
+ * @param preferred the nodes whose roles are costly to move, such as a primary's
+ * @param exempt the nodes whose paths are not judged
+ * @param port the port of the database's primary, if there is one
+ */
+public record Requirements(
+        List<Part> parts, Set<String> preferred, Set<String> exempt, Optional<Port> port) {
+    /** Copies the collections. */
+    public Requirements {
+        parts = List.copyOf(parts);
+        preferred = Set.copyOf(preferred);
+        exempt = Set.copyOf(exempt);
+    }
+
+    /** A part that is available if all nodes of any one alternative serve. */
+    public record Part(List<Set<String>> alternatives) {
+        /** Copies the list. */
+        public Part {
+            alternatives = List.copyOf(alternatives);
+        }
+
+        /** Returns a part that any one of some nodes can provide. */
+        public static Part anyOf(Collection<String> nodes) {
+            return new Part(nodes.stream().map(Set::of).toList());
+        }
+
+        boolean isProvidedBy(Set<String> nodes) {
+            return alternatives.stream().anyMatch(nodes::containsAll);
+        }
+    }
+
+    /**
+     * A TCP port on a node's first address.
+     *
+     * @param clients the nodes that must reach it, including the server's own
+     */
+    public record Port(String server, int number, Set<String> clients) {}
+}

@@ -1,0 +1,129 @@
+package io.aplomb.platform.plan;
+
+import io.aplomb.cluster.model.Element;
+import io.aplomb.cluster.path.Requirements;
+import io.aplomb.cluster.path.Requirements.Part;
+import io.aplomb.cluster.schedule.ManagedResources;
+import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.platform.compile.Definition;
+import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.compile.Instance;
+import io.aplomb.platform.model.Database;
+import io.aplomb.storage.drbd.DrbdVolume;
+import io.aplomb.storage.volume.Brick;
+import io.aplomb.storage.volume.Volume;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The machines that a platform needs in order to serve, from which the cluster chooses while the
+ * network is faulty. Immutable.
+ */
+public final class ServiceNeeds {
+    /** The node attribute with which an administrator exempts a machine from exclusion. */
+    private static final String IGNORE_PATHS = "ignore-paths";
+
+    private final List<Part> configured = new ArrayList<>();
+    private final Set<String> applicationMachines = new HashSet<>();
+    private final Set<String> exempt = new HashSet<>();
+    private final boolean databaseHeld;
+
+    /** Reads the applications, the entry address and the administrator's settings from a CIB. */
+    public ServiceNeeds(Element cib, List<String> machines, OffsetDateTime now) {
+        Map<String, List<String>> places = new HashMap<>();
+        for (Instance instance : Instance.all(cib)) {
+            List<String> on = instance.definition().machines();
+            applicationMachines.addAll(on);
+            if (!instance.isFileServer() && !Definition.isHeld(cib, instance.id())) {
+                places.computeIfAbsent(instance.application(), _ -> new ArrayList<>()).addAll(on);
+            }
+        }
+        Definition.find(cib, Desired.ADDRESS)
+                .ifPresent(address -> places.put(address.id(), address.machines()));
+        for (List<String> on : places.values()) {
+            configured.add(
+                    Part.anyOf(
+                            on.stream()
+                                    .filter(machine -> !Definition.isStandby(cib, machine))
+                                    .toList()));
+        }
+        ManagedResources managed = ManagedResources.of(cib, "", now);
+        databaseHeld = managed.unmanaged().contains(Database.SET);
+        exempt.addAll(managed.nodesInMaintenance());
+        machines.stream()
+                .filter(machine -> Definition.hasAttribute(cib, machine, IGNORE_PATHS, "true"))
+                .forEach(exempt::add);
+    }
+
+    /**
+     * Returns the requirements with the current state of the data.
+     *
+     * @param volumes the volumes, without the reports of machines that are offline
+     * @param excluded the machines that are excluded so far
+     */
+    public Requirements with(
+            Optional<ReplicaSet> database,
+            List<Volume> volumes,
+            List<DrbdVolume> devices,
+            Set<String> excluded) {
+        List<Part> parts = new ArrayList<>(configured);
+        Set<String> preferred = new HashSet<>();
+        Optional<ReplicaSet> active = database.filter(set -> !set.isPassive());
+        active.ifPresent(
+                set -> {
+                    parts.add(completeCopies(set, excluded));
+                    preferred.add(set.primary());
+                });
+        for (Volume volume : volumes) {
+            volume.definition().sets().forEach(bricks -> parts.add(completeCopies(volume, bricks)));
+        }
+        for (DrbdVolume device : devices) {
+            parts.add(
+                    Part.anyOf(
+                            device.nodes().stream()
+                                    .filter(node -> !device.isOutdated(node))
+                                    .toList()));
+            preferred.add(device.owner());
+        }
+        return new Requirements(parts, preferred, exempt, active.map(this::port));
+    }
+
+    private Part completeCopies(ReplicaSet set, Set<String> excluded) {
+        List<Set<String>> copies = new ArrayList<>(List.of(Set.of(set.primary())));
+        // A replica reports a problem once its primary is gone, which must not undo the exclusion.
+        if (!databaseHeld && (set.isProtected() || excluded.contains(set.primary()))) {
+            if (set.isGalera()) {
+                set.replicas().stream()
+                        .filter(member -> set.isVoter(member.node()) && member.tags().promotable())
+                        .forEach(member -> copies.add(Set.of(member.node())));
+            } else if (set.voters().allowFailover()) {
+                copies.add(set.voters().nodes());
+            }
+        }
+        return new Part(copies);
+    }
+
+    /** A brick that lists heals has changes that the others may lack. */
+    private static Part completeCopies(Volume volume, List<Brick> set) {
+        List<Brick> copies =
+                set.stream()
+                        .filter(brick -> !brick.arbiter() && volume.report(brick).isOnline())
+                        .toList();
+        List<Brick> sources =
+                copies.stream().filter(brick -> volume.report(brick).pending() > 0).toList();
+        return Part.anyOf(
+                (sources.isEmpty() ? copies : sources).stream().map(volume::node).toList());
+    }
+
+    private Requirements.Port port(ReplicaSet set) {
+        Set<String> clients = new HashSet<>(applicationMachines);
+        clients.add(set.primary());
+        return new Requirements.Port(set.primary(), set.settings().port(), clients);
+    }
+}

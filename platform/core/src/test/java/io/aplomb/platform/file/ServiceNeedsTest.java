@@ -1,0 +1,89 @@
+package io.aplomb.platform.file;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.base.Diagnostics;
+import io.aplomb.cluster.path.Requirements;
+import io.aplomb.databases.model.Engine;
+import io.aplomb.databases.model.Member;
+import io.aplomb.databases.model.Position;
+import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.model.Settings;
+import io.aplomb.databases.model.Voters;
+import io.aplomb.platform.plan.ServiceNeeds;
+import java.time.OffsetDateTime;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Tests which machines a platform cannot do without. */
+final class ServiceNeedsTest {
+    private static final String FILE =
+            """
+            name: portal
+            machines: {n1: 192.0.2.11, n2: 192.0.2.12, n3: 192.0.2.13}
+            entry: {address: 192.0.2.100, on: [n1, n3]}
+            applications:
+              web: {on: [n1, n2], command: server}
+              admin: {on: [n2], command: server, host: admin.example, port: 9000}
+            """;
+
+    private final ServiceNeeds needs =
+            new ServiceNeeds(
+                    new RunningSite(
+                                    PlatformReader.read(
+                                                    "platform.yaml",
+                                                    FILE,
+                                                    _ -> true,
+                                                    new Diagnostics())
+                                            .orElseThrow()
+                                            .main())
+                            .cib(),
+                    List.of("n1", "n2", "n3"),
+                    OffsetDateTime.parse("2026-12-19T01:00:00Z"));
+
+    @Test
+    void applicationsAndEntry_eachNeedOneOfTheirMachines() {
+        assertThat(needs.with(Optional.empty(), List.of(), List.of(), Set.of()).parts())
+                .containsExactlyInAnyOrder(anyOf("n1", "n2"), anyOf("n2"), anyOf("n1", "n3"));
+    }
+
+    @Test
+    void replica_isACompleteCopyOnlyWhileItIsSynchronous() {
+        assertThat(withDatabase(true).parts().getLast()).isEqualTo(anyOf("n1", "n2"));
+        assertThat(withDatabase(false).parts().getLast()).isEqualTo(anyOf("n1"));
+    }
+
+    @Test
+    void databasePort_isNotCheckedFromAMachineWithoutApplications() {
+        assertThat(withDatabase(true).port())
+                .contains(new Requirements.Port("n1", 5432, Set.of("n1", "n2")));
+    }
+
+    private Requirements withDatabase(boolean synchronous) {
+        List<Member> members =
+                Stream.of("n1", "n2")
+                        .map(
+                                node ->
+                                        new Member(
+                                                node,
+                                                Member.Tags.DEFAULT,
+                                                new Member.Status(Member.State.STREAMING, 1, 1, ""),
+                                                Member.Request.NONE))
+                        .toList();
+        ReplicaSet set =
+                ReplicaSet.create(
+                                new Settings("database", Engine.POSTGRESQL, Map.of()),
+                                "n1",
+                                members)
+                        .with(new Voters(Set.of("n2"), synchronous, Position.START));
+        return needs.with(Optional.of(set), List.of(), List.of(), Set.of());
+    }
+
+    private static Requirements.Part anyOf(String... machines) {
+        return Requirements.Part.anyOf(List.of(machines));
+    }
+}

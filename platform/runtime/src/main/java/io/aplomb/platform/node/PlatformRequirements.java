@@ -1,0 +1,51 @@
+package io.aplomb.platform.node;
+
+import io.aplomb.cluster.controller.ClusterState;
+import io.aplomb.cluster.controller.Member;
+import io.aplomb.cluster.model.Element;
+import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.cluster.path.Requirements;
+import io.aplomb.databases.node.SetStore;
+import io.aplomb.platform.model.Database;
+import io.aplomb.platform.plan.ServiceNeeds;
+import io.aplomb.storage.drbd.node.DrbdStore;
+import io.aplomb.storage.volume.node.VolumeStore;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The source of a platform's {@link Requirements} for its cluster node. Not thread-safe. */
+final class PlatformRequirements {
+    private final ClusterNode node;
+    private @Nullable Element configuration;
+    private @Nullable ServiceNeeds needs;
+
+    PlatformRequirements(ClusterNode node) {
+        this.node = node;
+    }
+
+    /** Returns the requirements, or empty if the cluster is not a platform. */
+    Optional<Requirements> in(ClusterState state) {
+        if (!PlatformService.isApplied(state)) {
+            return Optional.empty();
+        }
+        if (needs == null || state.configuration() != configuration) {
+            needs =
+                    new ServiceNeeds(
+                            state.cib(),
+                            state.membership().members().stream().map(Member::name).toList(),
+                            OffsetDateTime.now(ZoneOffset.UTC));
+            configuration = state.configuration();
+        }
+        VolumeStore volumes = new VolumeStore(node);
+        return Optional.of(
+                needs.with(
+                        SetStore.names(state).contains(Database.SET)
+                                ? Optional.of(new SetStore(node, Database.SET).set())
+                                : Optional.empty(),
+                        volumes.all().stream().map(volumes::reachable).toList(),
+                        new DrbdStore(node).all(),
+                        node.excluded().keySet()));
+    }
+}
