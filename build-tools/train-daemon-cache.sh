@@ -47,8 +47,8 @@ timeout --foreground -s KILL 180 unshare $([ "$(id -u)" = 0 ] || echo --map-root
   (aplomb resource create sleeper aplomb:Process command="/bin/sleep 600" --wait=60)
   echo training | aplomb secret set password
   (aplomb config list)
-  (aplomb status)
-  (aplomb status --json)
+  (aplomb status --full) || [ $? -lt 3 ]
+  (aplomb status --json) || [ $? -lt 3 ]
   "$jdk/bin/java" $jvm_options $usual_collector "-XX:AOTCacheOutput=$output/command.aot" -cp "$jar" io.aplomb.app.CommandTraining
   kill "$daemon"
   wait "$daemon" || true # the JVM writes the cache when it exits

@@ -104,9 +104,10 @@ final class AdviceParser {
                 arguments.subList(index, Math.min(index + 2, arguments.size())).clear();
             }
         }
-        if (arguments.size() > 1 && arguments.getFirst().equals("ticket")) {
+        if ((arguments.size() > 1 && arguments.getFirst().equals("ticket"))
+                || arguments.equals(List.of("alert", "test"))) {
             // The daemon has these subcommands, and the interpreter only their usage.
-            return pcs(List.of("ticket", "--help")) instanceof PcsResult.Printed help
+            return pcs(List.of(arguments.getFirst(), "--help")) instanceof PcsResult.Printed help
                             && help.output()
                                     .matches(
                                             "(?s).*\n +\\[?"

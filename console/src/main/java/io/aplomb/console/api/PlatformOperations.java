@@ -3,12 +3,12 @@ package io.aplomb.console.api;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.aplomb.api.platform.ApplicationStatus;
-import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.console.access.Role;
 import io.aplomb.console.api.ApiOperation.Kind;
 import io.aplomb.console.api.ApiOperation.Query;
 import io.aplomb.console.http.HttpStatusException;
 import io.aplomb.console.http.Reply;
+import io.aplomb.console.live.PlatformView;
 import io.aplomb.console.live.Plots;
 import java.io.IOException;
 import java.time.Duration;
@@ -42,8 +42,8 @@ final class PlatformOperations {
                 "/platform",
                 Role.VIEWER,
                 "Returns the status of all machines, proxies and cluster resources.",
-                PlatformSnapshot.class,
-                _ -> JsonResponses.reply(services.live().snapshot()));
+                PlatformView.class,
+                _ -> JsonResponses.reply(PlatformView.of(services.live().snapshot())));
         table.get(
                 "/events",
                 Role.VIEWER,

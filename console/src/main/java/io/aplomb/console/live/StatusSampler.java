@@ -135,7 +135,7 @@ public final class StatusSampler implements Closeable {
             PlatformSnapshot snapshot = snapshot(0);
             statistics.record(snapshot);
             JsonElement before = published;
-            JsonElement now = gson.toJsonTree(snapshot);
+            JsonElement now = gson.toJsonTree(PlatformView.of(snapshot));
             published = now;
             ServerSentEvent whole = new ServerSentEvent("platform", gson, () -> now);
             viewers.publish(

@@ -1,6 +1,7 @@
 package io.aplomb.console.pages;
 
 import com.google.gson.Gson;
+import io.aplomb.api.verdict.ProblemKind;
 import io.aplomb.base.hash.Digest;
 import io.aplomb.base.text.Messages;
 import io.aplomb.console.http.Gzip;
@@ -128,7 +129,9 @@ public final class StaticPages {
     }
 
     private static Page messages(boolean french) {
-        String json = new Gson().toJson(Messages.of(StaticPages.class, french).all());
+        Map<String, String> texts = Messages.of(StaticPages.class, french).all();
+        texts.putAll(Messages.of(ProblemKind.class, french).all());
+        String json = new Gson().toJson(texts);
         return pageOf("application/json", json.getBytes(StandardCharsets.UTF_8));
     }
 

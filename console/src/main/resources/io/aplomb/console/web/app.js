@@ -7,7 +7,6 @@ import {listen, stop} from './live.js';
 import {mark, whenLoaded, when} from './parts.js';
 import {platformPage} from './platform.js';
 import {change, setRenderer, may, redraw, state} from './store.js';
-import {survey} from './survey.js';
 import {language, preferredLanguage, setLanguage, t} from './messages.js';
 
 // All pages except the first are loaded on demand.
@@ -109,12 +108,12 @@ function toMain(event) {
 /** Announces changes of the overall status to screen readers, but not changes of individual metrics. */
 function announceStatusChange() {
   if (state.session === null || state.snapshot === null) return;
-  const worst = survey(state.snapshot).problems[0];
-  const text = !worst || worst.weight < 2 ? t('headline.well') : t('ailment.' + worst.key, ...worst.values);
+  const worst = state.snapshot.verdict.problems.find(one => one.impact !== 'notice');
+  const text = worst ? t('problem.' + worst.kind, ...worst.values) : t('headline.well');
   if (text === announced) return;
   if (announced !== '') document.getElementById('announcement').textContent = text;
   announced = text;
-  document.title = (worst?.weight > 1 ? '✕ ' : '') + (state.snapshot.name || 'Aplomb') + ' · Aplomb';
+  document.title = (worst ? '✕ ' : '') + (state.snapshot.name || 'Aplomb') + ' · Aplomb';
 }
 
 async function navigate() {

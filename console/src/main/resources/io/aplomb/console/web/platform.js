@@ -12,7 +12,7 @@ import {bytes, count, duration, number} from './format.js';
 import {mark, statusLabel, tag, when} from './parts.js';
 import {open, opener} from './sheets.js';
 import {state} from './store.js';
-import {resourceState, survey} from './survey.js';
+import {resourceState, sheetOf, survey} from './survey.js';
 import {drawWires} from './wires.js';
 import {known, many, t} from './messages.js';
 
@@ -21,6 +21,7 @@ const FULL_POOLS = 4; // beyond this, each healthy backend gets one line
 const FULL_CARDS = 6; // healthy load balancers or groups; the rest are collapsed
 const FULL_MACHINES = 12;
 const FULL_PROBLEMS = 8;
+const IMPACT_MARKS = {outage: 'down', warning: 'failing', notice: 'aside'};
 const HAS_OWN_CARD = /^aplomb:+(Database|Volume|Mirror|Site)$/;
 
 /** Renders the page. */
@@ -52,24 +53,28 @@ export function platformPage() {
 }
 
 function headline(overview) {
-  const serious = overview.problems.filter(one => one.weight > 1);
-  const worst = overview.problems[0]?.weight ?? 0;
-  if (state.link === 'lost') {
+  const verdict = overview.snapshot.verdict;
+  const serious = verdict.problems.filter(one => one.impact !== 'notice');
+  if (state.link === 'lost' || verdict.state === 'unknown') {
     return html`<div class="headline"><h1>${mark('unknown')}${t('headline.unknown')}</h1></div>`;
   }
-  const text = worst === 3 ? t('headline.broken') : worst === 2 ? many('headline.stands', serious.length) : t('headline.well');
-  const shape = {3: 'down', 2: 'failing'}[worst] ?? 'up';
-  const rows = overview.problems.map(one => html`<li class="w${one.weight}">${mark(one.weight === 3 ? 'down' : one.weight === 2 ? 'failing' : 'aside')}
-    ${problemText(one)}${one.related.length === 0 ? nothing : html`<details><summary>${many('ailments.related', one.related.length)}</summary>
-      ${one.related.map(other => html`<p>${problemText(other)}</p>`)}</details>`}</li>`);
+  const serving = serious.length > 0 ? many('headline.stands', serious.length) : t('headline.well');
+  const text = {down: t('headline.broken'), standby: t('headline.standby')}[verdict.state] ?? serving;
+  const shape = IMPACT_MARKS[serious[0]?.impact] ?? 'up';
+  const rows = verdict.problems.map(one => html`<li data-impact=${one.impact}>${mark(IMPACT_MARKS[one.impact])}
+    ${problemText(one, overview)}${one.related.length === 0 ? nothing : html`<details><summary>${many('problems.related', one.related.length)}</summary>
+      ${one.related.map(other => html`<p>${problemText(other, overview)}</p>`)}</details>`}</li>`);
   return html`<div class="headline ${shape}"><h1>${mark(shape)}${text}</h1>
+    ${verdict.redundancy === 'unknown' || verdict.state === 'down' ? nothing : html`<p class="faint">${t('redundancy.' + verdict.redundancy)}</p>`}
     ${rows.length === 0 ? nothing : html`<ul class="problems">${rows.slice(0, FULL_PROBLEMS)}</ul>`}
-    ${rows.length <= FULL_PROBLEMS ? nothing : html`<details><summary>${many('ailments.more', rows.length - FULL_PROBLEMS)}</summary>
+    ${rows.length <= FULL_PROBLEMS ? nothing : html`<details><summary>${many('problems.more', rows.length - FULL_PROBLEMS)}</summary>
       <ul class="problems">${rows.slice(FULL_PROBLEMS)}</ul></details>`}</div>`;
 }
 
-function problemText(problem) {
-  return html`<span>${t('ailment.' + problem.key, ...problem.values)}</span> ${problem.sheet ? opener(problem.sheet, t('details'), 'quiet') : nothing}`;
+function problemText(problem, overview) {
+  const sheet = sheetOf(problem, overview);
+  return html`<span>${t('problem.' + problem.kind, ...problem.values)} <code class="faint">${problem.command}</code></span>
+    ${sheet ? opener(sheet, t('details'), 'quiet') : nothing}`;
 }
 
 function lane(name, cards) {

@@ -110,6 +110,7 @@ public final class FakePlatform implements Platform {
                             balancer ? List.of(proxies.on(name, atS)) : List.of(),
                             balancer ? List.of(address(name)) : List.of(),
                             balancer ? List.of() : monitored(atS),
+                            List.of(),
                             List.of()));
         }
         return new PlatformSnapshot(

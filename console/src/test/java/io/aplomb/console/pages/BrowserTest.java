@@ -162,7 +162,7 @@ class BrowserTest {
     }
 
     @Test
-    void routeToThePlatformsDatabase_isNeitherALoadBalancerNorASecondProblem() {
+    void routeToThePlatformsDatabase_isNotALoadBalancer() {
         Object seen =
                 browser.run(
                         """
@@ -174,84 +174,10 @@ class BrowserTest {
                         const databases = [{name: 'database', phase: 'electing', members: []}];
                         const cluster = {quorum: true, nodes: [], resources: [], databases};
                         const found = survey({machines: [machine('a', entry, route), machine('b', route)], cluster});
-                        return [...found.balancers.map(one => one.name + one.frontends.length), ...found.problems.map(one => one.key)].join();
+                        return found.balancers.map(one => one.name + one.frontends.length).join();
                         """);
 
-        assertThat(seen).isEqualTo("a1,database.down");
-    }
-
-    @Test
-    void cloneWithAStoppedInstance_isOneProblem_thatDoesNotAffectClients() {
-        Object problems =
-                browser.run(
-                        """
-                        const {survey} = await import('/survey.js');
-                        const instance = (nodes, trouble) => ({id: 'web', agent: 'a', group: 'c', role: '', nodes, managed: false, trouble});
-                        const resources = [instance(['a'], ''), instance(['b'], ''), instance([], 'it failed on c')];
-                        const cluster = {quorum: true, nodes: [], resources};
-                        return survey({machines: [], cluster}).problems.map(one => `${one.weight} ${one.key}`).join();
-                        """);
-
-        assertThat(problems).isEqualTo("2 resource.failed,1 resource.unmanaged");
-    }
-
-    /** Returns the problems of a platform with two balancers, after a script has changed it. */
-    private static Object problemsAfter(String failure) {
-        return browser.run(
-                """
-                const {survey} = await import('/survey.js');
-                const servers = ['a-8080', 'b-8080', 'b-8081'].map(name => ({name, status: 'UP', traffic: {}}));
-                const proxies = [{frontends: [], backends: [{name: 'shop', traffic: {}, servers}]}];
-                const machines = ['a', 'b'].map(name => ({name, reachable: true, dead: [], virtualIps: [], monitors: [], proxies}));
-                const nodes = machines.map(one => ({name: one.name, state: 'ONLINE'}));
-                const resource = (id, agent) => ({id, agent, group: '', role: '', nodes: ['a'], managed: true, trouble: ''});
-                const resources = [resource('shop-a-8080', 'Tomcat'), resource('entry', 'IPaddr2'), resource('db', 'Database')];
-                const database = {name: 'db', phase: 'serving', protectedByReplica: true, members: [{node: 'a'}, {node: 'b'}]};
-                const volume = {name: 'files', bricks: [{node: 'a'}, {node: 'b'}], problems: []};
-                const cluster = {quorum: true, nodes, resources, databases: [database], volumes: [volume]};
-                const fail = one => Object.assign(one, {nodes: [], trouble: 'it failed'});
-                %s
-                return survey({machines, cluster}).problems
-                  .map(one => [one.weight, one.key, ...(one.related ?? []).map(other => other.key)].join(' ')).join();
-                """
-                        .formatted(failure));
-    }
-
-    @Test
-    void failedResource_isOneProblemWithWhatItProvides() {
-        assertThat(problemsAfter("fail(resources[0]); servers[0].status = 'DOWN';"))
-                .isEqualTo("2 server.down resource.down");
-        assertThat(problemsAfter("fail(resources[0]);")).isEqualTo("2 resource.down");
-        assertThat(problemsAfter("fail(resources[1]);"))
-                .isEqualTo("3 address.nobody resource.down");
-        assertThat(problemsAfter("fail(resources[2]); database.phase = 'electing';"))
-                .isEqualTo("3 database.down resource.down");
-    }
-
-    @Test
-    void databaseWithOneMember_isNoProblem() {
-        assertThat(problemsAfter("database.members.pop(); database.protectedByReplica = false;"))
-                .isEqualTo("");
-    }
-
-    @Test
-    void lostMachine_isOneProblem_thatHidesNoOtherFailure() {
-        String loss =
-                """
-                machines[1].reachable = false;
-                nodes[1].state = 'OFFLINE';
-                servers[1].status = servers[2].status = 'DOWN';
-                database.protectedByReplica = false;
-                volume.problems.push({kind: 'brick-unknown', text: 'b'});
-                """;
-        String machine = "2 node.offline servers.down database.alone volume.problem";
-
-        assertThat(problemsAfter(loss)).isEqualTo(machine);
-        assertThat(problemsAfter(loss + "servers[0].status = 'UP 1/2';"))
-                .isEqualTo(machine + ",2 servers.failing");
-        assertThat(problemsAfter(loss + "servers[0].status = 'DOWN';"))
-                .asString()
-                .startsWith("3 pool.down,");
+        assertThat(seen).isEqualTo("a1");
     }
 
     @Test

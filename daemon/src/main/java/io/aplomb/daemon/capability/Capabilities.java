@@ -30,6 +30,7 @@ public final class Capabilities {
         List<DaemonService> below =
                 List.of(
                         new FingerprintService(state, sites),
+                        new AlertTestService(),
                         new DatabaseService(databases, backups),
                         new VolumeService(new Volumes(state), new DrbdVolumes()),
                         new MirrorService(new Mirrors(state), sites),

@@ -11,6 +11,7 @@ import io.aplomb.host.rpc.Caller;
 import io.aplomb.host.rpc.Transport;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -39,6 +40,19 @@ public record DaemonContext(
     public interface Snapshots {
         /** Returns a status that can be a second old. It blocks while it asks the machines. */
         PlatformSnapshot take() throws IOException;
+
+        /**
+         * Like {@link #take}, but gives a node that has not answered another second. A snapshot
+         * does not wait for a machine that is slow, or that did not answer the previous request.
+         */
+        default PlatformSnapshot takeConfirmed() throws IOException, InterruptedException {
+            PlatformSnapshot first = take();
+            if (!first.hasSilentNode()) {
+                return first;
+            }
+            Thread.sleep(Duration.ofSeconds(1));
+            return take();
+        }
     }
 
     /** The way to a machine that is to stay outside the cluster. */

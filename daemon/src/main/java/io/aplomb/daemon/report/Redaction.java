@@ -23,10 +23,10 @@ final class Redaction {
 
     private static final String SECRET =
             "(?:passw|passphrase|(?<![a-z])pass(?![a-z])|pwd|secret|token|community|credential"
-                    + "|authoriz|(?:api|access|auth|cookie|license|priv|private)[-_]?key)";
+                    + "|[_-]salt|(?-i:_KEY)|authoriz|(?:api|access|auth|cookie|license|priv|private)[-_]?key)";
     private static final String NAME = "[\\w.-]{0,60}" + SECRET + "[\\w.-]{0,60}";
 
-    /** Each pattern matches a secret as its only group. */
+    /** Each pattern matches a secret as its first group. */
     private static final List<Pattern> CONTEXTS =
             List.of(
                     pattern("-----BEGIN [A-Z ]*PRIVATE KEY-----((?s:.*?))(?=-----END|\\z)"),
@@ -36,6 +36,7 @@ final class Redaction {
                     pattern("://[^\\s?\"]{1,2000}\\?([^\\s\"']+)"),
                     pattern("://[^\\s\"]{1,2000}/([\\w:-]{20,}[^\\s\"']*)"),
                     // the CIB
+                    pattern("<recipient [^>]{0,200}value=\"https?://[^/\"]+/([^\"]+)"),
                     pattern("name=\"" + NAME + "\" value=\"([^\"]+)"),
                     // parameters, options, JSON and VCL
                     pattern("\"" + NAME + "=([^\"\\n]+)\""),
@@ -46,6 +47,12 @@ final class Redaction {
                     pattern(SECRET + "[\\w.-]{0,60}=([^\\s\"']+)"),
                     pattern("(?:mysql|mariadb|sshpass|ipmitool)[^\\n]{0,200}? -p ?([^\\s\"]+)"),
                     pattern("\\b(?:basic|bearer)\\\\? ([\\w+/=.~-]{8,})"),
+                    // YAML, and the statements in a database's log
+                    pattern(
+                            SECRET
+                                    + "[\\w.-]{0,60}: +[|>][-+]?\\n(( +)[^\\n]*+(?:\\n++\\2[^\\n]*+)*+)"),
+                    pattern(SECRET + "[\\w.-]{0,60}: +(?!\\{secret:)([^\\s\"|>][^\\n]*)"),
+                    pattern("\\bidentified (?:with \\w+ )?by '([^\\n]+)'"),
                     // directives, whose value is the rest of the line
                     pattern(
                             "(?:\\bstats[ \\t]+auth|\\bauth_pass|\\brequirepass|\\bAUTH\\\\"

@@ -1,7 +1,7 @@
 package io.aplomb.daemon.report;
 
 import io.aplomb.base.command.Arguments;
-import io.aplomb.console.backend.Platform;
+import io.aplomb.daemon.platform.AplombPlatform;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.process.ProgramVersion;
 import java.io.ByteArrayOutputStream;
@@ -37,12 +37,12 @@ public final class ReportCommand {
         String run(List<String> arguments) throws IOException;
     }
 
-    private final Platform platform;
+    private final AplombPlatform platform;
     private final Pcs pcs;
     private final PrintStream out;
     private final PrintStream err;
 
-    public ReportCommand(Platform platform, Pcs pcs, PrintStream out, PrintStream err) {
+    public ReportCommand(AplombPlatform platform, Pcs pcs, PrintStream out, PrintStream err) {
         this.platform = platform;
         this.pcs = pcs;
         this.out = out;

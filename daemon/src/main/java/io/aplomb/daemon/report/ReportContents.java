@@ -2,8 +2,12 @@ package io.aplomb.daemon.report;
 
 import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
+import io.aplomb.api.verdict.PlatformVerdict;
 import io.aplomb.console.backend.Platform;
+import io.aplomb.daemon.platform.AplombPlatform;
+import io.aplomb.daemon.status.VerdictText;
 import io.aplomb.host.rpc.Json;
+import io.aplomb.host.rpc.Operation;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,13 +37,13 @@ final class ReportContents {
         String text() throws IOException;
     }
 
-    private final Platform platform;
+    private final AplombPlatform platform;
     private final ReportCommand.Pcs pcs;
     private final Consumer<String> progress;
     private final Map<String, String> files = new LinkedHashMap<>();
     private final List<String> missing = new ArrayList<>();
 
-    ReportContents(Platform platform, ReportCommand.Pcs pcs, Consumer<String> progress) {
+    ReportContents(AplombPlatform platform, ReportCommand.Pcs pcs, Consumer<String> progress) {
         this.platform = platform;
         this.pcs = pcs;
         this.progress = progress;
@@ -52,9 +56,13 @@ final class ReportContents {
      */
     Map<String, String> collect() throws IOException {
         PlatformSnapshot snapshot = platform.snapshot();
+        add("status.txt", () -> VerdictText.of(snapshot.name(), PlatformVerdict.of(snapshot)));
         add("status.json", () -> Json.write(snapshot));
         for (MachineStatus machine : snapshot.machines()) {
             addLog(machine);
+            if (machine.reachable() && snapshot.cluster() != null) {
+                addServerFiles(machine.name());
+            }
         }
         addConfigurations();
         if (snapshot.cluster() != null) {
@@ -74,6 +82,20 @@ final class ReportContents {
             add(name, () -> String.join("\n", platform.log(machine.name(), LOG_LINES)) + "\n");
         } else {
             missing.add(name + ": the machine does not respond");
+        }
+    }
+
+    private void addServerFiles(String machine) {
+        try {
+            for (String file :
+                    platform.daemons().call(machine, ReportFiles.LIST, Operation.EMPTY)) {
+                String name = file.equals(ReportFiles.PLATFORM_FILE) ? file : path(machine, file);
+                if (!files.containsKey(name)) {
+                    add(name, () -> platform.daemons().call(machine, ReportFiles.READ, file));
+                }
+            }
+        } catch (IOException failed) {
+            missing.add("the servers' logs of %s: %s".formatted(machine, failed.getMessage()));
         }
     }
 

@@ -34,7 +34,8 @@ record MachineReport(
     static MachineReport unknown(String name) {
         return new MachineReport(
                 new MachineStatus(
-                        name, false, "", 0, 0, 0, 0, List.of(), List.of(), List.of(), List.of()),
+                        name, false, "", 0, 0, 0, 0, List.of(), List.of(), List.of(), List.of(),
+                        List.of()),
                 List.of(),
                 null,
                 LocalStatus.NONE);

@@ -22,6 +22,7 @@ import io.aplomb.daemon.machine.RemoteMachineClient;
 import io.aplomb.daemon.platform.ConsoleRpcServices;
 import io.aplomb.daemon.platform.NodeClient;
 import io.aplomb.daemon.platform.Switchovers;
+import io.aplomb.daemon.service.DaemonStatus;
 import io.aplomb.host.control.BufferingCaller;
 import io.aplomb.host.control.LocalStatusCache;
 import io.aplomb.host.control.MachineStreams;
@@ -31,6 +32,7 @@ import io.aplomb.host.rpc.CallFailedException;
 import io.aplomb.host.rpc.CallFailedException.Code;
 import io.aplomb.host.rpc.ConnectionPool;
 import io.aplomb.host.rpc.Json;
+import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.host.rpc.Transport;
 import java.io.IOException;
@@ -217,10 +219,18 @@ public final class NodeRpcRouter implements Transport, Peers, MachineStreams, Au
         List<LinkStatus> links =
                 node.map(ClusterNode::view).map(ClusterStatusMapper::links).orElse(List.of());
         return new MachineReport(
-                machine.status(),
+                machine.status().withProblems(daemonProblems()),
                 links,
                 withCluster ? node.map(this::cluster).orElse(null) : null,
                 node.map(this::localStatus).orElse(LocalStatus.NONE));
+    }
+
+    private List<String> daemonProblems() throws IOException {
+        try {
+            return services.local().call(self, DaemonStatus.REQUEST, Operation.EMPTY).problems();
+        } catch (CallFailedException withoutComponents) {
+            return List.of();
+        }
     }
 
     private LocalStatus localStatus(ClusterNode node) {

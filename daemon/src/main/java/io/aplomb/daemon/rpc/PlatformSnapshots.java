@@ -97,7 +97,8 @@ final class PlatformSnapshots {
                 cluster.volumes(),
                 cluster.mirrors(),
                 cluster.backups(),
-                cluster.site());
+                cluster.site(),
+                cluster.service());
     }
 
     private static @Nullable SiteStatus site(List<MachineReport> reports) {

@@ -2,6 +2,7 @@ package io.aplomb.daemon.status;
 
 import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
+import io.aplomb.daemon.capability.DaemonContext;
 import io.aplomb.daemon.platform.AplombPlatform;
 import io.aplomb.daemon.service.DaemonStatus;
 import io.aplomb.host.control.ParallelCalls;
@@ -17,16 +18,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.ToIntFunction;
 
 /**
  * The command {@code aplomb status}, which shows this machine and the others of its cluster. With a
- * subcommand or an option of {@code pcs status}, it is that command.
+ * subcommand or another option of {@code pcs status}, it is that command.
  */
 public final class StatusCommand {
 
     /** Long enough to connect to another machine, and short enough for a person to wait. */
-    private static final Duration MACHINE_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration MACHINE_TIMEOUT = Duration.ofSeconds(3);
+
+    /** A daemon that hangs must not make a monitor hang. */
+    private static final Duration TOTAL_TIMEOUT = Duration.ofSeconds(15);
 
     private final Map<String, String> environment;
     private final ToIntFunction<List<String>> pcsStatus;
@@ -47,35 +55,68 @@ public final class StatusCommand {
         this.err = err;
     }
 
-    /** Runs the command. Returns 1 if the status is unavailable or nothing runs on this machine. */
+    /**
+     * Runs the command. Returns 0 without a problem, 1 if the platform serves despite a problem, 2
+     * for an outage, and 3 if the status is unavailable.
+     */
     public int run(List<String> arguments) {
         List<String> rest = new ArrayList<>(arguments);
         boolean json = rest.remove("--json");
+        boolean full = rest.remove("--full");
         if (rest.size() == 2 && rest.getFirst().equals(StateDirectory.OPTION)) {
             environment.put(StateDirectory.VARIABLE, rest.getLast());
         } else if (!rest.isEmpty()) {
             return pcsStatus.applyAsInt(arguments);
         }
         try {
-            SystemStatus status = collect(new AplombPlatform(environment));
+            SystemStatus status = collectInTime(json || full);
             if (status.isEmpty()) {
                 throw new IOException(
                         "no daemon runs here\n  start it: systemctl start aplomb, or: aplomb daemon &");
             }
-            out.print(json ? Json.write(status) + "\n" : StatusText.of(status));
+            out.print(json ? Json.write(status) + "\n" : text(status, full));
             out.flush();
-            return 0;
+            return VerdictText.Level.of(status.verdict()).exitCode();
         } catch (IOException failed) {
             err.println("Error: " + failed.getMessage());
-            return 1;
+            return VerdictText.Level.UNKNOWN.exitCode();
         }
     }
 
-    private static SystemStatus collect(AplombPlatform platform) throws IOException {
-        PlatformSnapshot snapshot = platform.snapshot();
+    private static String text(SystemStatus status, boolean full) {
+        String name = status.platform().name();
+        return full
+                ? VerdictText.withoutParts(name, status.verdict()) + "\n" + StatusText.of(status)
+                : VerdictText.of(name, status.verdict());
+    }
+
+    private SystemStatus collectInTime(boolean allDaemons) throws IOException {
+        FutureTask<SystemStatus> task =
+                new FutureTask<>(() -> collect(new AplombPlatform(environment), allDaemons));
+        Thread.ofPlatform().daemon().start(task);
+        try {
+            return task.get(TOTAL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException failed) {
+            if (failed.getCause() instanceof IOException cause) {
+                throw new IOException(cause.getMessage(), failed);
+            }
+            throw new IllegalStateException(failed);
+        } catch (TimeoutException late) {
+            throw new IOException(
+                    "the daemon of this machine does not answer; ask another machine", late);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", interrupted);
+        }
+    }
+
+    private static SystemStatus collect(AplombPlatform platform, boolean allDaemons)
+            throws IOException, InterruptedException {
+        DaemonContext.Snapshots snapshots = platform::snapshot;
+        PlatformSnapshot snapshot = snapshots.takeConfirmed();
         List<Callable<SystemStatus.Daemon>> calls = new ArrayList<>();
         for (MachineStatus machine : snapshot.machines()) {
-            if (machine.reachable()) {
+            if (machine.reachable() && (allDaemons || snapshot.cluster() == null)) {
                 calls.add(() -> daemon(platform, machine.name()));
             }
         }

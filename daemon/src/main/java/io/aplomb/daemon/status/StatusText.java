@@ -11,10 +11,7 @@ import io.aplomb.api.platform.SiteStatus;
 import io.aplomb.api.platform.VolumeStatus;
 import io.aplomb.base.TextTable;
 import io.aplomb.daemon.service.ComponentStatus;
-import io.aplomb.host.time.InternalErrors;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -25,9 +22,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Formats the status as one table for each kind of object, followed by the problems. Empty tables
- * are omitted. Of an unreachable machine only the name is shown, because the rest may be out of
- * date.
+ * Formats the status as one table for each kind of object, for {@code --full}. Empty tables are
+ * omitted. Of an unreachable machine only the name is shown, because the rest may be out of date.
  */
 final class StatusText {
     private static final String NONE = "-";
@@ -65,12 +61,27 @@ final class StatusText {
         table("BACKUP SOURCE DESTINATION VERIFIED LOG", backups().map(StatusText::backup));
         table("SITE STEP EPOCH LAG", site().flatMap(StatusText::sites));
         table("PROBE MACHINE STATE SUMMARY", ofMachines(StatusText::probes));
-        List<String> problems = problems();
-        if (!problems.isEmpty()) {
-            text.append("\nProblems:\n");
-            problems.forEach(problem -> text.append(problem.indent(2)));
-        }
+        status.daemons().forEach(this::errors);
         return text.toString();
+    }
+
+    private void errors(SystemStatus.Daemon daemon) {
+        daemon.components()
+                .forEach(
+                        component -> error(daemon.machine(), component.name(), component.detail()));
+        daemon.internalErrors()
+                .forEach(
+                        error ->
+                                error(
+                                        daemon.machine(),
+                                        error.thread(),
+                                        printable(List.of(error.text())).getFirst()));
+    }
+
+    private void error(String machine, String source, String detail) {
+        if (!detail.isEmpty()) {
+            text.append("\nError of %s on %s:\n%s".formatted(source, machine, detail.indent(2)));
+        }
     }
 
     private String heading() {
@@ -254,23 +265,6 @@ final class StatusText {
                         : Duration.ofMillis(member.lagMs()).toSeconds() + " s");
     }
 
-    private static Stream<String> problems(DatabaseStatus database) {
-        List<String> problems = new ArrayList<>();
-        if (!database.hasPrimary() && !database.isPassive()) {
-            problems.add("no primary; see: aplomb db explain " + database.name());
-        } else if (database.paused()) {
-            problems.add("paused, so there is no automatic failover");
-        } else if (database.hasPrimary()
-                && database.members().size() > 1
-                && !database.protectedByReplica()) {
-            problems.add("no replica can take over, so there is no automatic failover");
-        }
-        database.members().stream()
-                .filter(each -> !each.problem().isEmpty())
-                .forEach(each -> problems.add(each.node() + ": " + each.problem()));
-        return problems.stream().map(each -> database.name() + ": " + each);
-    }
-
     private static Stream<List<String>> probes(MachineStatus machine) {
         return machine.monitors().stream()
                 .map(
@@ -280,82 +274,6 @@ final class StatusText {
                                         machine.name(),
                                         each.state(),
                                         each.summary()));
-    }
-
-    private List<String> problems() {
-        List<String> problems = new ArrayList<>();
-        if (cluster != null && !cluster.trouble().isEmpty()) {
-            problems.add(cluster.trouble());
-        }
-        for (MachineStatus machine : status.platform().machines()) {
-            if (machine.reachable()) {
-                machine.dead()
-                        .forEach(
-                                name ->
-                                        problems.add(
-                                                "%s: the %s process has died"
-                                                        .formatted(machine.name(), name)));
-            } else {
-                problems.add(machine.name() + " does not answer");
-            }
-        }
-        for (SystemStatus.Daemon daemon : status.daemons()) {
-            daemon.components().stream()
-                    .filter(each -> !each.detail().isEmpty())
-                    .forEach(each -> problems.add(problem(daemon.machine(), each)));
-            daemon.internalErrors().forEach(each -> problems.add(problem(daemon.machine(), each)));
-        }
-        resources()
-                .filter(each -> !each.trouble().isEmpty())
-                .map(each -> each.id() + ": " + each.trouble())
-                .distinct()
-                .forEach(problems::add);
-        databases().flatMap(StatusText::problems).forEach(problems::add);
-        backups()
-                .forEach(
-                        job ->
-                                job.problems()
-                                        .forEach(each -> problems.add(job.name() + ": " + each)));
-        site().forEach(
-                        site ->
-                                site.problems()
-                                        .forEach(each -> problems.add(site.name() + ": " + each)));
-        mirrors()
-                .forEach(
-                        mirror ->
-                                mirror.problems()
-                                        .forEach(
-                                                each -> problems.add(mirror.name() + ": " + each)));
-        volumes()
-                .forEach(
-                        volume ->
-                                volume.problems()
-                                        .forEach(
-                                                each ->
-                                                        problems.add(
-                                                                volume.name()
-                                                                        + ": "
-                                                                        + each.text())));
-        return problems;
-    }
-
-    private static String problem(String machine, ComponentStatus component) {
-        String effect =
-                component.state() == ComponentStatus.State.REFUSED
-                        ? "keeps its previous configuration"
-                        : "is not running";
-        return "%s: %s %s:\n%s"
-                .formatted(machine, component.name(), effect, component.detail().indent(2));
-    }
-
-    private static String problem(String machine, InternalErrors.Entry error) {
-        return "%s: internal error in %s, %s at %s; see its log: %s"
-                .formatted(
-                        machine,
-                        error.thread(),
-                        error.count() == 1 ? "once" : error.count() + " times, last",
-                        Instant.ofEpochMilli(error.timeMs()).truncatedTo(ChronoUnit.SECONDS),
-                        printable(List.of(error.text())).getFirst());
     }
 
     private void table(String header, Stream<List<String>> body) {
@@ -368,7 +286,7 @@ final class StatusText {
     }
 
     /** Replaces control characters, because a probe's summary can quote a remote server. */
-    private static List<String> printable(List<String> row) {
+    static List<String> printable(List<String> row) {
         return row.stream()
                 .map(cell -> cell.isEmpty() ? NONE : cell.replaceAll("\\p{Cc}", " "))
                 .toList();

@@ -1,6 +1,7 @@
 package io.aplomb.daemon.status;
 
 import io.aplomb.api.platform.PlatformSnapshot;
+import io.aplomb.api.verdict.PlatformVerdict;
 import io.aplomb.daemon.service.ComponentStatus;
 import io.aplomb.host.time.InternalErrors;
 import java.util.List;
@@ -11,7 +12,11 @@ import java.util.List;
  * @param platform the same snapshot that the console shows
  * @param daemons the daemons that have answered
  */
-record SystemStatus(PlatformSnapshot platform, List<Daemon> daemons) {
+record SystemStatus(PlatformVerdict verdict, PlatformSnapshot platform, List<Daemon> daemons) {
+    SystemStatus(PlatformSnapshot platform, List<Daemon> daemons) {
+        this(PlatformVerdict.of(platform), platform, daemons);
+    }
+
     SystemStatus {
         daemons = List.copyOf(daemons);
     }

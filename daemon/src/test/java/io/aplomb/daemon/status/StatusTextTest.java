@@ -6,20 +6,16 @@ import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.ClusterOverview.NodeState;
 import io.aplomb.api.platform.ClusterOverview.NodeStatus;
 import io.aplomb.api.platform.ClusterOverview.ResourceStatus;
-import io.aplomb.api.platform.DatabaseStatus;
-import io.aplomb.api.platform.DatabaseStatus.DatabaseMember;
-import io.aplomb.api.platform.DatabaseStatus.DatabasePhase;
-import io.aplomb.api.platform.DatabaseStatus.MemberState;
 import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.MachineStatus.MonitorStatus;
 import io.aplomb.api.platform.MachineStatus.VirtualIpStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.api.platform.ProxyStatus;
+import io.aplomb.api.verdict.PlatformVerdict;
 import io.aplomb.daemon.service.ComponentStatus;
+import io.aplomb.daemon.service.DaemonStatus;
 import io.aplomb.host.time.InternalErrors;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class StatusTextTest {
@@ -53,41 +49,36 @@ class StatusTextTest {
                         new VirtualIpStatus(
                                 "VI_1", "MASTER", 101, "eth0", List.of("10.0.0.9/24"), 0)),
                 List.of(new MonitorStatus("site", "http", "down", "bad\u001b[2J", 0, "")),
+                List.of(),
                 List.of());
     }
 
-    private static String unprotectedDatabase(String... nodes) {
-        List<DatabaseMember> members =
-                Stream.of(nodes)
-                        .map(
-                                node ->
-                                        new DatabaseMember(
-                                                node, MemberState.SERVING, true, "", 0, "", ""))
-                        .toList();
-        var database =
-                new DatabaseStatus(
-                        "db",
-                        "mariadb",
-                        1,
-                        DatabasePhase.SERVING,
-                        "a",
-                        false,
-                        false,
-                        List.of(),
-                        Optional.empty(),
-                        members);
-        var cluster =
-                new ClusterOverview(true, "", "a", false, List.of(), List.of())
-                        .withDatabases(List.of(database));
-        return StatusText.of(
-                new SystemStatus(
-                        new PlatformSnapshot(0, "prod", "a", cluster, List.of()), List.of()));
-    }
-
     @Test
-    void of_databaseWithoutFailover_isAProblemOnlyIfItHasAReplica() {
-        assertThat(unprotectedDatabase("a")).doesNotContain("Problems");
-        assertThat(unprotectedDatabase("a", "b")).contains("no automatic failover");
+    void verdict_ofAnOutage_beginsTheText_andNamesACommandForEachProblem() {
+        var refused =
+                new ComponentStatus(
+                        "console", "", ComponentStatus.State.REFUSED, "a line of the file");
+        MachineStatus machine =
+                machine("a").withProblems(new DaemonStatus(List.of(refused), List.of()).problems());
+        PlatformVerdict verdict =
+                PlatformVerdict.of(new PlatformSnapshot(0, "a", "a", null, List.of(machine)));
+
+        assertThat(VerdictText.Level.of(verdict).exitCode()).isEqualTo(2);
+        assertThat(VerdictText.of("a", verdict))
+                .isEqualTo(
+                        """
+                        CRITICAL: a has an outage
+
+                        Problems:
+                          app has no server left: clients get errors
+                            run: aplomb status --full
+                          site/http is down: bad [2J
+                            run: aplomb status --full
+                          a: console keeps its previous configuration
+                            run: aplomb status --full
+
+                        backend app:  down  0 of 1 servers up
+                        """);
     }
 
     @Test
@@ -152,24 +143,19 @@ class StatusTextTest {
                         PROBE      MACHINE  STATE  SUMMARY
                         site/http  a        down   bad [2J
 
-                        Problems:
-                          b does not answer
-                          a: monitoring keeps its previous configuration:
-                            mon.cf:1:2: error: x
-                          db: start failed
+                        Error of monitoring on a:
+                          mon.cf:1:2: error: x
                         """);
     }
 
     @Test
-    void of_daemonWithAnInternalError_listsItAsAProblem() {
+    void of_daemonWithAnInternalError_showsIt() {
         var error = new InternalErrors.Entry("volumes", "Defect:\nx", 1_500, 3);
         var status =
                 new SystemStatus(
                         new PlatformSnapshot(0, "prod", "a", null, List.of(machine("a"))),
                         List.of(new SystemStatus.Daemon("a", List.of(), List.of(error))));
 
-        assertThat(StatusText.of(status))
-                .endsWith(
-                        "  a: internal error in volumes, 3 times, last at 1970-01-01T00:00:01Z; see its log: Defect: x\n");
+        assertThat(StatusText.of(status)).endsWith("Error of volumes on a:\n  Defect: x\n");
     }
 }

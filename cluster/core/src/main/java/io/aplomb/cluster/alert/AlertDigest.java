@@ -132,6 +132,9 @@ final class AlertDigest {
             if (each.isAlarm()) {
                 return Status.ALARM;
             }
+            if (each.isRecovery()) {
+                return Status.RECOVERED;
+            }
             if (each.event() instanceof IncidentTransition transition) {
                 status =
                         transition.outcome() == AlertEvent.IncidentOutcome.RESTORED

@@ -35,6 +35,9 @@ public final class AlertDispatcher {
     /** When this node first saw each record, by record number. */
     private final Map<Long, Long> seenNs = new HashMap<>();
 
+    /** The numbers of the records that a planned maintenance explains. */
+    private final Set<Long> planned = new HashSet<>();
+
     /**
      * Messages to send to one recipient.
      *
@@ -56,6 +59,7 @@ public final class AlertDispatcher {
     public List<Delivery> next(AlertLog log, List<Recipient> recipients, long nowNs) {
         offsets.keySet().retainAll(log.withDelivered().keySet());
         seenNs.keySet().retainAll(numbers(log));
+        planned.retainAll(numbers(log));
         log.pending().forEach(alert -> seenNs.putIfAbsent(alert.number(), nowNs));
         log.withDelivered().forEach((key, offset) -> offsets.merge(key, offset, Math::max));
         List<Delivery> deliveries = new ArrayList<>();
@@ -68,6 +72,18 @@ public final class AlertDispatcher {
         }
         disabled.forEach(key -> offsets.put(key, log.last()));
         return deliveries;
+    }
+
+    /**
+     * Withholds the new records that the planned maintenance of a node explains from the recipients
+     * that group by cause. Call it before {@link #next}.
+     */
+    public void omitPlanned(AlertLog log, String node) {
+        for (AlertRecord alert : log.pending()) {
+            if (!seenNs.containsKey(alert.number()) && alert.isPlanned(node)) {
+                planned.add(alert.number());
+            }
+        }
     }
 
     private static Set<Long> numbers(AlertLog log) {
@@ -143,12 +159,15 @@ public final class AlertDispatcher {
     private @org.jspecify.annotations.Nullable Delivery byCause(
             AlertLog log, Recipient recipient, List<AlertRecord> pending, long nowNs) {
         AlertDigest digest = new AlertDigest(log, recipient.selection());
-        List<AlertRecord> relevant = digest.relevant(pending);
+        List<AlertRecord> relevant =
+                digest.relevant(pending).stream()
+                        .filter(alert -> !planned.contains(alert.number()))
+                        .toList();
         if (relevant.isEmpty()) {
             return new Delivery(recipient, List.of(), pending.getLast().number());
         }
         for (int i = 0; i < relevant.size(); i++) {
-            if (relevant.get(i).isAlarm()) {
+            if (relevant.get(i).isAlarm() || relevant.get(i).isRecovery()) {
                 // Deliver the records that precede an alarm first.
                 List<AlertRecord> first = i == 0 ? relevant.subList(0, 1) : relevant.subList(0, i);
                 return new Delivery(recipient, digest.messages(first), first.getLast().number());

@@ -126,13 +126,40 @@ public sealed interface AlertEvent {
      * An event that the agent of a resource has committed with its state, such as a failover of a
      * database.
      *
+     * @param node empty if the event concerns no single node
      * @param kind a keyword for scripts, such as {@code primary-lost}
      */
     record ResourceNotice(String resource, String node, String kind, String text)
             implements AlertEvent {
-        /** Returns whether copies have conflicting writes, which only a person can resolve. */
-        boolean isConflict() {
-            return kind.equals("site-both-wrote") || kind.equals("split-brain");
+        /** The kinds that need a person at once. */
+        private static final Set<String> ALARMS =
+                Set.of(
+                        "site-both-wrote",
+                        "split-brain",
+                        "brick-full",
+                        "maintenance-failed",
+                        "entry-down",
+                        "database-down",
+                        "files-down",
+                        "application-down",
+                        "instance-removed");
+
+        /** The kinds that end one of those. */
+        private static final Set<String> RECOVERIES =
+                Set.of(
+                        "brick-has-space",
+                        "entry-up",
+                        "database-up",
+                        "files-up",
+                        "application-up",
+                        "instance-returned");
+
+        boolean isAlarm() {
+            return ALARMS.contains(kind);
+        }
+
+        boolean isRecovery() {
+            return RECOVERIES.contains(kind);
         }
     }
 

@@ -131,7 +131,10 @@ public final class AlertFormatter {
 
     private String notice(AlertEvent.ResourceNotice notice) {
         String what = messages.find("notice." + notice.kind()).orElse(notice.kind());
-        String line = messages.format("notice", notice.resource(), notice.node(), what);
+        String line =
+                notice.node().isEmpty()
+                        ? messages.format("labelled", notice.resource(), what)
+                        : messages.format("notice", notice.resource(), notice.node(), what);
         return notice.text().isEmpty() ? line : line + " (" + notice.text() + ')';
     }
 

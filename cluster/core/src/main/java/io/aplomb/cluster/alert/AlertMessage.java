@@ -22,10 +22,9 @@ public record AlertMessage(Status status, long incident, List<AlertRecord> recor
 
     /** Creates a message for a single event. */
     public static AlertMessage of(AlertRecord records) {
+        Status other = records.isRecovery() ? Status.RECOVERED : Status.NOTICE;
         return new AlertMessage(
-                records.isAlarm() ? Status.ALARM : Status.NOTICE,
-                records.incident(),
-                List.of(records));
+                records.isAlarm() ? Status.ALARM : other, records.incident(), List.of(records));
     }
 
     /** Returns the main record: the last incident transition, or else the first record. */

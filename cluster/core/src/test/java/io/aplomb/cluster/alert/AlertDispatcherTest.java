@@ -265,4 +265,55 @@ class AlertDispatcherTest {
 
         assertThat(log.pending()).isEmpty();
     }
+
+    private static AlertEvent notice(String node, String kind) {
+        return new AlertEvent.ResourceNotice("web", node, kind, "");
+    }
+
+    /** Delivers everything, and returns the status and the number of records of each message. */
+    private List<String> drain() {
+        List<String> sent = new ArrayList<>();
+        for (int round = 0; round < 10; round++) {
+            for (Delivery delivery : after(AlertDispatcher.UNFINISHED_NS)) {
+                delivery.messages()
+                        .forEach(
+                                message ->
+                                        sent.add(
+                                                message.status() + " " + message.records().size()));
+                dispatcher.finished(delivery);
+            }
+        }
+        return sent;
+    }
+
+    @Test
+    void outage_andItsEnd_areOneMessageEach() {
+        recipients(MAIL);
+        recordEvents(
+                notice("", "application-down"),
+                notice("", "application-up"),
+                done("vip", "start", "n2"));
+
+        assertThat(drain()).containsExactly("ALARM 1", "RECOVERED 1", "NOTICE 1");
+    }
+
+    @Test
+    void plannedMaintenance_hidesItsOwnEvents_butNoFailure() {
+        recipients(MAIL);
+        recordEvents(
+                done("vip", "stop", "n1"),
+                done("vip", "start", "n2"),
+                notice("n2", "switchover"),
+                notice("n1", "brick-down"),
+                new AlertEvent.NodeChanged("n1", 1, false, true, "", Set.of()));
+        dispatcher.omitPlanned(log, "n1");
+        assertThat(drain()).isEmpty();
+
+        recordEvents(
+                notice("n2", "brick-down"),
+                notice("", "application-down"),
+                new AlertEvent.NodeChanged("n2", 2, false, false, "", Set.of()));
+        dispatcher.omitPlanned(log, "n1");
+        assertThat(drain()).containsExactly("NOTICE 1", "ALARM 1", "ALARM 1");
+    }
 }

@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -62,6 +63,8 @@ public final class AlertService implements AutoCloseable {
     private final NotificationService notifications = new NotificationService();
     private final ScriptAlertChannel scripts;
     private final AlertDispatcher dispatcher = new AlertDispatcher();
+    private final ServiceLoader<PlannedMaintenance> maintenances =
+            ServiceLoader.load(PlannedMaintenance.class);
     private final LinkedBlockingQueue<Runnable> events = new LinkedBlockingQueue<>();
     private final ExecutorService deliveries = Executors.newVirtualThreadPerTaskExecutor();
     private final CountDownLatch ended = new CountDownLatch(1);
@@ -171,7 +174,7 @@ public final class AlertService implements AutoCloseable {
         }
     }
 
-    private static List<Recipient> recipients(ClusterState state) {
+    static List<Recipient> recipients(ClusterState state) {
         return Recipients.of(
                 state.configuration(), RuleInput.at(OffsetDateTime.now(ZoneId.systemDefault())));
     }
@@ -218,6 +221,11 @@ public final class AlertService implements AutoCloseable {
         if (!isLeader || snapshot == null || !snapshot.alertLog().hasRecipients()) {
             return;
         }
+        for (PlannedMaintenance maintenance : maintenances) {
+            maintenance
+                    .maintainedNode(snapshot)
+                    .ifPresent(node -> dispatcher.omitPlanned(snapshot.alertLog(), node));
+        }
         List<Recipient> recipients = recipients(snapshot);
         AlertSender sender = sender(snapshot);
         for (Delivery delivery :
@@ -227,7 +235,7 @@ public final class AlertService implements AutoCloseable {
         commitProgress(snapshot.alertLog());
     }
 
-    private static String name(ClusterState state) {
+    static String name(ClusterState state) {
         String name = state.property("cluster-name");
         return name == null || name.isEmpty() ? state.membership().cluster() : name;
     }

@@ -183,4 +183,8 @@ final class AlertClusterFixture implements AutoCloseable {
     public void close() {
         alerts.close();
     }
+
+    synchronized ClusterState state() {
+        return state;
+    }
 }

@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import io.aplomb.cluster.secret.SecretSource;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -256,6 +257,22 @@ class WebhookAlertsTest {
                 new AlertClusterFixture(alert("aplomb:webhook", recipient("r", "no url at all")))) {
             cluster.up("n3");
             cluster.awaitDelivered("a/r");
+        }
+    }
+
+    @Test
+    void testAlert_reportsTheResultOfEachRecipient() throws Exception {
+        try (Receiver receiver = new Receiver(1, 403);
+                AlertClusterFixture cluster =
+                        new AlertClusterFixture(
+                                alert(
+                                        "aplomb:webhook",
+                                        recipient("r", receiver.url()),
+                                        recipient("s", receiver.url() + "2")))) {
+            assertThat(TestAlert.send(cluster.state(), "n1", SecretSource.NONE))
+                    .extracting(result -> result.failure().orElse("sent"))
+                    .containsExactly("the server returned status 403", "sent");
+            assertThat(receiver.next().body()).contains("this is a test alert");
         }
     }
 }

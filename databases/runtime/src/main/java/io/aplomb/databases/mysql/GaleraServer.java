@@ -246,6 +246,11 @@ public final class GaleraServer implements DatabaseServer {
     }
 
     @Override
+    public Optional<String> checkAccess(OwnedDatabase database) throws IOException {
+        return new ApplicationAccess(instance).check(database);
+    }
+
+    @Override
     public Health probe(Duration hangLimit, Duration replicaLimit) throws InterruptedException {
         return isStandby()
                 ? ordinary.probe(hangLimit, replicaLimit)

@@ -260,6 +260,11 @@ public final class MysqlServer implements DatabaseServer {
     }
 
     @Override
+    public Optional<String> checkAccess(OwnedDatabase database) throws IOException {
+        return new ApplicationAccess(instance).check(database);
+    }
+
+    @Override
     public Health probe(Duration hangLimit, Duration replicaLimit) throws InterruptedException {
         return probe.run(hangLimit, replicaLimit);
     }

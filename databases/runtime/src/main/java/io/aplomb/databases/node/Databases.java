@@ -218,6 +218,11 @@ public final class Databases implements AutoCloseable {
                 .on(MemberClient.STATUS, set -> member(set).status())
                 .on(MemberClient.LOAD, set -> new MemberClient.Load(member(set).load()))
                 .on(
+                        MemberClient.CHECK_ACCESS,
+                        request ->
+                                new MemberClient.Access(
+                                        member(request.set()).checkAccess(request.database())))
+                .on(
                         MemberClient.INSPECT,
                         set -> inspect(ReplicaSetCodec.decode(ByteString.copyFrom(set.toArray()))))
                 .on(

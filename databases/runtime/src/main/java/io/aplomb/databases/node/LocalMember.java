@@ -1,6 +1,7 @@
 package io.aplomb.databases.node;
 
 import io.aplomb.api.platform.DatabaseStatus.DatabaseLoad;
+import io.aplomb.api.platform.ServiceOverview.MeasuredFault;
 import io.aplomb.api.platform.WritePermission;
 import io.aplomb.base.RefusedException;
 import io.aplomb.cluster.agent.AgentPaths;
@@ -32,6 +33,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +72,8 @@ final class LocalMember {
     private final Loop prober;
     private final NodeEnvironment environment;
     private final UpgradeTasks upgradeTasks = new UpgradeTasks();
+    private final AccessCheck access = new AccessCheck();
+    private volatile Health lastHealth = Health.ALIVE;
     private volatile @Nullable RoleEndpoint endpoint;
 
     /** The state for which the worker was last woken. Confined to the observer. */
@@ -164,6 +168,25 @@ final class LocalMember {
         return role == ServerStatus.Role.PRIMARY || role == ServerStatus.Role.REPLICA
                 ? load.latest()
                 : Optional.empty();
+    }
+
+    /** Returns what keeps the owner of a database from using this server. */
+    Optional<MeasuredFault> checkAccess(String name) throws InterruptedException {
+        ReplicaSet set = store.set();
+        Set<String> secrets = node.state().secrets().keySet();
+        // A change of the password waits for the owner's sessions, and so does a switchover.
+        Optional<OwnedDatabase> owned =
+                OwnedDatabase.all(set.settings(), secrets).stream()
+                        .filter(
+                                database ->
+                                        database.name().equals(name)
+                                                && !secrets.contains(database.previousSecret()))
+                        .findFirst();
+        boolean logsIn = owned.isPresent() && set.phase() instanceof Phase.Serving;
+        return access.run(
+                set.name(),
+                () -> logsIn ? server.checkAccess(owned.orElseThrow()) : Optional.empty(),
+                lastHealth);
     }
 
     HandOverCheck handOverCheck() {
@@ -289,6 +312,7 @@ final class LocalMember {
                 server.probe(
                         hangLimit.dividedBy(TIMEOUTS_OF_A_HANG),
                         set.settings().duration(Option.REPLICA_TIMEOUT));
+        lastHealth = health;
         worker.probed(stepCount, health == Health.UNACKNOWLEDGED);
         if (health == Health.UNACKNOWLEDGED && set.isGalera()) {
             worker.cancelFollow(); // its planner then takes the server out

@@ -1,6 +1,7 @@
 package io.aplomb.databases.node;
 
 import io.aplomb.api.platform.DatabaseStatus.DatabaseLoad;
+import io.aplomb.api.platform.ServiceOverview.MeasuredFault;
 import io.aplomb.base.Bytes;
 import io.aplomb.databases.model.OtherVersion;
 import io.aplomb.databases.model.OwnedDatabase;
@@ -24,6 +25,8 @@ public record MemberClient(Transport transport) {
             new Operation<>("databases.status", String.class, ServerStatus.class);
     static final Operation<String, Load> LOAD =
             new Operation<>("databases.load", String.class, Load.class);
+    static final Operation<AccessRequest, Access> CHECK_ACCESS =
+            new Operation<>("databases.check-access", AccessRequest.class, Access.class);
     static final Operation<Bytes, Inspection> INSPECT =
             new Operation<>("databases.inspect", Bytes.class, Inspection.class);
     static final Operation<String, Empty> PREPARE = Operation.of("databases.prepare", String.class);
@@ -75,6 +78,10 @@ public record MemberClient(Transport transport) {
 
     record Warnings(List<String> sentences) {}
 
+    record AccessRequest(String set, String database) {}
+
+    record Access(Optional<MeasuredFault> fault) {}
+
     record Load(Optional<DatabaseLoad> load) {}
 
     record Transactions(List<HandOverCheck.Transaction> open) {}
@@ -106,6 +113,17 @@ public record MemberClient(Transport transport) {
         } catch (IOException notStarted) {
             return Optional.empty();
         }
+    }
+
+    /**
+     * Returns what keeps the owner of a database from logging in to the primary or from committing.
+     * It takes up to three seconds.
+     *
+     * @throws IOException if the primary's daemon does not answer
+     */
+    public Optional<MeasuredFault> checkAccess(String primary, String set, String database)
+            throws IOException {
+        return transport.call(primary, CHECK_ACCESS, new AccessRequest(set, database)).fault();
     }
 
     /** Examines a node's installation for a set that need not exist yet. */

@@ -269,6 +269,21 @@ public final class PostgresqlServer implements DatabaseServer {
     }
 
     @Override
+    public Optional<String> checkAccess(OwnedDatabase database) throws IOException {
+        try (Session session =
+                Session.asApplication(
+                        environment.address(environment.node()),
+                        environment.settings().port(),
+                        database,
+                        environment.secret(database.secret()))) {
+            if (session.text("SHOW transaction_read_only").equals("on")) {
+                return Optional.of("transactions are read-only");
+            }
+        }
+        return DiskSpace.obstacleToWrites(instance.installation().data());
+    }
+
+    @Override
     public Health probe(Duration hangLimit, Duration replicaLimit) throws InterruptedException {
         if (!instance.isRunning()) {
             probes.clearRefusal();

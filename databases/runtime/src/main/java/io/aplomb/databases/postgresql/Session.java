@@ -1,5 +1,6 @@
 package io.aplomb.databases.postgresql;
 
+import io.aplomb.databases.model.OwnedDatabase;
 import io.aplomb.databases.server.UnixSocketFactory;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -118,6 +119,16 @@ final class Session implements AutoCloseable {
         properties.setProperty("password", password);
         String host = address.contains(":") ? '[' + address + ']' : address;
         open(host + ':' + port, database, properties).close();
+    }
+
+    /** Connects over TCP, with the parameters that the server gives to an application's session. */
+    static Session asApplication(String address, int port, OwnedDatabase database, String password)
+            throws IOException {
+        Properties properties = properties(database.user(), TIMEOUT);
+        properties.remove("options");
+        properties.setProperty("password", password);
+        String host = address.contains(":") ? '[' + address + ']' : address;
+        return open(host + ':' + port, database.name(), properties);
     }
 
     private static Properties properties(String user, Duration timeout) {

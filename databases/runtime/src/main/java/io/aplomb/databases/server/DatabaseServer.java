@@ -101,6 +101,15 @@ public interface DatabaseServer extends AutoCloseable {
     Activity activity() throws IOException;
 
     /**
+     * Logs in to the primary over TCP, as an application does. It writes nothing, because a commit
+     * that waits would keep its connection. Any thread may call it.
+     *
+     * @return why such a session cannot commit; empty if no reason is known
+     * @throws IOException if the login fails
+     */
+    Optional<String> checkAccess(OwnedDatabase database) throws IOException;
+
+    /**
      * Checks the server through a new connection. On a primary, it also writes the heartbeat row to
      * disk, and waits for its acknowledgement. It is called once a second.
      *

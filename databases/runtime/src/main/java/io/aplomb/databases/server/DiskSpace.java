@@ -1,6 +1,7 @@
 package io.aplomb.databases.server;
 
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** The free space of the file system that holds a server's data. */
 public enum DiskSpace {
@@ -12,6 +13,9 @@ public enum DiskSpace {
 
     private static final long GIB = 1L << 30;
 
+    /** The size of a segment of PostgreSQL's log. */
+    private static final long FULL_BYTES = 16 << 20;
+
     /** Measures the file system of a directory. One that cannot be measured is sufficient. */
     public static DiskSpace of(Path directory) {
         long total = directory.toFile().getTotalSpace();
@@ -20,6 +24,13 @@ public enum DiskSpace {
             return EXHAUSTED;
         }
         return free < Math.min(total / 20, 5 * GIB) ? LOW : SUFFICIENT;
+    }
+
+    /** Returns why a server cannot extend its files in a directory, if its disk is the reason. */
+    public static Optional<String> obstacleToWrites(Path directory) {
+        boolean full =
+                of(directory) == EXHAUSTED && directory.toFile().getUsableSpace() < FULL_BYTES;
+        return full ? Optional.of("the disk of the primary is full") : Optional.empty();
     }
 
     /** Returns the problem to report, which is empty if there is none. */

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param leader the current leader; empty if there is none
  * @param fencing whether lost nodes can be fenced
  * @param site null unless the cluster is linked to another site
+ * @param service null unless a platform file has been applied
  */
 public record ClusterOverview(
         boolean quorum,
@@ -24,7 +25,8 @@ public record ClusterOverview(
         List<VolumeStatus> volumes,
         List<MirrorStatus> mirrors,
         List<BackupStatus> backups,
-        @Nullable SiteStatus site) {
+        @Nullable SiteStatus site,
+        @Nullable ServiceOverview service) {
     public ClusterOverview {
         nodes = List.copyOf(nodes);
         resources = List.copyOf(resources);
@@ -45,42 +47,49 @@ public record ClusterOverview(
             List<ResourceStatus> resources) {
         this(
                 quorum, trouble, leader, fencing, nodes, resources, List.of(), List.of(), List.of(),
-                List.of(), null);
+                List.of(), null, null);
     }
 
     /** Returns a copy with other databases. */
     public ClusterOverview withDatabases(List<DatabaseStatus> changed) {
         return new ClusterOverview(
                 quorum, trouble, leader, fencing, nodes, resources, changed, volumes, mirrors,
-                backups, site);
+                backups, site, service);
     }
 
     /** Returns a copy with other volumes. */
     public ClusterOverview withVolumes(List<VolumeStatus> changed) {
         return new ClusterOverview(
                 quorum, trouble, leader, fencing, nodes, resources, databases, changed, mirrors,
-                backups, site);
+                backups, site, service);
     }
 
     /** Returns a copy with other mirrors. */
     public ClusterOverview withMirrors(List<MirrorStatus> changed) {
         return new ClusterOverview(
                 quorum, trouble, leader, fencing, nodes, resources, databases, volumes, changed,
-                backups, site);
+                backups, site, service);
     }
 
     /** Returns a copy with other backups. */
     public ClusterOverview withBackups(List<BackupStatus> changed) {
         return new ClusterOverview(
                 quorum, trouble, leader, fencing, nodes, resources, databases, volumes, mirrors,
-                changed, site);
+                changed, site, service);
     }
 
     /** Returns a copy with another site. */
     public ClusterOverview withSite(@Nullable SiteStatus changed) {
         return new ClusterOverview(
                 quorum, trouble, leader, fencing, nodes, resources, databases, volumes, mirrors,
-                backups, changed);
+                backups, changed, service);
+    }
+
+    /** Returns a copy with another description of the service. */
+    public ClusterOverview withService(ServiceOverview changed) {
+        return new ClusterOverview(
+                quorum, trouble, leader, fencing, nodes, resources, databases, volumes, mirrors,
+                backups, site, changed);
     }
 
     /**
@@ -92,6 +101,11 @@ public record ClusterOverview(
             String name, NodeState state, boolean witness, List<LinkStatus> links) {
         public NodeStatus {
             links = List.copyOf(links);
+        }
+
+        /** Returns whether the node is outside the cluster. */
+        public boolean isLost() {
+            return state == NodeState.OFFLINE || state == NodeState.UNCLEAN;
         }
     }
 
@@ -138,6 +152,9 @@ public record ClusterOverview(
             List<String> nodes,
             boolean managed,
             String trouble) {
+        /** The trouble of a resource that an administrator has stopped. */
+        public static final String DISABLED = "it is disabled";
+
         public ResourceStatus {
             nodes = List.copyOf(nodes);
         }

@@ -1,6 +1,7 @@
 package io.aplomb.api.platform;
 
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Immutable status of a machine and of the Aplomb processes on it.
@@ -12,6 +13,7 @@ import java.util.List;
  * @param memoryFreeBytes memory available without swapping
  * @param dead components ({@code proxy}, {@code vrrp}, {@code mon}) whose process died and has not
  *     been replaced
+ * @param problems the daemon's components that have failed, and its internal errors
  */
 public record MachineStatus(
         String name,
@@ -24,13 +26,33 @@ public record MachineStatus(
         List<ProxyStatus> proxies,
         List<VirtualIpStatus> virtualIps,
         List<MonitorStatus> monitors,
-        List<String> dead) {
+        List<String> dead,
+        List<String> problems) {
 
     public MachineStatus {
         proxies = List.copyOf(proxies);
         virtualIps = List.copyOf(virtualIps);
         monitors = List.copyOf(monitors);
         dead = List.copyOf(dead);
+        // An older version does not send it.
+        problems = List.copyOf(Objects.requireNonNullElse(problems, List.of()));
+    }
+
+    /** Returns a copy with other problems. */
+    public MachineStatus withProblems(List<String> changed) {
+        return new MachineStatus(
+                name,
+                reachable,
+                version,
+                processors,
+                load,
+                memoryBytes,
+                memoryFreeBytes,
+                proxies,
+                virtualIps,
+                monitors,
+                dead,
+                changed);
     }
 
     /** Returns a copy of this status marked as unreachable. */
@@ -46,7 +68,8 @@ public record MachineStatus(
                 proxies,
                 virtualIps,
                 monitors,
-                dead);
+                dead,
+                problems);
     }
 
     /**

@@ -22,4 +22,18 @@ public record PlatformSnapshot(
     public PlatformSnapshot {
         machines = List.copyOf(machines);
     }
+
+    /** Returns whether a machine has not answered although the cluster has not lost it. */
+    public boolean hasSilentNode() {
+        if (cluster == null) {
+            return false;
+        }
+        List<String> silent =
+                machines.stream()
+                        .filter(machine -> !machine.reachable())
+                        .map(MachineStatus::name)
+                        .toList();
+        return cluster.nodes().stream()
+                .anyMatch(node -> !node.isLost() && silent.contains(node.name()));
+    }
 }

@@ -73,6 +73,7 @@ public final class LocalStatusCache {
                 processes.stream().flatMap(each -> each.proxies().stream()).toList(),
                 processes.stream().flatMap(each -> each.virtualIps().stream()).toList(),
                 processes.stream().flatMap(each -> each.monitors().stream()).toList(),
-                dead);
+                dead,
+                List.of());
     }
 }

@@ -180,6 +180,7 @@ public record Desired(
      */
     public Set<String> siteSecrets() {
         Set<String> names = new TreeSet<>(references(platform.alerts().webhooks().toString()));
+        platform.alerts().heartbeat().ifPresent(url -> names.addAll(references(url)));
         platform.entry().move().map(Desired::references).ifPresent(names::addAll);
         platform.backups().flatMap(Backups::credentials).ifPresent(names::add);
         platform.link().map(link -> link.options().get("dns-secret")).ifPresent(names::add);

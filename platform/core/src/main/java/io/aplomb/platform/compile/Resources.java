@@ -338,15 +338,19 @@ record Resources(Platform platform, LocalFiles files) {
         Alerts alerts = platform.alerts();
         String server = alerts.mailServer().map(name -> " options server=" + name).orElse("");
         return Stream.of(
-                        alert("mail", server, alerts.mail()),
-                        alert("webhook", "", alerts.webhooks()))
+                        alert(Definition.PREFIX + "mail", "mail", server, alerts.mail()),
+                        alert(Definition.PREFIX + "webhook", "webhook", "", alerts.webhooks()),
+                        alert(
+                                Alerts.HEARTBEAT_ID,
+                                "webhook",
+                                " meta enabled=false",
+                                alerts.heartbeat().stream().toList()))
                 .flatMap(Optional::stream)
                 .toList();
     }
 
     private static Optional<Script> alert(
-            String transport, String options, List<String> recipients) {
-        String id = Definition.PREFIX + transport;
+            String id, String transport, String options, List<String> recipients) {
         List<List<String>> commands = new ArrayList<>();
         commands.add(
                 Script.split(

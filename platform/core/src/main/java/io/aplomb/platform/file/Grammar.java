@@ -367,7 +367,11 @@ final class Grammar {
                     optional(
                             "webhook",
                             new Many(new Text("https?://\\S+", "a URL")),
-                            "URLs that receive each alert as JSON."));
+                            "URLs that receive each alert as JSON."),
+                    optional(
+                            "heartbeat",
+                            new Text("https?://\\S+", "a URL"),
+                            "A URL that is requested every minute while the platform serves."));
 
     private static final Section RECOVERY_SITE =
             new Section(

@@ -196,7 +196,11 @@ public final class PlatformReader {
     }
 
     private static Alerts alerts(Value value) {
-        return new Alerts(value.texts("mail"), value.text("mail-server"), value.texts("webhook"));
+        return new Alerts(
+                value.texts("mail"),
+                value.text("mail-server"),
+                value.texts("webhook"),
+                value.text("heartbeat"));
     }
 
     private Optional<SiteLink> link(boolean main, SiteMachines peer) {

@@ -4,13 +4,19 @@ import io.aplomb.api.platform.ApplicationStatus;
 import io.aplomb.api.platform.ApplicationStatus.JobStatus;
 import io.aplomb.api.platform.ClusterOverview.ResourceStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
+import io.aplomb.api.platform.ServiceOverview.ServedApplication;
+import io.aplomb.api.platform.ServiceOverview.ServedInstance;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.platform.compile.Background;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.compile.MaintenancePages;
 import io.aplomb.platform.job.JobState;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The parts of a cluster's state that make up the status of its applications. Immutable. */
@@ -57,5 +63,34 @@ public record ApplicationOverview(
         JobState.Run run = state.run();
         return new JobStatus(
                 id, run.startMs(), run.machine(), run.running(), run.failure(), state.missedMs());
+    }
+
+    /** Returns what the verdict needs to know about each application, by name. */
+    public static List<ServedApplication> served(
+            Element cib, History history, MaintenancePages maintenance) {
+        Map<String, List<Instance>> byName =
+                Instance.all(cib).stream()
+                        .filter(instance -> !instance.isFileServer())
+                        .collect(
+                                Collectors.groupingBy(
+                                        Instance::application, TreeMap::new, Collectors.toList()));
+        List<ServedApplication> served = new ArrayList<>();
+        byName.forEach(
+                (name, instances) ->
+                        served.add(
+                                new ServedApplication(
+                                        name,
+                                        !history.of(name).isEmpty(),
+                                        maintenance.applications().contains(name),
+                                        instances.getFirst().database().orElse(""),
+                                        instances.stream()
+                                                .map(ApplicationOverview::served)
+                                                .toList())));
+        return served;
+    }
+
+    private static ServedInstance served(Instance instance) {
+        return new ServedInstance(
+                instance.id(), instance.machine(), instance.health().getAuthority());
     }
 }

@@ -49,9 +49,21 @@ public final class SinglePoints {
             found.add(
                     "the site: its power, its switch and its uplink are shared by all machines; add a 'recovery-site'");
         }
+        return found;
+    }
+
+    /** Returns one sentence for each safeguard that the file lacks, with its remedy. */
+    public static List<String> warnings(Platform platform) {
+        List<String> found = new ArrayList<>();
         if (platform.alerts().mail().isEmpty() && platform.alerts().webhooks().isEmpty()) {
             found.add(
-                    "an unnoticed failure: no alert reports that the redundancy is gone; add 'alerts'");
+                    "no alert reports an outage or a lost machine; add 'alerts' with 'mail' or 'webhook'");
+        }
+        if (!platform.isRecoverySite()
+                && platform.backups().isEmpty()
+                && (platform.database().isPresent() || platform.files().isPresent())) {
+            found.add(
+                    "deleted data cannot be restored, because the replicas copy a deletion at once; add 'backups'");
         }
         return found;
     }
@@ -69,10 +81,6 @@ public final class SinglePoints {
     }
 
     private static void addBackups(List<String> found, Platform platform) {
-        if (platform.backups().isEmpty()
-                && (platform.database().isPresent() || platform.files().isPresent())) {
-            found.add("a mistake: the replicas copy a deletion at once; add 'backups'");
-        }
         String location = platform.backups().map(Backups::location).orElse("");
         platform.machines()
                 .forEach(

@@ -40,6 +40,7 @@ final class PlanText {
         out.section("Entry", EntryAdvice.of(site));
         List<String> points = SinglePoints.of(site);
         out.section("Single points of failure", points.isEmpty() ? List.of("none") : points);
+        out.section("Warnings", SinglePoints.warnings(site));
         shown.ifPresent(desired -> out.generated(desired, plan));
         return out.text.toString();
     }

@@ -171,9 +171,19 @@ public record PlatformCommands(
         DaemonCluster cluster = cluster();
         Desired desired = compile(source, site);
         try (ApplyLock _ = lock(environment)) {
+            String text = Files.readString(source.file());
             new Applier(cluster, source, desired, options(command), out::println).replace(replaced);
+            recordFile(cluster, text);
         }
         return OK;
+    }
+
+    private void recordFile(DaemonCluster cluster, String text) {
+        try {
+            cluster.local().recordFile(text);
+        } catch (IOException failed) {
+            err.println("Warning: cannot keep the file for reports: " + failed.getMessage());
+        }
     }
 
     private int rebuild(Arguments command) throws IOException, InterruptedException {

@@ -8,6 +8,7 @@ import io.aplomb.base.net.IpAddress;
 import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.rpc.Operation.Empty;
 import io.aplomb.host.rpc.Transport;
+import io.aplomb.platform.alarm.Alarm;
 import io.aplomb.platform.compile.Requirement;
 import io.aplomb.platform.drill.Report;
 import io.aplomb.platform.model.Account;
@@ -32,6 +33,12 @@ import java.util.function.UnaryOperator;
  * IOException} with a message for the administrator.
  */
 public record MachineClient(Transport transport, String machine) {
+    /** The request of {@link #alarms}. */
+    public static final Operation<Empty, Alarm[]> ALARMS =
+            new Operation<>("platform.alarms", Empty.class, Alarm[].class);
+
+    static final Operation<String, Empty> RECORD_FILE =
+            Operation.of("platform.record-file", String.class);
     static final Operation<Empty, State> STATE =
             new Operation<>("platform.state", Empty.class, State.class);
     static final Operation<Bytes, Empty> RECORD = Operation.of("platform.record", Bytes.class);
@@ -155,6 +162,16 @@ public record MachineClient(Transport transport, String machine) {
     /** Returns the password of the applications' database account. */
     public String databasePassword() throws IOException {
         return transport.call(machine, DATABASE_PASSWORD, EMPTY);
+    }
+
+    /** Returns the open alarms and the latest ended ones, as the machine's node knows them. */
+    public List<Alarm> alarms() throws IOException {
+        return List.of(transport.call(machine, ALARMS, EMPTY));
+    }
+
+    /** Keeps the text of the platform file that has been applied, for {@code aplomb report}. */
+    public void recordFile(String text) throws IOException {
+        transport.run(machine, RECORD_FILE, text);
     }
 
     /** Returns whether {@code aplomb apply} is running on the machine. */

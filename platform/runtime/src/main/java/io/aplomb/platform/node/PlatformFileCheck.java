@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The doctor's check of a platform file. The files that it names must exist beside it. */
 final class PlatformFileCheck implements FileCheck {
@@ -32,7 +33,11 @@ final class PlatformFileCheck implements FileCheck {
                                 diagnostics)
                         .stream()
                         .flatMap(read -> read.sites().stream())
-                        .flatMap(site -> SinglePoints.of(site).stream())
+                        .flatMap(
+                                site ->
+                                        Stream.concat(
+                                                SinglePoints.of(site).stream(),
+                                                SinglePoints.warnings(site).stream()))
                         .distinct()
                         .toList();
         return new AuxiliaryFile.Checked(file.toString(), diagnostics.all(), singlePoints);

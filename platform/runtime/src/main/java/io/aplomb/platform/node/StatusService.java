@@ -3,6 +3,7 @@ package io.aplomb.platform.node;
 import io.aplomb.api.platform.ApplicationStatus;
 import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
+import io.aplomb.api.platform.ServiceOverview;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.node.ClusterNode;
@@ -72,6 +73,24 @@ public final class StatusService implements DaemonService {
                         JobRunner.TYPE.readAll(state),
                         MaintenancePages.in(ApplicationService.balancerFiles(state).values()))
                 .all();
+    }
+
+    /** Returns what a state's platform must serve, without any measured fault. */
+    public static ServiceOverview service(ClusterState state, String maintainedMachine) {
+        Map<String, String> files = ApplicationService.balancerFiles(state);
+        History history =
+                ApplicationService.HISTORY
+                        .read(state, ApplicationService.HISTORY_NAME)
+                        .orElse(History.EMPTY);
+        return new ServiceOverview(
+                ApplicationOverview.served(
+                        state.cib(), history, MaintenancePages.in(files.values())),
+                files.keySet().stream()
+                        .filter(machine -> !files.getOrDefault(machine, "").isBlank())
+                        .sorted()
+                        .toList(),
+                maintainedMachine,
+                List.of());
     }
 
     private static String[] log(DaemonContext daemon, ApplicationQueries.LogRequest request)

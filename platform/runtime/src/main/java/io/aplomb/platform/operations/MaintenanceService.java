@@ -7,6 +7,7 @@ import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.ReplicatedValue;
 import io.aplomb.cluster.node.ValueEvents;
 import io.aplomb.cluster.node.ValueType;
+import io.aplomb.cluster.notify.PlannedMaintenance;
 import io.aplomb.daemon.capability.DaemonContext;
 import io.aplomb.daemon.capability.DaemonService;
 import io.aplomb.host.rpc.CallFailedException;
@@ -31,7 +32,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The service that takes this machine's turn in a maintenance, and observes another's. Thread-safe.
  */
-public final class MaintenanceService implements DaemonService {
+public final class MaintenanceService implements DaemonService, PlannedMaintenance {
     private static final Logger LOG = LoggerFactory.getLogger(MaintenanceService.class);
     private static final ValueType<Maintenance> TYPE =
             ValueType.of("maintenance", MaintenanceCodec::encode, MaintenanceCodec::decode)
@@ -59,7 +60,30 @@ public final class MaintenanceService implements DaemonService {
         return TYPE.read(state, NAME).filter(Maintenance::isActive).isPresent();
     }
 
+    /** Returns the machine whose turn it is, if a maintenance is in progress. */
+    static Optional<String> machine(ClusterState state) {
+        return TYPE.read(state, NAME).filter(Maintenance::isActive).map(Maintenance::machine);
+    }
+
+    @Override
+    public Optional<String> maintainedNode(ClusterState state) {
+        return machine(state);
+    }
+
     private static void events(Maintenance before, Maintenance after, ValueEvents events) {
+        String machines = String.join(", ", after.order().machines());
+        // The creation of a value has no events, so the first turn reports the start.
+        boolean begun =
+                after.turn() == 0
+                        && before.stage() == Maintenance.Stage.WAITING
+                        && after.stage() == Maintenance.Stage.DRAINING;
+        boolean resumed = after.turn() > 0 && after.startMs() != before.startMs();
+        if (begun || resumed) {
+            events.alert("platform", "", "maintenance-started", machines);
+        }
+        if (before.isActive() && !after.isActive() && after.failure().isEmpty()) {
+            events.alert("platform", "", "maintenance-ended", machines);
+        }
         if (before.failure().isEmpty() && !after.failure().isEmpty()) {
             events.alert("platform", after.machine(), "maintenance-failed", after.failure());
         }

@@ -384,6 +384,7 @@ final class FakeCluster implements Cluster {
                 balancerText(machine).isEmpty() ? List.of() : List.of(proxy),
                 List.of(),
                 List.of(),
+                List.of(),
                 List.of());
     }
 

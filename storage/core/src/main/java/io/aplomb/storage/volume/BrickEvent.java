@@ -40,7 +40,10 @@ public record BrickEvent(Kind kind, String node, String text) {
             String node = after.node(brick);
             stateChange(old.state(), now.state())
                     .ifPresent(kind -> events.add(new BrickEvent(kind, node, brick.path())));
-            if (old.isFull() != now.isFull() && now.sizeBytes() > 0) {
+            // The copies fill together, so only the first and the last full brick are reported.
+            if (old.isFull() != now.isFull()
+                    && now.sizeBytes() > 0
+                    && hasFullBrick(before) != hasFullBrick(after)) {
                 events.add(
                         new BrickEvent(
                                 now.isFull() ? Kind.BRICK_FULL : Kind.BRICK_HAS_SPACE,
@@ -92,5 +95,11 @@ public record BrickEvent(Kind kind, String node, String text) {
 
     private static boolean hasStuckFiles(BrickReport report) {
         return !report.splitFiles().isEmpty() || !report.stalledFiles().isEmpty();
+    }
+
+    private static boolean hasFullBrick(Volume volume) {
+        return volume.definition().bricks().stream()
+                .map(volume::report)
+                .anyMatch(BrickReport::isFull);
     }
 }

@@ -316,6 +316,8 @@ class VolumeDecisionsTest {
                 .containsExactly(
                         new BrickEvent(BrickEvent.Kind.BRICK_FULL, "a", "/b is 95 % full"));
         assertThat(BrickEvent.between(full, filled(full, A, 100))).isEmpty();
+        assertThat(BrickEvent.between(full, filled(full, B, 95))).isEmpty();
+        assertThat(BrickEvent.between(filled(full, B, 95), full)).isEmpty();
         assertThat(BrickEvent.between(full, full.reportedBy(_ -> false))).isEmpty();
         assertThat(BrickEvent.between(full, filled(full, A, 40)))
                 .extracting(BrickEvent::kind)

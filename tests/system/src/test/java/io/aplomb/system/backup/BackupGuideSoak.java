@@ -31,7 +31,7 @@ class BackupGuideSoak {
             lab.db(
                     "create main --engine postgresql --machines db1,db2 --database app --password-secret app");
             ConsoleSession.run(lab.cluster(), "docs/guides/backups.md");
-            assertThat(lab.cluster().runOrFail(lab.cluster().machine("db3"), "status"))
+            assertThat(lab.cluster().run(lab.cluster().machine("db3"), "status", "--full").output())
                     .containsPattern("documents +db2:/srv/documents +vault +20");
         }
     }

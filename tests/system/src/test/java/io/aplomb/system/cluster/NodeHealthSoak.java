@@ -113,7 +113,7 @@ class NodeHealthSoak {
     }
 
     private List<DatabaseLoad> loads() throws IOException {
-        String json = lab.runOrFail(first, "status", "--json");
+        String json = lab.run(first, "status", "--json").output();
         String platform = JsonParser.parseString(json).getAsJsonObject().get("platform").toString();
         return Optional.ofNullable(Json.read(platform, PlatformSnapshot.class).cluster()).stream()
                 .flatMap(cluster -> cluster.databases().stream())

@@ -171,11 +171,11 @@ class ServiceTest {
         first.start();
         String documented =
                 stable(
-                        DocumentedFile.text(GUIDE, "aplomb status")
-                                .substring("# aplomb status\n".length()));
+                        DocumentedFile.text(GUIDE, "aplomb status --full")
+                                .substring("# aplomb status --full\n".length()));
         Polling.await(
                 "the status is that of the guide",
-                () -> stable(first.output("aplomb status")).equals(documented),
+                () -> stable(first.output("aplomb status --full")).equals(documented),
                 () -> "see " + GUIDE);
         assertThat(
                         first.run(
@@ -196,7 +196,7 @@ class ServiceTest {
         first.start();
         assertRefusedFilesChangeNothing(
                 "cache (failed), balancer (refused), virtual-ip (refused), console (failed)\n");
-        assertThat(first.run("aplomb status --json"))
+        assertThat(first.output("aplomb status --json"))
                 .contains("\"daemons\":", "\"name\":\"console\"", "\"platform\":");
     }
 
@@ -233,7 +233,7 @@ class ServiceTest {
     }
 
     private void assertRefusedFilesChangeNothing(String components) throws IOException {
-        assertThat(first.run("aplomb status"))
+        assertThat(first.run("aplomb status --full; test $? = 1"))
                 .contains(
                         components,
                         "console.conf:1:8: error",
@@ -266,7 +266,7 @@ class ServiceTest {
         assertThat(second.run("curl -sf http://192.168.1.11:8000/")).isEqualTo("hello");
         assertThat(first.run("ps -o user= -C nginx")).isEqualTo("nobody\n");
         assertThat(first.daemon().log()).containsOnlyOnce("not started by root");
-        assertThat(first.run(aplomb + " status"))
+        assertThat(first.output(aplomb + " status --full"))
                 .contains("nginx, virtual-ip (failed)", "a virtual IP needs CAP_NET_ADMIN");
     }
 
@@ -278,7 +278,9 @@ class ServiceTest {
                         Pattern.compile(pattern)
                                 .matcher(
                                         last.replace(
-                                                0, last.length(), first.output("aplomb status")))
+                                                0,
+                                                last.length(),
+                                                first.output("aplomb status --full")))
                                 .find(),
                 last::toString);
     }

@@ -195,7 +195,7 @@ class FirstYearSoak {
                                     lab.must(
                                             lab.on(
                                                     "node1",
-                                                    "gluster pool list; gluster volume status files clients; aplomb status")))
+                                                    "gluster pool list; gluster volume status files clients; aplomb status --full; test $? -le 1")))
                             .doesNotContain("192.0.2.12");
                     lab.must("aplomb lab kill node2");
                 });
@@ -347,7 +347,7 @@ class FirstYearSoak {
                     lab.must(lab.on("node1", remove));
                 });
         assertComplete("node1", "node2");
-        assertThat(lab.must(lab.on("node1", "aplomb status; gluster pool list")))
+        assertThat(lab.must(lab.on("node1", "aplomb status --full; gluster pool list")))
                 .doesNotContain("node4", "192.0.2.14");
     }
 

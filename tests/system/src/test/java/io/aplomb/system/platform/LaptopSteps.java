@@ -32,8 +32,11 @@ record LaptopSteps(PlatformLab lab, Path directory) {
         assertThat(lab.must("aplomb volume heal --lab")).contains("files");
         lab.must(START_SSHD.formatted(RequiredTool.path("ssh"), RequiredTool.path("sshd")));
 
-        assertThat(lab.must(onLaptop("aplomb status")))
-                .contains("Running on n2 of separation", "payroll");
+        assertThat(lab.must(onLaptop("aplomb status") + " || test $? = 1"))
+                .contains(
+                        "Running on n2 of separation",
+                        "separation is serving",
+                        "application payroll");
         assertThat(lab.must(onLaptop("aplomb apply"))).contains("No changes");
         assertThat(
                         lab.must(

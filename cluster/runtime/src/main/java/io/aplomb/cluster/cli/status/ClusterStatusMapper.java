@@ -223,7 +223,7 @@ public final class ClusterStatusMapper {
         if (!failure.isEmpty()) {
             return failure;
         }
-        return "Stopped".equals(resource.attribute("target_role")) ? "it is disabled" : "";
+        return "Stopped".equals(resource.attribute("target_role")) ? ResourceStatus.DISABLED : "";
     }
 
     private static boolean is(Element element, String attribute) {

@@ -71,13 +71,15 @@ public final class ConsoleSession {
         // command.
         if (!command.startsWith("aplomb ")
                 || command.contains(" < ")
-                || command.equals("aplomb status")) {
+                || command.startsWith("aplomb status")) {
+            // A guide may show the status of a cluster that has problems.
+            String tolerated = command.startsWith("aplomb status") ? "; test $? -lt 3" : "";
             return machine.runChecked(
                     "timeout",
                     Long.toString(LIMIT.toSeconds()),
                     "sh",
                     "-c",
-                    "exec 2>&1; " + command);
+                    "exec 2>&1; " + command + tolerated);
         }
         String arguments = command.replace(MAY_FAIL, "").substring("aplomb ".length());
         if (!ClusterPrograms.names().contains(arguments.split(" ")[0])) {

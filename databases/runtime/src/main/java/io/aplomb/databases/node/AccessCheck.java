@@ -1,0 +1,68 @@
+package io.aplomb.databases.node;
+
+import io.aplomb.api.platform.ServiceOverview.FaultKind;
+import io.aplomb.api.platform.ServiceOverview.MeasuredFault;
+import io.aplomb.databases.server.Health;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The check of whether an application can use the primary. At most one login is in progress, so a
+ * server or a disk that hangs occupies one thread. Thread-safe.
+ */
+final class AccessCheck {
+    private static final long LIMIT_S = 3;
+
+    private @Nullable FutureTask<Optional<String>> login;
+
+    /**
+     * Returns the fault, within three seconds.
+     *
+     * @param attempt calls {@link io.aplomb.databases.server.DatabaseServer#checkAccess}
+     * @param health the result of the last probe, which commits a row
+     */
+    Optional<MeasuredFault> run(String set, Callable<Optional<String>> attempt, Health health)
+            throws InterruptedException {
+        try {
+            return start(attempt)
+                    .get(LIMIT_S, TimeUnit.SECONDS)
+                    .or(() -> obstacle(health))
+                    .map(reason -> new MeasuredFault(FaultKind.WRITES, set, reason));
+        } catch (TimeoutException _) {
+            return Optional.of(
+                    new MeasuredFault(
+                            FaultKind.CONNECTIONS,
+                            set,
+                            "the primary does not answer within %d s".formatted(LIMIT_S)));
+        } catch (ExecutionException failed) {
+            if (failed.getCause() instanceof IOException refused) {
+                return Optional.of(
+                        new MeasuredFault(
+                                FaultKind.CONNECTIONS, set, String.valueOf(refused.getMessage())));
+            }
+            throw new IllegalStateException(failed);
+        }
+    }
+
+    private synchronized FutureTask<Optional<String>> start(Callable<Optional<String>> attempt) {
+        if (login == null || login.isDone()) {
+            login = new FutureTask<>(attempt);
+            Thread.ofPlatform().daemon().name("db-access").start(login);
+        }
+        return login;
+    }
+
+    private static Optional<String> obstacle(Health health) {
+        return switch (health) {
+            case ALIVE, DISK_FULL -> Optional.empty();
+            case UNACKNOWLEDGED -> Optional.of("commits wait for a replica");
+            case UNRESPONSIVE -> Optional.of("commits do not finish");
+        };
+    }
+}

@@ -1,0 +1,88 @@
+package io.aplomb.api.platform;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Immutable description of what a platform file's cluster must serve, with the faults that its
+ * leader has measured.
+ *
+ * @param balancers the machines on which a load balancer must run
+ * @param maintainedMachine the machine whose turn it is in {@code aplomb maintain}, or empty
+ */
+public record ServiceOverview(
+        List<ServedApplication> applications,
+        List<String> balancers,
+        String maintainedMachine,
+        List<MeasuredFault> faults) {
+    /** Copies the lists. */
+    public ServiceOverview {
+        applications = List.copyOf(applications);
+        balancers = List.copyOf(balancers);
+        faults = List.copyOf(faults);
+    }
+
+    /** Returns a copy with other faults. */
+    public ServiceOverview withFaults(List<MeasuredFault> changed) {
+        return new ServiceOverview(applications, balancers, maintainedMachine, changed);
+    }
+
+    /**
+     * An application.
+     *
+     * @param released whether its first deployment has been completed
+     * @param maintenance whether the balancers show its maintenance page
+     * @param database the name of its database, or empty
+     * @param instances its instances, without the servers of its static files
+     */
+    public record ServedApplication(
+            String name,
+            boolean released,
+            boolean maintenance,
+            String database,
+            List<ServedInstance> instances) {
+        /** Copies the list. */
+        public ServedApplication {
+            instances = List.copyOf(instances);
+        }
+
+        /** Returns whether a backend has one of the instances, whatever the backend's name is. */
+        public boolean isServedBy(ProxyStatus.BackendStatus backend) {
+            return backend.servers().stream()
+                    .anyMatch(server -> instanceAt(server.address()).isPresent());
+        }
+
+        /** Returns the instance that has an address. */
+        public Optional<ServedInstance> instanceAt(String address) {
+            return instances.stream()
+                    .filter(instance -> instance.address().equals(address))
+                    .findFirst();
+        }
+    }
+
+    /**
+     * An instance of an application.
+     *
+     * @param machine empty if the instance moves with the entry address
+     * @param address the address and the port, as a balancer shows them
+     */
+    public record ServedInstance(String resource, String machine, String address) {}
+
+    /**
+     * A fault that several consecutive measurements have shown.
+     *
+     * @param subject the application or the replica set
+     * @param detail the cause, or empty
+     */
+    public record MeasuredFault(FaultKind kind, String subject, String detail) {}
+
+    /** The kinds of measured fault. */
+    public enum FaultKind {
+        /** Most requests of an application get a status from 500, or no response. */
+        REQUESTS,
+        /** An application cannot log in to the primary. */
+        CONNECTIONS,
+        /** An application cannot commit on the primary. */
+        WRITES
+    }
+}

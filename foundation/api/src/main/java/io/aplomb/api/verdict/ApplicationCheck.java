@@ -1,0 +1,137 @@
+package io.aplomb.api.verdict;
+
+import io.aplomb.api.platform.ProxyStatus.ServerStatus;
+import io.aplomb.api.platform.ServiceOverview.FaultKind;
+import io.aplomb.api.platform.ServiceOverview.ServedApplication;
+import io.aplomb.api.platform.ServiceOverview.ServedInstance;
+import io.aplomb.api.verdict.Facts.ServerState;
+import io.aplomb.api.verdict.PlatformProblem.Impact;
+import io.aplomb.api.verdict.PlatformVerdict.PartSummary;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The check of one application of a platform file. */
+record ApplicationCheck(Facts facts, ServedApplication application) {
+    /** An instance as the balancer of one machine sees it. */
+    private record View(String balancer, ServerStatus server) {
+        ServerState state() {
+            return ServerState.of(server);
+        }
+    }
+
+    void addTo(Problems problems) {
+        String name = application.name();
+        if (facts.isStandby()) {
+            return;
+        }
+        if (application.maintenance()) {
+            problems.add(Impact.WARNING, ProblemKind.APPLICATION_MAINTENANCE, name);
+        } else if (healthy().isEmpty()) {
+            addOutage(problems, ProblemKind.APPLICATION_DOWN);
+        } else if (requestsFail()) {
+            addOutage(problems, ProblemKind.REQUESTS_FAIL);
+        }
+
+        for (ServedInstance instance : application.instances()) {
+            Problems.Entry problem = check(instance, problems);
+            if (problem != null) {
+                problem.onMachines(List.of(instance.machine()))
+                        .ofResource(instance.resource())
+                        .explainsResource(instance.resource());
+            }
+        }
+    }
+
+    private boolean requestsFail() {
+        return facts.fault(FaultKind.REQUESTS, application.name()).isPresent();
+    }
+
+    private void addOutage(Problems problems, ProblemKind kind) {
+        Problems.Entry outage = problems.add(Impact.OUTAGE, kind, application.name());
+        application.instances().forEach(instance -> outage.explainsResource(instance.resource()));
+    }
+
+    private Problems.@Nullable Entry check(ServedInstance instance, Problems problems) {
+        String name = application.name();
+        String id = instance.resource();
+        if (facts.nodesOf(id).isEmpty()) {
+            return problems.add(Impact.WARNING, ProblemKind.INSTANCE_STOPPED, name, id);
+        }
+        for (View view : views(instance)) {
+            if (view.state() == ServerState.DOWN && view.server().isEjected()) {
+                return problems.add(
+                        Impact.WARNING,
+                        ProblemKind.INSTANCE_REMOVED,
+                        name,
+                        id,
+                        view.server().ejection());
+            }
+            if (view.state() == ServerState.DOWN) {
+                return problems.add(
+                        Impact.WARNING,
+                        ProblemKind.INSTANCE_UNHEALTHY,
+                        name,
+                        id,
+                        view.balancer(),
+                        view.server().check());
+            }
+            if (view.state() == ServerState.DRAINED) {
+                return problems.add(Impact.WARNING, ProblemKind.INSTANCE_DRAINED, name, id);
+            }
+        }
+        return null;
+    }
+
+    private List<View> views(ServedInstance instance) {
+        List<View> views = new ArrayList<>();
+        for (Facts.Backend backend : facts.backends()) {
+            for (ServerStatus server : backend.status().servers()) {
+                if (server.address().equals(instance.address())
+                        && !facts.isLost(backend.machine())) {
+                    views.add(new View(backend.machine(), server));
+                }
+            }
+        }
+        return views;
+    }
+
+    private List<ServedInstance> healthy() {
+        return application.instances().stream().filter(this::isHealthy).toList();
+    }
+
+    /**
+     * The balancer that has the clients decides. Without any balancer, the cluster's monitor does.
+     */
+    private boolean isHealthy(ServedInstance instance) {
+        List<View> views = views(instance);
+        if (views.isEmpty()) {
+            return !facts.nodesOf(instance.resource()).isEmpty();
+        }
+        return facts.addressHolders().contains(views.getFirst().balancer())
+                ? views.getFirst().state().serves()
+                : views.stream().anyMatch(view -> view.state().serves());
+    }
+
+    /** Returns whether the application can run on more than one machine. */
+    boolean hasSeveralMachines() {
+        List<String> machines =
+                application.instances().stream().map(ServedInstance::machine).distinct().toList();
+        return machines.size() > 1 || machines.contains("");
+    }
+
+    PartSummary summary() {
+        int healthy = healthy().size();
+        String state = healthy == 0 || requestsFail() ? "down" : "serving";
+        if (facts.isStandby()) {
+            state = "standby";
+        } else if (application.maintenance()) {
+            state = "maintenance";
+        }
+        return new PartSummary(
+                "application",
+                application.name(),
+                state,
+                "%d of %d instances healthy".formatted(healthy, application.instances().size()));
+    }
+}

@@ -1,0 +1,197 @@
+package io.aplomb.api.verdict;
+
+import io.aplomb.api.platform.BackupStatus;
+import io.aplomb.api.platform.ClusterOverview;
+import io.aplomb.api.platform.DatabaseStatus;
+import io.aplomb.api.platform.DatabaseStatus.DatabaseMember;
+import io.aplomb.api.platform.DatabaseStatus.DatabasePhase;
+import io.aplomb.api.platform.MirrorStatus;
+import io.aplomb.api.platform.ServiceOverview.FaultKind;
+import io.aplomb.api.platform.ServiceOverview.MeasuredFault;
+import io.aplomb.api.platform.SiteStatus;
+import io.aplomb.api.platform.VolumeStatus;
+import io.aplomb.api.platform.VolumeStatus.BrickStatus;
+import io.aplomb.api.platform.VolumeStatus.CopyState;
+import io.aplomb.api.platform.VolumeStatus.VolumeProblem;
+import io.aplomb.api.platform.VolumeStatus.VolumeState;
+import io.aplomb.api.verdict.PlatformProblem.Impact;
+import io.aplomb.api.verdict.PlatformVerdict.PartSummary;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.StringJoiner;
+
+/** The checks of the databases, the volumes, the mirrors, the backups and the other site. */
+record DataChecks(Facts facts, Problems problems) {
+    /** The kinds of volume problem that the loss of a machine causes. */
+    private static final Set<String> MISSING_COPY = Set.of("brick-unknown", "no-redundancy");
+
+    /** Gluster refuses writes once only this share of a brick is free. */
+    private static final double RESERVED_SHARE = 0.01;
+
+    /** Adds the problems, and returns a summary of each part. */
+    List<PartSummary> run() {
+        ClusterOverview cluster = facts.cluster();
+        List<PartSummary> parts = new ArrayList<>();
+        cluster.databases().forEach(database -> parts.add(check(database)));
+        cluster.volumes().forEach(volume -> parts.add(check(volume)));
+        for (MirrorStatus mirror : cluster.mirrors()) {
+            warn(ProblemKind.MIRROR, mirror.name(), mirror.problems());
+            parts.add(
+                    new PartSummary(
+                            "mirror",
+                            mirror.name(),
+                            mirror.phase().toString(),
+                            "lag " + mirror.lagText()));
+        }
+        cluster.backups().forEach(job -> parts.add(check(job)));
+        if (cluster.backups().isEmpty()
+                && cluster.service() != null
+                && !parts.isEmpty()
+                && !facts.isStandby()) {
+            parts.add(new PartSummary("backup", "", "none", "no backups are configured"));
+        }
+        SiteStatus site = cluster.site();
+        if (site != null) {
+            warn(ProblemKind.SITE, site.name(), site.problems());
+            parts.add(
+                    new PartSummary(
+                            "site",
+                            site.name(),
+                            site.step().toString(),
+                            site.peer() + " is " + site.currentPeerStep()));
+        }
+        return parts;
+    }
+
+    /** Returns whether each database and each volume has a second complete copy. */
+    boolean hasSecondCopies() {
+        return facts.cluster().databases().stream()
+                        .allMatch(database -> database.members().size() > 1)
+                && facts.cluster().volumes().stream()
+                        .allMatch(
+                                volume ->
+                                        volume.state() == VolumeState.HEALTHY
+                                                || volume.state() == VolumeState.UNMANAGED);
+    }
+
+    private void warn(ProblemKind kind, String name, List<String> texts) {
+        texts.forEach(text -> problems.add(Impact.WARNING, kind, name, text));
+    }
+
+    private PartSummary check(DatabaseStatus database) {
+        String name = database.name();
+        boolean down = addOutage(database);
+        if (database.paused()) {
+            problems.add(Impact.NOTICE, ProblemKind.DATABASE_PAUSED, name);
+        } else if (database.hasPrimary()
+                && database.members().size() > 1
+                && !database.protectedByReplica()) {
+            problems.add(Impact.WARNING, ProblemKind.DATABASE_ALONE, name)
+                    .onMachines(database.members().stream().map(DatabaseMember::node).toList())
+                    .explainsResource(name);
+        }
+
+        StringJoiner detail = new StringJoiner(", ").add(database.engine());
+        for (DatabaseMember member : database.members()) {
+            if (!member.problem().isEmpty()) {
+                problems.add(
+                                Impact.WARNING,
+                                ProblemKind.DATABASE_MEMBER,
+                                name,
+                                member.node(),
+                                member.problem())
+                        .onMachines(List.of(member.node()))
+                        .explainsResource(name);
+            }
+            boolean primary = database.hasPrimary() && member.node().equals(database.primary());
+            detail.add(member.node() + " " + (primary ? "primary" : member.state().toString()));
+        }
+        return new PartSummary(
+                "database", name, down ? "down" : database.phase().toString(), detail.toString());
+    }
+
+    private boolean addOutage(DatabaseStatus database) {
+        String name = database.name();
+        Optional<MeasuredFault> fault =
+                facts.fault(FaultKind.CONNECTIONS, name)
+                        .or(() -> facts.fault(FaultKind.WRITES, name));
+        if (database.isPassive() && facts.isStandby()) {
+            return false;
+        }
+        if (!database.hasPrimary()) {
+            // No client uses a set that is still being created.
+            Impact impact =
+                    database.phase() == DatabasePhase.INITIALIZING
+                            ? Impact.WARNING
+                            : facts.essential();
+            problems.add(impact, ProblemKind.DATABASE_DOWN, name).explainsResource(name);
+            return true;
+        }
+        if (fault.isPresent()) {
+            ProblemKind kind =
+                    fault.get().kind() == FaultKind.WRITES
+                            ? ProblemKind.DATABASE_WRITES
+                            : ProblemKind.DATABASE_CONNECTIONS;
+            problems.add(facts.essential(), kind, name, fault.get().detail());
+        }
+        return fault.isPresent();
+    }
+
+    private PartSummary check(VolumeStatus volume) {
+        String name = volume.name();
+        OptionalDouble freeShare =
+                volume.bricks().stream()
+                        .filter(brick -> !brick.arbiter() && brick.sizeBytes() > 0)
+                        .mapToDouble(brick -> (double) brick.freeBytes() / brick.sizeBytes())
+                        .min();
+        boolean full = volume.bricks().stream().anyMatch(brick -> isFull(volume, brick.set()));
+        if (full) {
+            problems.add(facts.essential(), ProblemKind.VOLUME_FULL, name);
+        }
+        for (VolumeProblem problem : volume.problems()) {
+            Problems.Entry entry =
+                    problems.add(
+                            problem.severe() ? facts.essential() : Impact.WARNING,
+                            ProblemKind.VOLUME,
+                            name,
+                            problem.text());
+            if (MISSING_COPY.contains(problem.kind())) {
+                entry.onMachines(volume.bricks().stream().map(BrickStatus::node).toList());
+            }
+        }
+        String use =
+                freeShare.isEmpty()
+                        ? ""
+                        : ", %d %% used".formatted((long) (100 * (1 - freeShare.getAsDouble())));
+        return new PartSummary(
+                "volume", name, full ? "full" : volume.state().toString(), volume.layout() + use);
+    }
+
+    /** Returns whether none of the online copies of a set of bricks has space. */
+    private static boolean isFull(VolumeStatus volume, int set) {
+        List<BrickStatus> copies =
+                volume.bricks().stream()
+                        .filter(brick -> brick.set() == set && !brick.arbiter())
+                        .filter(brick -> brick.state() == CopyState.ONLINE && brick.sizeBytes() > 0)
+                        .toList();
+        return !copies.isEmpty()
+                && copies.stream()
+                        .allMatch(brick -> brick.freeBytes() <= RESERVED_SHARE * brick.sizeBytes());
+    }
+
+    private PartSummary check(BackupStatus job) {
+        warn(ProblemKind.BACKUP, job.name(), job.problems());
+        long lastMs = job.verified().lastAtMs();
+        String state = lastMs == 0 ? "pending" : "current";
+        return new PartSummary(
+                "backup",
+                job.name(),
+                job.verified().overdue() ? "overdue" : state,
+                lastMs == 0
+                        ? "no verified backup yet"
+                        : "last verified backup " + BackupStatus.time(lastMs));
+    }
+}

@@ -1,0 +1,182 @@
+package io.aplomb.api.verdict;
+
+import io.aplomb.api.platform.ClusterOverview;
+import io.aplomb.api.platform.ClusterOverview.LinkStatus;
+import io.aplomb.api.platform.ClusterOverview.NodeStatus;
+import io.aplomb.api.platform.ClusterOverview.ResourceStatus;
+import io.aplomb.api.platform.MachineStatus;
+import io.aplomb.api.platform.MachineStatus.VirtualIpStatus;
+import io.aplomb.api.platform.ProxyStatus;
+import io.aplomb.api.platform.ProxyStatus.FrontendStatus;
+import io.aplomb.api.verdict.PlatformProblem.Impact;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** The checks of the cluster, the machines, their addresses and their balancer processes. */
+record MachineChecks(Facts facts, Problems problems) {
+    /** The share of its connection limit from which a balancer is reported. */
+    private static final double NEARLY_FULL = 0.8;
+
+    void run() {
+        ClusterOverview cluster = facts.cluster();
+        if (!cluster.quorum()) {
+            problems.add(Impact.OUTAGE, ProblemKind.NO_QUORUM, cluster.trouble());
+        } else if (!cluster.trouble().isEmpty()) {
+            problems.add(Impact.WARNING, ProblemKind.CLUSTER, cluster.trouble());
+        }
+        String maintained = facts.service().maintainedMachine();
+        if (!maintained.isEmpty()) {
+            addMachine(Impact.WARNING, ProblemKind.PLANNED_MAINTENANCE, maintained);
+        }
+
+        cluster.nodes().forEach(this::checkNode);
+        for (MachineStatus machine : facts.snapshot().machines()) {
+            if (machine.reachable()) {
+                checkProcesses(machine);
+                checkLinks(machine.name());
+            } else if (!facts.isLost(machine.name())) {
+                addMachine(Impact.WARNING, ProblemKind.MACHINE_SILENT, machine.name());
+            }
+        }
+
+        checkBalancers();
+        facts.addresses().forEach(this::checkAddress);
+        facts.snapshot().machines().stream()
+                .flatMap(machine -> machine.virtualIps().stream())
+                .map(VirtualIpStatus::name)
+                .distinct()
+                .forEach(this::checkRouter);
+    }
+
+    private void checkNode(NodeStatus node) {
+        // A platform file fixes the machines of each part, so no other machine replaces this one.
+        Impact standby = facts.cluster().service() == null ? Impact.NOTICE : Impact.WARNING;
+        switch (node.state()) {
+            case UNCLEAN -> addMachine(facts.other(), ProblemKind.NODE_UNCLEAN, node.name());
+            case OFFLINE -> addMachine(Impact.WARNING, ProblemKind.NODE_OFFLINE, node.name());
+            case PENDING -> addMachine(Impact.WARNING, ProblemKind.NODE_JOINING, node.name());
+            case STANDBY -> addMachine(standby, ProblemKind.NODE_STANDBY, node.name());
+            case MAINTENANCE ->
+                    addMachine(Impact.NOTICE, ProblemKind.NODE_MAINTENANCE, node.name());
+            case ONLINE -> {}
+        }
+    }
+
+    private void addMachine(Impact impact, ProblemKind kind, String name) {
+        problems.add(impact, kind, name).onMachines(List.of(name)).explainsMachine(name);
+    }
+
+    /** A link to a machine that is lost or silent belongs to the problem of that machine. */
+    private void checkLinks(String name) {
+        List<String> present =
+                facts.reachable().stream()
+                        .map(MachineStatus::name)
+                        .filter(machine -> !facts.isLost(machine))
+                        .toList();
+        for (LinkStatus link : facts.node(name).map(NodeStatus::links).orElse(List.of())) {
+            if (!link.up() && present.containsAll(List.of(name, link.to()))) {
+                problems.add(
+                        Impact.WARNING, ProblemKind.LINK_DOWN, name, link.to(), link.network());
+            }
+        }
+    }
+
+    private void checkProcesses(MachineStatus machine) {
+        String name = machine.name();
+        machine.dead()
+                .forEach(
+                        process ->
+                                problems.add(
+                                        Impact.WARNING, ProblemKind.PROCESS_DEAD, name, process));
+        machine.problems()
+                .forEach(text -> problems.add(Impact.WARNING, ProblemKind.DAEMON, name, text));
+        for (ProxyStatus proxy : machine.proxies()) {
+            if (proxy.connectionLimit() > 0
+                    && proxy.connections() > NEARLY_FULL * proxy.connectionLimit()) {
+                problems.add(
+                        Impact.WARNING,
+                        ProblemKind.BALANCER_FULL,
+                        name,
+                        proxy.connections(),
+                        proxy.connectionLimit());
+            }
+            for (FrontendStatus frontend : proxy.frontends()) {
+                if (frontend.status().equals("FULL")) {
+                    problems.add(
+                            facts.essential(), ProblemKind.FRONTEND_FULL, name, frontend.name());
+                } else if (!frontend.status().equals("OPEN")) {
+                    problems.add(
+                            Impact.NOTICE, ProblemKind.FRONTEND_STOPPED, name, frontend.name());
+                }
+            }
+        }
+    }
+
+    /** A balancer outlives its daemon, so that of a silent machine may still serve. */
+    private void checkBalancers() {
+        boolean anyMissing = false;
+        boolean anyLeft = false;
+        for (MachineStatus machine : facts.snapshot().machines()) {
+            String name = machine.name();
+            boolean expected = facts.service().balancers().contains(name);
+            if (!machine.reachable()) {
+                anyMissing |= expected;
+                anyLeft |= (expected || !machine.proxies().isEmpty()) && !facts.isLost(name);
+            } else if (!machine.proxies().isEmpty()) {
+                anyLeft = true;
+            } else if (expected) {
+                anyMissing = true;
+                Impact impact =
+                        facts.addressHolders().contains(name) ? facts.essential() : Impact.WARNING;
+                problems.add(impact, ProblemKind.BALANCER_SILENT, name).onMachines(List.of(name));
+            } else {
+                anyMissing |= machine.dead().contains("proxy");
+            }
+        }
+        if (anyMissing && !anyLeft) {
+            problems.add(facts.essential(), ProblemKind.NO_BALANCER);
+        }
+    }
+
+    private void checkAddress(ResourceStatus address) {
+        if (facts.nodesOf(address.id()).isEmpty() && !facts.isStandby()) {
+            problems.add(Impact.OUTAGE, ProblemKind.ADDRESS_MISSING, address.id())
+                    .explainsResource(address.id());
+        } else if (address.nodes().size() > 1) {
+            problems.add(
+                            Impact.OUTAGE,
+                            ProblemKind.ADDRESS_DUPLICATED,
+                            address.id(),
+                            String.join(", ", address.nodes()))
+                    .explainsResource(address.id());
+        }
+    }
+
+    /** A backup router hears a master, which may be on a machine outside the snapshot. */
+    private void checkRouter(String name) {
+        List<String> masters = routers(name, "MASTER");
+        if (masters.size() > 1) {
+            problems.add(
+                    Impact.OUTAGE,
+                    ProblemKind.ADDRESS_DUPLICATED,
+                    name,
+                    String.join(", ", masters));
+        } else if (masters.isEmpty() && routers(name, "BACKUP").isEmpty()) {
+            problems.add(Impact.OUTAGE, ProblemKind.ADDRESS_MISSING, name);
+        }
+        routers(name, "FAULT")
+                .forEach(
+                        machine ->
+                                problems.add(
+                                        Impact.WARNING, ProblemKind.ADDRESS_FAULT, name, machine));
+    }
+
+    private List<String> routers(String name, String state) {
+        Predicate<VirtualIpStatus> matches =
+                router -> router.name().equals(name) && router.state().equals(state);
+        return facts.reachable().stream()
+                .filter(machine -> machine.virtualIps().stream().anyMatch(matches))
+                .map(MachineStatus::name)
+                .toList();
+    }
+}

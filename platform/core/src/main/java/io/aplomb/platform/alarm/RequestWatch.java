@@ -1,0 +1,121 @@
+package io.aplomb.platform.alarm;
+
+import io.aplomb.api.platform.MachineStatus;
+import io.aplomb.api.platform.PlatformSnapshot;
+import io.aplomb.api.platform.ProxyStatus;
+import io.aplomb.api.platform.ProxyStatus.BackendStatus;
+import io.aplomb.api.platform.ProxyStatus.ServerStatus;
+import io.aplomb.api.platform.ProxyStatus.Traffic;
+import io.aplomb.api.platform.ServiceOverview.ServedApplication;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * The judgment of one application's requests, from the growth of the balancers' counters in each
+ * round. A round without requests proves nothing. Not thread-safe.
+ */
+final class RequestWatch {
+    /** Fewer failures may come from a single visitor of a broken page. */
+    private static final int MIN_FAILURES = 5;
+
+    /** Without any request for five minutes, earlier failures no longer count. */
+    private static final int MAX_IDLE_ROUNDS = 60;
+
+    private Map<String, Counts> previous = Map.of();
+    private boolean failing;
+    private int failingRounds;
+    private int idleRounds;
+    private long failures;
+
+    /**
+     * The counters of a backend.
+     *
+     * @param failed the ended requests that had a status from 500, or whose client gave up
+     * @param answered the responses below 500 that servers have begun, which includes WebSockets
+     */
+    private record Counts(long open, long ended, long failed, long answered) {
+        static Counts of(BackendStatus backend) {
+            Traffic all = backend.traffic();
+            long answered = 0;
+            // The balancer counts status 400 for a client that leaves before the response.
+            long abandoned = all.clientErrors() - all.denied();
+            for (ServerStatus server : backend.servers()) {
+                answered += server.traffic().requests() - server.traffic().serverErrors();
+                abandoned -= server.traffic().clientErrors();
+            }
+            return new Counts(
+                    all.sessions(), all.requests(), all.serverErrors() + abandoned, answered);
+        }
+
+        Counts since(Counts before) {
+            return new Counts(
+                    open - before.open,
+                    ended - before.ended,
+                    Math.max(0, failed - before.failed),
+                    answered - before.answered);
+        }
+
+        long successes() {
+            return Math.max(0, Math.max(ended - failed, answered));
+        }
+
+        /** Requests that accumulate without a response count long before their timeout. */
+        long failures() {
+            return Math.max(failed, ended + open - successes());
+        }
+    }
+
+    /** Starts from the judgment of the previous leader. */
+    RequestWatch(boolean failing) {
+        this.failing = failing;
+    }
+
+    /** Takes the counters of a round, and returns whether most requests fail. */
+    boolean update(PlatformSnapshot snapshot, ServedApplication application) {
+        Map<String, Counts> current = counters(snapshot, application);
+        long good = 0;
+        long bad = 0;
+        for (Map.Entry<String, Counts> entry : current.entrySet()) {
+            Counts growth =
+                    entry.getValue().since(previous.getOrDefault(entry.getKey(), entry.getValue()));
+            // A reload may have reset the counters.
+            if (growth.ended() >= 0) {
+                good += growth.successes();
+                bad += growth.failures();
+            }
+        }
+        previous = current;
+
+        idleRounds = good + bad == 0 ? idleRounds + 1 : 0;
+        // A fault begins above half of the requests, and ends at a quarter.
+        if ((failing ? 3 * bad : bad) > good) {
+            failingRounds++;
+            failures += bad;
+            failing |= failingRounds >= AlarmPolicy.FAULT_ROUNDS && failures >= MIN_FAILURES;
+        } else if (good > 0 || idleRounds >= MAX_IDLE_ROUNDS) {
+            failing = false;
+            failingRounds = 0;
+            failures = 0;
+        }
+        return failing;
+    }
+
+    private static Map<String, Counts> counters(
+            PlatformSnapshot snapshot, ServedApplication application) {
+        Map<String, Counts> counters = new HashMap<>();
+        for (MachineStatus machine : snapshot.machines()) {
+            for (ProxyStatus proxy : machine.proxies()) {
+                for (BackendStatus backend : proxy.backends()) {
+                    if (machine.reachable()
+                            && backend.mode().equals("http")
+                            && application.isServedBy(backend)) {
+                        counters.put(
+                                machine.name() + "/" + proxy.processId() + "/" + backend.name(),
+                                Counts.of(backend));
+                    }
+                }
+            }
+        }
+        return counters;
+    }
+}

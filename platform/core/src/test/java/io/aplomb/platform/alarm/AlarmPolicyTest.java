@@ -1,0 +1,143 @@
+package io.aplomb.platform.alarm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.api.platform.DatabaseStatus.DatabasePhase;
+import io.aplomb.api.platform.ServiceOverview.FaultKind;
+import io.aplomb.api.platform.ServiceOverview.MeasuredFault;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class AlarmPolicyTest {
+    private final SimulatedPlatform platform = new SimulatedPlatform();
+    private AlarmPolicy policy = new AlarmPolicy();
+    private Alarms stored = Alarms.NONE;
+    private Optional<MeasuredFault> database = Optional.empty();
+
+    /** Lets some seconds pass, with some traffic before each round, and returns the messages. */
+    private List<String> run(int seconds, Runnable traffic) {
+        List<String> messages = new ArrayList<>();
+        for (long round = 0; round < seconds * 1000L / AlarmPolicy.ROUND_MS; round++) {
+            traffic.run();
+            platform.nowMs += AlarmPolicy.ROUND_MS;
+            Alarms next = policy.next(stored, platform.snapshot(), database).alarms();
+            next.changedSince(stored).forEach(alarm -> messages.add(alarm.label()));
+            stored = Alarms.decode(next.encode());
+        }
+        return messages;
+    }
+
+    private List<String> run(int seconds, int good, int errors) {
+        return run(
+                seconds,
+                () -> {
+                    platform.good += good;
+                    platform.errors += errors;
+                });
+    }
+
+    @BeforeEach
+    void takeTheFirstCounters() {
+        assertThat(run(5, 0, 0)).isEmpty();
+    }
+
+    @Test
+    void noHealthyInstance_evenInAMaintenance_isOneAlarmWithItsCommand() {
+        platform.maintained = "b";
+        platform.setServers("DOWN");
+        assertThat(run(20, 0, 0)).containsExactly("application-down");
+        assertThat(stored.alarms().getFirst().text()).endsWith("run: aplomb app logs web");
+        assertThat(run(600, 0, 10)).isEmpty();
+        platform.setServers("UP");
+        assertThat(run(600, 10, 0)).containsExactly("application-up");
+    }
+
+    @Test
+    void failingRequests_areOneAlarm_acrossLeadersPausesAndAVaryingRate() {
+        assertThat(run(20, 4, 6)).containsExactly("application-down");
+        policy = new AlarmPolicy();
+        assertThat(run(60, 0, 0)).isEmpty();
+        assertThat(run(60, 6, 4)).isEmpty();
+        assertThat(run(10, 10, 0)).isEmpty();
+        policy = new AlarmPolicy();
+        assertThat(run(600, 10, 0)).containsExactly("application-up");
+    }
+
+    @Test
+    void requestsThatHang_raiseTheAlarmBeforeTheirTimeout() {
+        assertThat(run(20, () -> platform.waiting += 3)).containsExactly("application-down");
+        assertThat(run(600, () -> platform.abandoned += 3)).isEmpty();
+    }
+
+    @Test
+    void webSockets_overload_andSomeErrors_raiseNothing() {
+        assertThat(run(60, () -> platform.webSockets += 20)).isEmpty();
+        platform.waiting = 500;
+        assertThat(run(600, 100, 30)).isEmpty();
+        assertThat(run(5, 0, 100)).isEmpty();
+        assertThat(run(600, 0, 0)).isEmpty();
+    }
+
+    @Test
+    void failovers_raiseNothing() {
+        for (int i = 0; i < 5; i++) {
+            platform.lost.add("b");
+            platform.phase = DatabasePhase.ELECTING;
+            assertThat(run(15, 0, 10)).isEmpty();
+            platform.phase = DatabasePhase.SERVING;
+            assertThat(run(30, 10, 0)).isEmpty();
+        }
+    }
+
+    @Test
+    void firstDeployment_andMaintenancePage_raiseNothing() {
+        platform.released = false;
+        platform.setServers("DOWN");
+        platform.phase = DatabasePhase.PROMOTING;
+        assertThat(run(600, 0, 10)).isEmpty();
+        platform.released = true;
+        platform.setServers("UP");
+        platform.phase = DatabasePhase.SERVING;
+        platform.maintenancePage = true;
+        assertThat(run(600, 0, 10)).isEmpty();
+    }
+
+    @Test
+    void databaseThatFailsTheApplication_isOneAlarm() {
+        database = Optional.of(new MeasuredFault(FaultKind.WRITES, "database", "read-only"));
+        assertThat(run(20, 0, 10)).containsExactly("database-down");
+        policy = new AlarmPolicy();
+        assertThat(run(600, 0, 10)).isEmpty();
+        database = Optional.empty();
+        assertThat(run(20, 0, 10))
+                .as("the application has not recovered with it")
+                .containsExactly("database-up", "application-down");
+    }
+
+    @Test
+    void instanceThatIsEjectedRepeatedly_isOneAlarm() {
+        List<String> messages = new ArrayList<>();
+        for (int i = 0; i < 5; i++) {
+            platform.ejections.put("b", "5 consecutive failures");
+            messages.addAll(run(15, 10, 0));
+            platform.ejections.clear();
+            messages.addAll(run(5, 10, 0));
+        }
+        assertThat(messages).containsExactly("instance-removed");
+        assertThat(run(60, 10, 0)).containsExactly("instance-returned");
+    }
+
+    @Test
+    void storedForm_isStable() {
+        var alarms =
+                new Alarms(
+                        List.of(new Alarm(Alarm.Kind.APPLICATION_DOWN, "a", "b", 1, 2)),
+                        List.of(new MeasuredFault(FaultKind.WRITES, "c", "d")));
+        assertThat(HexFormat.of().formatHex(alarms.encode().toByteArray()))
+                .isEqualTo("0a0c08041201611a016220012802120808031201631a0164");
+    }
+}

@@ -1,0 +1,103 @@
+package io.aplomb.platform.alarm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.api.platform.DatabaseStatus.DatabasePhase;
+import io.aplomb.api.verdict.PlatformProblem;
+import io.aplomb.api.verdict.PlatformVerdict;
+import io.aplomb.api.verdict.ProblemKind;
+import io.aplomb.base.text.Messages;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class PlatformVerdictTest {
+    private final SimulatedPlatform platform = new SimulatedPlatform();
+
+    private String verdict() {
+        PlatformVerdict verdict = PlatformVerdict.of(platform.snapshot());
+        StringBuilder text = new StringBuilder(verdict.state() + " " + verdict.redundancy());
+        for (PlatformProblem problem : verdict.problems()) {
+            text.append("; ").append(problem.kind());
+            problem.related().forEach(related -> text.append(' ').append(related.kind()));
+        }
+        return text.toString();
+    }
+
+    @Test
+    void healthyPlatform_servesAndIsRedundant() {
+        assertThat(verdict()).isEqualTo("serving redundant");
+    }
+
+    @Test
+    void lostMachine_isOneProblem_thatHidesNoOutage() {
+        platform.lost.add("b");
+        String machine = "node-offline database-alone volume instance-stopped";
+        assertThat(verdict()).isEqualTo("serving not-redundant; " + machine);
+
+        platform.setServers("DOWN");
+        assertThat(verdict())
+                .isEqualTo("down not-redundant; application-down instance-unhealthy; " + machine);
+    }
+
+    @Test
+    void silentDaemon_isNoOutage_andAWitnessAloneKnowsNothing() {
+        platform.silent.add("a");
+        assertThat(verdict()).isEqualTo("serving not-redundant; machine-silent");
+        platform.silent.add("b");
+        assertThat(verdict()).startsWith("unknown");
+    }
+
+    @Test
+    void hungBalancer_isAnOutageOnlyIfItHasTheAddress() {
+        platform.hungBalancers.add("b");
+        assertThat(verdict()).isEqualTo("serving not-redundant; balancer-silent");
+        platform.hungBalancers.clear();
+        platform.hungBalancers.add("a");
+        assertThat(verdict()).isEqualTo("down not-redundant; balancer-silent");
+    }
+
+    @Test
+    void fullVolume_isAnOutage() {
+        platform.freeBytes = 9;
+        assertThat(verdict()).startsWith("down").endsWith("volume-full");
+    }
+
+    @Test
+    void standbySite_runsNoApplication_andHasNoProblem() {
+        platform.phase = DatabasePhase.STANDBY;
+        platform.setServers("DOWN");
+        assertThat(verdict()).isEqualTo("standby redundant");
+    }
+
+    @Test
+    void failedResource_withoutAPlatformFile_isOneProblemWithWhatItProvides() {
+        platform.hasFile = false;
+        platform.failedResources.addAll(List.of("web-a-80@a", "database@b"));
+        assertThat(verdict()).isEqualTo("serving not-redundant; resource-down; resource-failed");
+
+        platform.serverStates.put("a", "DOWN");
+        platform.failedResources.addAll(List.of("entry@a", "database@a"));
+        platform.phase = DatabasePhase.ELECTING;
+        assertThat(verdict())
+                .isEqualTo(
+                        "down not-redundant; address-missing resource-down; database-down resource-down; server-down resource-down");
+    }
+
+    @Test
+    void lostMachine_withoutAPlatformFile_explainsOnlyItsOwnServers() {
+        platform.hasFile = false;
+        platform.lost.add("b");
+        platform.serverStates.put("a", "UP 1/2");
+        assertThat(verdict())
+                .isEqualTo(
+                        "serving not-redundant; node-offline database-alone volume server-down; servers-failing");
+    }
+
+    @Test
+    void everyKindOfProblem_hasATextInBothLanguages() {
+        for (ProblemKind kind : ProblemKind.values()) {
+            assertThat(Messages.of(ProblemKind.class, true).get("problem." + kind))
+                    .isNotEqualTo(Messages.of(ProblemKind.class, false).get("problem." + kind));
+        }
+    }
+}

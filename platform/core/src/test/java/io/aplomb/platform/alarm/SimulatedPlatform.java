@@ -1,0 +1,224 @@
+package io.aplomb.platform.alarm;
+
+import io.aplomb.api.platform.ClusterOverview;
+import io.aplomb.api.platform.ClusterOverview.NodeState;
+import io.aplomb.api.platform.ClusterOverview.NodeStatus;
+import io.aplomb.api.platform.ClusterOverview.ResourceStatus;
+import io.aplomb.api.platform.DatabaseStatus;
+import io.aplomb.api.platform.DatabaseStatus.DatabaseMember;
+import io.aplomb.api.platform.DatabaseStatus.DatabasePhase;
+import io.aplomb.api.platform.DatabaseStatus.MemberState;
+import io.aplomb.api.platform.MachineStatus;
+import io.aplomb.api.platform.PlatformSnapshot;
+import io.aplomb.api.platform.ProxyStatus;
+import io.aplomb.api.platform.ProxyStatus.BackendStatus;
+import io.aplomb.api.platform.ProxyStatus.ServerStatus;
+import io.aplomb.api.platform.ProxyStatus.Traffic;
+import io.aplomb.api.platform.ServiceOverview;
+import io.aplomb.api.platform.ServiceOverview.ServedApplication;
+import io.aplomb.api.platform.ServiceOverview.ServedInstance;
+import io.aplomb.api.platform.VolumeStatus;
+import io.aplomb.api.platform.VolumeStatus.BrickStatus;
+import io.aplomb.api.platform.VolumeStatus.CopyState;
+import io.aplomb.api.platform.VolumeStatus.VolumeProblem;
+import io.aplomb.api.platform.VolumeStatus.VolumeState;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** A healthy platform with the servers a and b and the witness c, whose state a test changes. */
+final class SimulatedPlatform {
+    private static final List<String> SERVERS = List.of("a", "b");
+
+    final Map<String, String> serverStates = new HashMap<>();
+    final Map<String, String> ejections = new HashMap<>();
+    final Set<String> lost = new HashSet<>();
+    final Set<String> silent = new HashSet<>();
+    final Set<String> hungBalancers = new HashSet<>();
+    final Set<String> failedResources = new HashSet<>();
+    DatabasePhase phase = DatabasePhase.SERVING;
+    boolean hasFile = true;
+    boolean released = true;
+    boolean maintenancePage;
+    String maintained = "";
+    long freeBytes = 500;
+    long nowMs = 1_000;
+
+    // The counters of the balancer on a.
+    long good;
+    long errors;
+    long abandoned;
+    long waiting;
+    long webSockets;
+
+    PlatformSnapshot snapshot() {
+        List<String> names = List.of("a", "b", "c");
+        List<NodeStatus> nodes =
+                names.stream()
+                        .map(
+                                name ->
+                                        new NodeStatus(
+                                                name,
+                                                lost.contains(name)
+                                                        ? NodeState.OFFLINE
+                                                        : NodeState.ONLINE,
+                                                name.equals("c"),
+                                                List.of()))
+                        .toList();
+        List<ResourceStatus> resources =
+                List.of(
+                        resource("entry", "IPaddr2", "a"),
+                        resource("web-a-80", "Process", "a"),
+                        resource("web-b-80", "Process", "b"),
+                        resource("database", "Database", "a"),
+                        resource("database", "Database", "b"));
+        ClusterOverview cluster =
+                new ClusterOverview(true, "", "a", false, nodes, resources)
+                        .withDatabases(List.of(database()))
+                        .withVolumes(List.of(volume()));
+        var application =
+                new ServedApplication(
+                        "web",
+                        released,
+                        maintenancePage,
+                        "app",
+                        SERVERS.stream()
+                                .map(
+                                        name ->
+                                                new ServedInstance(
+                                                        "web-" + name + "-80", name, name + ":80"))
+                                .toList());
+        var service = new ServiceOverview(List.of(application), SERVERS, maintained, List.of());
+        return new PlatformSnapshot(
+                nowMs,
+                "shop",
+                "a",
+                hasFile ? cluster.withService(service) : cluster,
+                names.stream().map(this::machine).toList());
+    }
+
+    private ResourceStatus resource(String id, String agent, String node) {
+        boolean failed = failedResources.contains(id + "@" + node);
+        return new ResourceStatus(
+                id,
+                agent,
+                "",
+                "",
+                failed || lost.contains(node) ? List.of() : List.of(node),
+                true,
+                failed ? "it failed" : "");
+    }
+
+    private DatabaseStatus database() {
+        return new DatabaseStatus(
+                "database",
+                "postgresql",
+                1,
+                phase,
+                "a",
+                false,
+                !lost.contains("b"),
+                List.of(),
+                Optional.empty(),
+                SERVERS.stream()
+                        .map(
+                                name ->
+                                        new DatabaseMember(
+                                                name, MemberState.STREAMING, true, "", 0, "", ""))
+                        .toList());
+    }
+
+    private VolumeStatus volume() {
+        return new VolumeStatus(
+                "files",
+                "gluster",
+                lost.isEmpty() ? VolumeState.HEALTHY : VolumeState.DEGRADED,
+                "2 copies",
+                "",
+                SERVERS,
+                SERVERS.stream()
+                        .map(
+                                name ->
+                                        new BrickStatus(
+                                                1,
+                                                name,
+                                                "",
+                                                false,
+                                                CopyState.ONLINE,
+                                                0,
+                                                1000,
+                                                freeBytes))
+                        .toList(),
+                lost.stream()
+                        .map(name -> new VolumeProblem("brick-unknown", false, name, ""))
+                        .toList());
+    }
+
+    private MachineStatus machine(String name) {
+        boolean balances = SERVERS.contains(name) && !hungBalancers.contains(name);
+        return new MachineStatus(
+                name,
+                !lost.contains(name) && !silent.contains(name),
+                "",
+                1,
+                0,
+                0,
+                0,
+                balances ? List.of(proxy(name.equals("a"))) : List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of());
+    }
+
+    private ProxyStatus proxy(boolean active) {
+        Traffic none = traffic(0, 0, 0, 0);
+        List<ServerStatus> servers =
+                List.of(
+                        server(
+                                "a",
+                                active ? traffic(0, good + errors + webSockets, 0, errors) : none),
+                        server("b", none));
+        Traffic all =
+                active
+                        ? traffic(
+                                waiting + webSockets, good + errors + abandoned, abandoned, errors)
+                        : none;
+        return new ProxyStatus(
+                1,
+                List.of(),
+                0,
+                0,
+                0,
+                List.of(),
+                List.of(new BackendStatus("web", "http", "UP", 0, 0, all, servers, 0)),
+                List.of());
+    }
+
+    private ServerStatus server(String name, Traffic traffic) {
+        return new ServerStatus(
+                name + "-80",
+                name + ":80",
+                serverStates.getOrDefault(name, lost.contains(name) ? "DOWN" : "UP"),
+                "",
+                1,
+                false,
+                0,
+                0,
+                0,
+                0,
+                traffic,
+                ejections.getOrDefault(name, ""));
+    }
+
+    private static Traffic traffic(long open, long requests, long clientErrors, long serverErrors) {
+        return new Traffic(open, 0, requests, 0, 0, 0, 0, 0, clientErrors, serverErrors);
+    }
+
+    void setServers(String state) {
+        SERVERS.forEach(name -> serverStates.put(name, state));
+    }
+}

@@ -1,0 +1,240 @@
+package io.aplomb.platform.operations;
+
+import io.aplomb.api.platform.ClusterOverview;
+import io.aplomb.api.platform.DatabaseStatus;
+import io.aplomb.api.platform.DatabaseStatus.DatabasePhase;
+import io.aplomb.api.platform.PlatformSnapshot;
+import io.aplomb.api.platform.ServiceOverview;
+import io.aplomb.api.platform.ServiceOverview.FaultKind;
+import io.aplomb.api.platform.ServiceOverview.MeasuredFault;
+import io.aplomb.api.platform.ServiceOverview.ServedApplication;
+import io.aplomb.api.verdict.PlatformVerdict.ServiceState;
+import io.aplomb.cluster.controller.ClusterState;
+import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.cluster.node.ReplicatedValue;
+import io.aplomb.cluster.node.ValueEvents;
+import io.aplomb.cluster.node.ValueType;
+import io.aplomb.cluster.secret.SecretSource;
+import io.aplomb.daemon.capability.DaemonContext;
+import io.aplomb.daemon.capability.DaemonService;
+import io.aplomb.databases.node.MemberClient;
+import io.aplomb.host.control.ParallelCalls;
+import io.aplomb.host.rpc.CallFailedException;
+import io.aplomb.host.rpc.Operations;
+import io.aplomb.host.time.Loop;
+import io.aplomb.host.time.SystemClock;
+import io.aplomb.platform.alarm.Alarm;
+import io.aplomb.platform.alarm.AlarmPolicy;
+import io.aplomb.platform.alarm.Alarms;
+import io.aplomb.platform.node.MachineClient;
+import io.aplomb.platform.node.PlatformService;
+import io.aplomb.platform.node.StatusService;
+import io.aplomb.platform.plan.Health;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The service that gives each snapshot its {@link ServiceOverview}. On the leader, it also runs the
+ * {@link AlarmPolicy} and requests the heartbeat URL. Thread-safe.
+ */
+public final class AlarmService implements DaemonService {
+    private static final Logger LOG = LoggerFactory.getLogger(AlarmService.class);
+    private static final ValueType<Alarms> TYPE =
+            ValueType.of("alarms", Alarms::encode, Alarms::decode).withEvents(AlarmService::events);
+    private static final String NAME = "platform";
+
+    /** Longer than the primary's own limit for the check, and shorter than a round. */
+    private static final Duration DATABASE_TIMEOUT = Duration.ofSeconds(4);
+
+    private final Loop loop =
+            new Loop("alarms", this::round, this::pauseMs)
+                    .retryingAfter(Duration.ofMillis(AlarmPolicy.ROUND_MS))
+                    .expectingOutages();
+    private final HeartbeatSender heartbeat = new HeartbeatSender();
+    private volatile @Nullable DaemonContext context;
+    private volatile @Nullable Described described;
+
+    // The following fields belong to the loop.
+    private AlarmPolicy policy = new AlarmPolicy();
+    private long roundStartMs;
+    private int databaseTurn;
+
+    /** The overview of one state. An idle cluster keeps its state for many snapshots. */
+    private record Described(ClusterState state, ServiceOverview service) {}
+
+    private static void events(Alarms before, Alarms after, ValueEvents events) {
+        for (Alarm alarm : after.changedSince(before)) {
+            events.alert(alarm.subject(), "", alarm.label(), alarm.isOpen() ? alarm.text() : "");
+        }
+    }
+
+    private static Alarms read(ClusterState state) {
+        return TYPE.read(state, NAME).orElse(Alarms.NONE);
+    }
+
+    @Override
+    public void addHandlers(Operations operations, DaemonContext daemon) {
+        operations.on(MachineClient.ALARMS, _ -> alarms(daemon));
+    }
+
+    private static Alarm[] alarms(DaemonContext daemon) throws IOException {
+        Optional<ClusterNode> node = daemon.node().get();
+        if (node.isEmpty()) {
+            throw CallFailedException.unavailable("the cluster is not running on this machine");
+        }
+        return read(node.get().state()).alarms().toArray(Alarm[]::new);
+    }
+
+    @Override
+    public ClusterOverview addClusterStatus(ClusterOverview overview, ClusterNode node) {
+        ClusterState state = node.state();
+        if (!PlatformService.isApplied(state)) {
+            return overview;
+        }
+        Described known = described;
+        if (known == null || !known.state().equals(state)) {
+            String maintained = MaintenanceService.machine(state).orElse("");
+            known =
+                    new Described(
+                            state,
+                            StatusService.service(state, maintained)
+                                    .withFaults(read(state).faults()));
+            described = known;
+        }
+        return overview.withService(known.service());
+    }
+
+    @Override
+    public void nodeStarted(ClusterNode node, DaemonContext daemon) {
+        context = daemon;
+        var _ =
+                node.subscribeState(
+                        state -> {
+                            if (leads(node, state)) {
+                                loop.start();
+                                loop.resume();
+                            }
+                        });
+    }
+
+    private static boolean leads(ClusterNode node, ClusterState state) {
+        return node.self().equals(state.leader()) && PlatformService.isApplied(state);
+    }
+
+    private Optional<ClusterNode> leader() {
+        return Objects.requireNonNull(context)
+                .node()
+                .get()
+                .filter(node -> leads(node, node.state()));
+    }
+
+    private long pauseMs() {
+        if (leader().isEmpty()) {
+            policy = new AlarmPolicy();
+            return Loop.UNTIL_WOKEN;
+        }
+        return Math.max(1, roundStartMs + AlarmPolicy.ROUND_MS - SystemClock.nowMs());
+    }
+
+    private void round() throws IOException, InterruptedException {
+        ClusterNode node = leader().orElse(null);
+        // A commit can wake the loop early, and the policy counts rounds.
+        if (node == null
+                || (roundStartMs != 0
+                        && SystemClock.nowMs() - roundStartMs < AlarmPolicy.ROUND_MS)) {
+            return;
+        }
+        roundStartMs = SystemClock.nowMs();
+        DaemonContext daemon = Objects.requireNonNull(context);
+        PlatformSnapshot snapshot = daemon.snapshots().takeConfirmed();
+        ClusterOverview cluster = snapshot.cluster();
+        if (cluster == null || cluster.service() == null || !cluster.quorum()) {
+            policy = new AlarmPolicy();
+            return;
+        }
+
+        Alarms known = read(node.state());
+        AlarmPolicy.Decision decision =
+                policy.next(
+                        known, snapshot, checkDatabase(daemon, snapshot, cluster.service(), known));
+        if (decision.verdict().state() == ServiceState.SERVING) {
+            heartbeat.sendIfDue(
+                    node.state().cib(),
+                    SecretSource.of(node::state, daemon.state()),
+                    SystemClock.nowMs());
+        }
+        if (!decision.alarms().equals(known) && leads(node, node.state())) {
+            commit(node, known, decision.alarms());
+        }
+    }
+
+    /** Checks the applications' databases in turn, and stays with one that fails. */
+    private Optional<MeasuredFault> checkDatabase(
+            DaemonContext daemon,
+            PlatformSnapshot snapshot,
+            ServiceOverview service,
+            Alarms known) {
+        DatabaseStatus set = Health.database(snapshot).orElse(null);
+        List<String> names =
+                service.applications().stream()
+                        .filter(ServedApplication::released)
+                        .map(ServedApplication::database)
+                        .filter(name -> !name.isEmpty())
+                        .distinct()
+                        .toList();
+        if (set == null
+                || set.isPassive()
+                || set.phase() == DatabasePhase.INITIALIZING
+                || names.isEmpty()) {
+            return Optional.empty();
+        }
+        if (!set.hasPrimary()) {
+            return Optional.of(
+                    new MeasuredFault(FaultKind.CONNECTIONS, set.name(), "it has no primary"));
+        }
+        String name = names.get(Math.floorMod(databaseTurn, names.size()));
+        Callable<Optional<MeasuredFault>> check =
+                () ->
+                        new MemberClient(daemon.pooled())
+                                .checkAccess(set.primary(), set.name(), name);
+        // A server outlives its daemon, so a daemon that does not answer changes nothing.
+        Optional<MeasuredFault> fault =
+                ParallelCalls.invokeAll(List.of(check), DATABASE_TIMEOUT)
+                        .getFirst()
+                        .orElseGet(known::databaseFault);
+        if (fault.isEmpty()) {
+            databaseTurn++;
+        }
+        return fault;
+    }
+
+    /** The creation of a value has no events, so an empty one comes first. */
+    private static void commit(ClusterNode node, Alarms known, Alarms next)
+            throws IOException, InterruptedException {
+        ReplicatedValue<Alarms> value = new ReplicatedValue<>(node, TYPE, NAME);
+        value.update(stored -> stored.or(() -> Optional.of(Alarms.NONE)));
+        if (value.update(stored -> stored.equals(Optional.of(known)) ? Optional.of(next) : stored)
+                .changed()) {
+            for (Alarm alarm : next.changedSince(known)) {
+                LOG.warn("alarm {}: {}", alarm.isOpen() ? "raised" : "ended", alarm.text());
+            }
+        }
+    }
+
+    @Override
+    public void stopping() {
+        loop.stop();
+    }
+
+    @Override
+    public void close() {
+        loop.stop();
+    }
+}
