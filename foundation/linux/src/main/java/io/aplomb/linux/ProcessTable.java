@@ -2,12 +2,15 @@ package io.aplomb.linux;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Reader for process information in /proc (proc(5)). Thread-safe. Each result is a snapshot. */
@@ -115,6 +118,39 @@ public final class ProcessTable {
     /** Like {@link #status}, but also returns empty for a zombie. */
     public static Optional<ProcessStatus> running(int pid) {
         return status(pid).filter(ProcessStatus::isRunning);
+    }
+
+    /** Returns the threads of a process by their IDs; empty if it does not exist. */
+    public static Map<Integer, ThreadStatus> threads(int pid) {
+        Map<Integer, ThreadStatus> threads = new HashMap<>();
+        try (DirectoryStream<Path> entries =
+                Files.newDirectoryStream(PROC.resolve(pid + "/task"))) {
+            for (Path entry : entries) {
+                int id = Integer.parseInt(entry.getFileName().toString());
+                thread(pid, id).ifPresent(status -> threads.put(id, status));
+            }
+        } catch (IOException | DirectoryIteratorException e) {
+            return Map.of();
+        }
+        return threads;
+    }
+
+    /** Returns the kernel's ID of the calling platform thread, or 0 if /proc is not mounted. */
+    public static int currentThreadId() {
+        try {
+            return Integer.parseInt(
+                    Files.readSymbolicLink(PROC.resolve("thread-self")).getFileName().toString());
+        } catch (IOException e) {
+            return 0;
+        }
+    }
+
+    private static Optional<ThreadStatus> thread(int pid, int id) {
+        try {
+            return ThreadStatus.parse(text(pid, "task/" + id + "/stat"));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
     }
 
     private static Optional<ProcessStatus> read(int pid) throws IOException {

@@ -18,6 +18,7 @@ import io.aplomb.balancer.tls.TlsLoadException;
 import io.aplomb.balancer.tls.acme.CertificateRenewals;
 import io.aplomb.balancer.transport.BindFailure;
 import io.aplomb.balancer.transport.InheritedSockets;
+import io.aplomb.balancer.transport.LoopProgress;
 import io.aplomb.balancer.upstream.check.HealthChecks;
 import io.aplomb.base.Clock;
 import java.io.IOException;
@@ -187,11 +188,6 @@ public final class ProxyServer {
     /** Returns the renewals of the ACME certificates. */
     public CertificateRenewals renewals() {
         return services.renewals();
-    }
-
-    /** Waits until every event loop has run a task, and returns false if the time is over first. */
-    public boolean awaitLoops(long timeoutMs) {
-        return engine.loops().countResponsive(timeoutMs) == engine.loopCount();
     }
 
     /** Reopens the log files that this process has opened itself, after they were rotated. */
@@ -367,6 +363,11 @@ public final class ProxyServer {
         engine.stop();
         services.leavePeers();
         services.logFiles().flush();
+    }
+
+    /** Returns the event loops that do not run a task in time. Must not be called on one. */
+    public List<LoopProgress> lateLoops(long timeoutMs) {
+        return engine.loops().late(timeoutMs);
     }
 
     /** Waits for the engine to stop, then releases the remaining resources. */

@@ -62,6 +62,9 @@ public final class Registrations {
         /** Queues the handling of a descriptor's event, to run later in this round. */
         void defer(int descriptor, Runnable handling);
 
+        /** Reports that an event is about to be handled. */
+        void delivering();
+
         void registered(int descriptor);
 
         void unregistered();
@@ -215,6 +218,7 @@ public final class Registrations {
         }
 
         private void deliver(IoRegistration registration, IoEvent event) {
+            owner.delivering();
             Diversion diversion = diversions.isEmpty() ? null : diversions.get(fd().intValue());
             if (diversion != null && diversion.isFinished()) {
                 diversions.remove(fd().intValue());

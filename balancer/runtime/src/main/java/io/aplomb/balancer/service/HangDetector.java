@@ -1,14 +1,24 @@
 package io.aplomb.balancer.service;
 
+import io.aplomb.balancer.transport.LoopProgress;
 import io.aplomb.host.rpc.DescriptorConnection;
 import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.time.Pauses;
+import io.aplomb.host.time.SystemClock;
+import io.aplomb.linux.ProcessTable;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,14 +28,21 @@ import org.slf4j.LoggerFactory;
  */
 final class HangDetector {
 
-    /** Far longer than the pauses of a process that is merely overloaded. */
-    static final Duration PROBE_TIMEOUT = Duration.ofSeconds(7);
-
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.proxy");
-    private static final Duration PROBE_PERIOD = Duration.ofSeconds(1);
+    private static final Duration PROBE_PERIOD = Duration.ofMillis(500);
 
-    /** A pause of the whole machine makes one probe time out, but not the next. */
-    private static final int MAX_TIMEOUTS = 2;
+    /** Longer than any limit of {@link HangEvidence}, which decides first. */
+    private static final Duration CALL_TIMEOUT = Duration.ofMinutes(5);
+
+    /** Makes the calls, which block, while the detector's own thread examines the process. */
+    private final ExecutorService caller =
+            Executors.newSingleThreadExecutor(
+                    Thread.ofPlatform().daemon().name("data-plane-ping").factory());
+
+    /**
+     * Belongs to the caller. It stays open, so that a process without free descriptors can answer.
+     */
+    private @Nullable DescriptorConnection connection;
 
     private final Supplier<Optional<WorkerProcess>> serving;
     private final CountDownLatch ended;
@@ -45,48 +62,86 @@ final class HangDetector {
 
     private void run() {
         try {
-            while (!ended.await(PROBE_PERIOD.toMillis(), TimeUnit.MILLISECONDS)) {
+            while (pause()) {
                 Optional<WorkerProcess> worker = serving.get();
-                if (worker.isPresent() && hangs(worker.get())) {
-                    LOG.error(
-                            "data plane {} has not responded for {} s, and is killed",
-                            worker.get().identity().pid(),
-                            MAX_TIMEOUTS * PROBE_TIMEOUT.toSeconds());
-                    worker.get().kill();
+                if (worker.isPresent()) {
+                    watch(worker.get());
                 }
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
+        } finally {
+            caller.shutdown();
         }
     }
 
-    /**
-     * Probes a process until consecutive probes time out, or one fails otherwise, or it no longer
-     * serves. The connection stays open, so that a process without free descriptors can answer.
-     */
-    private boolean hangs(WorkerProcess worker) throws InterruptedException {
-        int timeouts = 0;
-        while (timeouts < MAX_TIMEOUTS && serves(worker)) {
-            long sentNs = System.nanoTime();
-            try (DescriptorConnection connection =
-                    DescriptorConnection.connect(worker.identity().socket(), PROBE_TIMEOUT)) {
-                do {
-                    sentNs = System.nanoTime();
-                    connection.call(WorkerProtocol.PING, Operation.EMPTY);
-                    timeouts = 0;
-                } while (!ended.await(
-                                Pauses.aligned(PROBE_PERIOD).toMillis(), TimeUnit.MILLISECONDS)
-                        && serves(worker));
-            } catch (IOException failure) {
-                // The kernel's timeout may end a clock tick early.
-                if (System.nanoTime() - sentNs < PROBE_TIMEOUT.minus(PROBE_PERIOD).toNanos()) {
-                    LOG.debug("data plane {}: {}", worker.identity().pid(), failure.getMessage());
-                    return false;
+    private boolean pause() throws InterruptedException {
+        return !ended.await(Pauses.aligned(PROBE_PERIOD).toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** Probes a process until it is killed or replaced, or a call fails. */
+    private void watch(WorkerProcess worker) throws InterruptedException {
+        try {
+            boolean responds;
+            do {
+                responds = probe(worker);
+            } while (responds && pause());
+        } catch (ExecutionException failure) {
+            LOG.debug("data plane {}: {}", worker.identity().pid(), failure.getMessage());
+        } finally {
+            caller.execute(this::disconnect);
+        }
+    }
+
+    /** Returns true once all loops have responded, and false if the process no longer serves. */
+    private boolean probe(WorkerProcess worker) throws InterruptedException, ExecutionException {
+        int pid = worker.identity().pid();
+        HangEvidence evidence = new HangEvidence();
+        long sampledMs = SystemClock.nowMs();
+        Future<List<LoopProgress>> answer = null;
+        while (serves(worker)) {
+            if (answer == null) {
+                answer = caller.submit(() -> ping(worker));
+            }
+            List<LoopProgress> late;
+            try {
+                late = answer.get(HangEvidence.SAMPLE_MS, TimeUnit.MILLISECONDS);
+                if (late.isEmpty()) {
+                    return true;
                 }
-                timeouts++;
+                answer = null;
+            } catch (TimeoutException silent) {
+                late = List.of();
+            }
+            long nowMs = SystemClock.nowMs();
+            Optional<String> cause =
+                    evidence.add(nowMs - sampledMs, late, ProcessTable.threads(pid));
+            sampledMs = nowMs;
+            if (cause.isPresent() && serves(worker)) {
+                LOG.error(
+                        "data plane {} has not responded for {} ms, and is killed: {}",
+                        pid,
+                        evidence.unresponsiveMs(),
+                        cause.get());
+                worker.kill();
+                break;
             }
         }
-        return serves(worker);
+        return false;
+    }
+
+    private List<LoopProgress> ping(WorkerProcess worker) throws IOException {
+        if (connection == null) {
+            connection = DescriptorConnection.connect(worker.identity().socket(), CALL_TIMEOUT);
+        }
+        return connection.call(WorkerProtocol.PING, Operation.EMPTY).loops();
+    }
+
+    private void disconnect() {
+        if (connection != null) {
+            connection.close();
+            connection = null;
+        }
     }
 
     private boolean serves(WorkerProcess worker) {

@@ -313,11 +313,8 @@ final class Worker {
         return EMPTY;
     }
 
-    private Empty ping() throws IOException {
-        if (!proxy().server().awaitLoops(2 * HangDetector.PROBE_TIMEOUT.toMillis())) {
-            throw new IOException("an event loop does not respond");
-        }
-        return EMPTY;
+    private WorkerProtocol.LateLoops ping() {
+        return new WorkerProtocol.LateLoops(proxy().server().lateLoops(HangEvidence.SAMPLE_MS / 2));
     }
 
     private AcmeReport acmeReport(WorkerProtocol.AwaitChange request) throws IOException {

@@ -6,9 +6,11 @@ import io.aplomb.balancer.service.cli.ProxyProgram.Setup;
 import io.aplomb.balancer.tls.PrivilegedFileSet;
 import io.aplomb.balancer.tls.acme.AcmeReport;
 import io.aplomb.balancer.tls.acme.AcmeUpdate;
+import io.aplomb.balancer.transport.LoopProgress;
 import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.rpc.Operation.Empty;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The operations that a data plane process offers its supervisor, in addition to those of a control
@@ -50,8 +52,9 @@ final class WorkerProtocol {
     static final Operation<Empty, Empty> RETIRE =
             new Operation<>("retire", Empty.class, Empty.class);
 
-    /** Returns when every event loop has run a task. */
-    static final Operation<Empty, Empty> PING = new Operation<>("ping", Empty.class, Empty.class);
+    /** Gives every event loop a task, and returns those that have not run it after a short wait. */
+    static final Operation<Empty, LateLoops> PING =
+            new Operation<>("ping", Empty.class, LateLoops.class);
 
     /** Returns the state of the ACME certificates, at once or when it has changed. */
     static final Operation<AwaitChange, AcmeReport> ACME_REPORT =
@@ -90,6 +93,13 @@ final class WorkerProtocol {
      * @param retired whether the process has stopped accepting connections
      */
     record SocketNames(List<String> names, boolean retired) {}
+
+    record LateLoops(List<LoopProgress> loops) {
+        LateLoops {
+            // An older version sends no list, and answers only when no loop is late.
+            loops = List.copyOf(Objects.requireNonNullElse(loops, List.of()));
+        }
+    }
 
     record Accept(boolean enabled) {}
 

@@ -198,6 +198,11 @@ public final class Loop {
         }
     }
 
+    /** Callable from any thread, which may see slightly stale counts. */
+    LoopProgress progress() {
+        return new LoopProgress(clock.threadId(), clock.steps() + timers.expiries());
+    }
+
     /** Returns the number of queued tasks. Callable from any thread. */
     public int readyTasks() {
         return ((SingleThreadEventExecutor) executor).pendingTasks();

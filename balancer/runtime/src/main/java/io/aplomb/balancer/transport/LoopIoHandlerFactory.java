@@ -3,6 +3,7 @@ package io.aplomb.balancer.transport;
 import io.aplomb.balancer.netty.FlushQueue;
 import io.aplomb.balancer.netty.Registrations;
 import io.aplomb.balancer.netty.SpareBuffers;
+import io.aplomb.linux.ProcessTable;
 import io.netty.channel.IoHandle;
 import io.netty.channel.IoHandler;
 import io.netty.channel.IoHandlerContext;
@@ -64,11 +65,12 @@ final class LoopIoHandlerFactory implements IoHandlerFactory {
     private Round newRound() {
         FlushQueue flushes = new FlushQueue();
         RunQueue queue = new RunQueue(flushes::sendAll, System::nanoTime);
+        LoopClock clock = new LoopClock();
         return new Round(
-                new LoopClock(),
+                clock,
                 flushes,
                 new ArrayDeque<>(),
-                new Registrations(new RegistrationOwner(queue, sockets)),
+                new Registrations(new RegistrationOwner(queue, sockets, clock)),
                 pipes.new Pool(),
                 queue,
                 sockets);
@@ -88,7 +90,7 @@ final class LoopIoHandlerFactory implements IoHandlerFactory {
     }
 
     /** Connects a loop's registrations to its run queue and the socket count. */
-    private record RegistrationOwner(RunQueue queue, SocketBudget sockets)
+    private record RegistrationOwner(RunQueue queue, SocketBudget sockets, LoopClock clock)
             implements Registrations.Owner {
 
         @Override
@@ -99,6 +101,11 @@ final class LoopIoHandlerFactory implements IoHandlerFactory {
         @Override
         public void defer(int descriptor, Runnable handling) {
             queue.add(descriptor, handling);
+        }
+
+        @Override
+        public void delivering() {
+            clock.step();
         }
 
         @Override
@@ -151,6 +158,7 @@ final class LoopIoHandlerFactory implements IoHandlerFactory {
 
         @Override
         public void initialize() {
+            round.clock.runsOn(ProcessTable.currentThreadId());
             events.initialize();
         }
 

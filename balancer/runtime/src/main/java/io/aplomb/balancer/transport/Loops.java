@@ -134,20 +134,28 @@ public final class Loops {
     }
 
     /**
-     * Returns how many loops run a task within the time limit. Must not be called on an event loop.
+     * Returns the loops that do not run a task within the time limit. Must not be called on an
+     * event loop.
      */
-    public int countResponsive(long limitMs) {
+    public List<LoopProgress> late(long limitMs) {
         long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(limitMs);
         List<Future<?>> probes = new ArrayList<>();
         for (Loop loop : all) {
             probes.add(loop.executor().submit(() -> {}));
         }
-        int count = 0;
-        for (Future<?> probe : probes) {
+        List<LoopProgress> late = new ArrayList<>();
+        for (Loop loop : all) {
             long leftNs = Math.max(0, deadlineNs - System.nanoTime());
-            count += probe.awaitUninterruptibly(leftNs, TimeUnit.NANOSECONDS) ? 1 : 0;
+            if (!probes.get(loop.index()).awaitUninterruptibly(leftNs, TimeUnit.NANOSECONDS)) {
+                late.add(loop.progress());
+            }
         }
-        return count;
+        return late;
+    }
+
+    /** Returns the number of loops that are not {@link #late}. */
+    public int countResponsive(long limitMs) {
+        return all.size() - late(limitMs).size();
     }
 
     /** Stops the loops and closes all connections. */

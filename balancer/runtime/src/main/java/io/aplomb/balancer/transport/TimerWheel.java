@@ -31,6 +31,7 @@ final class TimerWheel {
     private long tick;
 
     private int size;
+    private int expiries;
 
     /**
      * Creates a wheel.
@@ -107,6 +108,11 @@ final class TimerWheel {
         return size;
     }
 
+    /** Returns the number of deadlines that have expired, which may overflow. */
+    int expiries() {
+        return expiries;
+    }
+
     private void expireSlot(int slot, long nowMs) {
         Deadline head = slots[slot];
         slots[slot] = null;
@@ -140,6 +146,7 @@ final class TimerWheel {
             return;
         }
         deadline.dueMs = Deadline.NEVER;
+        expiries++;
         deadline.expired(nowMs);
     }
 

@@ -3,6 +3,9 @@ package io.aplomb.balancer.transport;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.linux.ProcessTable;
+import io.aplomb.testkit.Polling;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -22,12 +25,12 @@ class LoopsTest {
     }
 
     @Test
-    void countResponsive_healthyLoops_countsAll() {
-        assertThat(loops.countResponsive(TIMEOUT_MS)).isEqualTo(2);
+    void late_healthyLoops_isEmpty() {
+        assertThat(loops.late(TIMEOUT_MS)).isEmpty();
     }
 
     @Test
-    void countResponsive_hungLoop_isNotCounted() {
+    void late_hungLoop_namesItsSleepingThreadAndShowsNoProgress() throws Exception {
         loops.all()
                 .getFirst()
                 .execute(
@@ -38,6 +41,16 @@ class LoopsTest {
                                 Thread.currentThread().interrupt();
                             }
                         });
-        assertThat(loops.countResponsive(TIMEOUT_MS)).isEqualTo(1);
+        List<LoopProgress> late = loops.late(TIMEOUT_MS);
+        assertThat(late).containsExactly(loops.all().getFirst().progress());
+        assertThat(ProcessTable.threads(Math.toIntExact(ProcessHandle.current().pid())))
+                .hasEntrySatisfying(
+                        late.getFirst().threadId(),
+                        thread -> assertThat(thread.state()).isEqualTo('S'));
+        release.countDown();
+        Polling.await(
+                "progress",
+                () -> !late.contains(loops.all().getFirst().progress()),
+                late::toString);
     }
 }

@@ -226,7 +226,9 @@ class ServiceTest {
         assertThat(first.daemon().log())
                 .contains(
                         "data plane %s has not responded".formatted(cache),
-                        "data plane %s has not responded".formatted(balancer));
+                        "data plane %s has not responded".formatted(balancer),
+                        "is killed: it is stopped",
+                        "is killed: an event loop is stuck");
         assertThat(second.run(request))
                 .contains(" 200 ", "x-hits: 0", "x-pid: ")
                 .doesNotContain("x-pid: " + balancer + "\r");
