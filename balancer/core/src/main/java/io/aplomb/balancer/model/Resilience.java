@@ -2,9 +2,16 @@ package io.aplomb.balancer.model;
 
 import org.jspecify.annotations.Nullable;
 
-/** Reactions of a backend to failures of live traffic. Each component is null if not configured. */
+/**
+ * Reactions of a backend to failures of live traffic. Each component is null if not configured.
+ *
+ * @param relativeEjection {@code option outlier-ejection relative}, which excludes {@code ejection}
+ */
 public record Resilience(
-        @Nullable Ejection ejection, @Nullable Breaker breaker, @Nullable Budget budget) {
+        @Nullable Ejection ejection,
+        @Nullable Breaker breaker,
+        @Nullable Budget budget,
+        boolean relativeEjection) {
 
     /**
      * {@code option outlier-ejection}: temporarily removes a server that keeps failing.

@@ -413,9 +413,18 @@ final class ServerServices
         logs.log(running().proxies().config().global().logTargets(), WARNING_LEVEL, wallUs(), line);
     }
 
-    /** Emits events for the request outcomes since the last call. Called once a second. */
+    /**
+     * Emits events for the request outcomes since the last call, and ends expired ejections. Called
+     * once a second.
+     */
     void pollRequests(RunningProxies proxies) {
         requestEvents.poll(proxies.backends(), nowMs());
+        for (BackendRuntime backend : proxies.backends()) {
+            if (backend.safeguards().ejects()) {
+                backend.safeguards().restoreExpired(nowMs(), this);
+                backend.servers().forEach(serverEvents::update);
+            }
+        }
     }
 
     /** Logs one line about each proxy to that proxy's log targets. */

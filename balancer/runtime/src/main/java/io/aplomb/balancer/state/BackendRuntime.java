@@ -696,10 +696,7 @@ public final class BackendRuntime implements ProxyFacts {
 
     /** Passes the servers in rotation to the balancer: the active ones, or else the backups. */
     private void refresh() {
-        if (servers.stream().noneMatch(Ejections::serves)) {
-            // A server that often fails is better than none.
-            servers.forEach(server -> server.eject(null));
-        }
+        safeguards.refresh(servers, nowMs());
         rotation.update(servers);
     }
 

@@ -51,7 +51,7 @@ public final class Ejections {
     }
 
     /** Returns the number of currently ejected servers. */
-    public int current() {
+    private int current() {
         return count(ServerRuntime::isEjected);
     }
 

@@ -2,7 +2,9 @@ package io.aplomb.balancer.state;
 
 import io.aplomb.balancer.model.Resilience;
 import io.aplomb.balancer.upstream.resilience.CircuitBreaker;
+import io.aplomb.balancer.upstream.resilience.PeerComparison;
 import io.aplomb.balancer.upstream.resilience.RetryBudget;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -14,16 +16,20 @@ import org.jspecify.annotations.Nullable;
  */
 public record ResilienceState(
         @Nullable Ejections ejections,
+        @Nullable RelativeEjections relative,
         @Nullable CircuitBreaker breaker,
         @Nullable RetryBudget budget,
         Gauge copies) {
 
     static ResilienceState of(BackendRuntime backend, @Nullable Resilience settings) {
         if (settings == null) {
-            return new ResilienceState(null, null, null, new Gauge());
+            return new ResilienceState(null, null, null, null, new Gauge());
         }
         return new ResilienceState(
                 settings.ejection() == null ? null : new Ejections(backend, settings.ejection()),
+                settings.relativeEjection()
+                        ? new RelativeEjections(backend, new PeerComparison<>())
+                        : null,
                 settings.breaker() == null ? null : new CircuitBreaker(settings.breaker()),
                 settings.budget() == null ? null : new RetryBudget(settings.budget()),
                 new Gauge());
@@ -36,6 +42,36 @@ public record ResilienceState(
     ResilienceState continuing(BackendRuntime previous, @Nullable Resilience settings) {
         ResilienceState old = previous.safeguards();
         ResilienceState kept = Objects.equals(settings, previous.part().resilience()) ? old : this;
-        return new ResilienceState(ejections, kept.breaker, kept.budget, old.copies);
+        RelativeEjections continued =
+                relative == null || old.relative == null
+                        ? relative
+                        : new RelativeEjections(relative.backend(), old.relative.comparison());
+        return new ResilienceState(ejections, continued, kept.breaker, kept.budget, old.copies);
+    }
+
+    /** Returns whether the backend has either form of {@code option outlier-ejection}. */
+    public boolean ejects() {
+        return ejections != null || relative != null;
+    }
+
+    /** Restores the ejected servers that are due, at a monotonic time. */
+    public void restoreExpired(long nowMs, BackendLog log) {
+        if (ejections != null) {
+            ejections.restoreExpired(nowMs, log);
+        }
+        if (relative != null && relative.comparison().restore(nowMs)) {
+            relative.publish(log);
+        }
+    }
+
+    /** Updates the ejections after a change of the servers. Requires the backend's lock. */
+    void refresh(List<ServerRuntime> servers, long nowMs) {
+        if (relative != null) {
+            relative.refresh(nowMs);
+        }
+        if (servers.stream().noneMatch(Ejections::serves)) {
+            // A server that often fails is better than none.
+            servers.forEach(server -> server.eject(null));
+        }
     }
 }

@@ -499,7 +499,12 @@ public final class ServerRuntime implements Candidate, ServerFacts {
 
     @Override
     public boolean usable() {
-        return up && !draining && !inMaintenance && !suspended && ejection == null;
+        return isAvailable() && ejection == null;
+    }
+
+    /** Returns whether the server is usable, apart from an ejection. */
+    boolean isAvailable() {
+        return up && !draining && !inMaintenance && !suspended;
     }
 
     /**

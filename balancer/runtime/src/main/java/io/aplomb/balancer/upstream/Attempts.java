@@ -2,16 +2,19 @@ package io.aplomb.balancer.upstream;
 
 import io.aplomb.balancer.model.BackendPart;
 import io.aplomb.balancer.model.Balance;
+import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.state.BackendLog;
 import io.aplomb.balancer.state.BackendRuntime;
 import io.aplomb.balancer.state.Counter;
 import io.aplomb.balancer.state.Ejections;
 import io.aplomb.balancer.state.ResilienceState;
+import io.aplomb.balancer.state.ServerRequest;
 import io.aplomb.balancer.state.ServerRuntime;
 import io.aplomb.balancer.state.names.ConfiguredNames;
 import io.aplomb.balancer.transport.Loop;
 import io.aplomb.balancer.upstream.balance.MovingAverage;
 import io.aplomb.balancer.upstream.resilience.CircuitBreaker;
+import io.aplomb.balancer.upstream.resilience.PeerComparison.Result;
 import io.aplomb.balancer.upstream.resilience.RetryBudget;
 import io.aplomb.http.HttpHead;
 import java.util.regex.Matcher;
@@ -40,6 +43,7 @@ final class Attempts {
     private final BackendRuntime backend;
     private final ResilienceState safeguards;
     private final BackendLog log;
+    private final @Nullable ComparedRequest compared;
     private long permit = CircuitBreaker.NO_PERMIT;
 
     /** The server of the attempt in progress. */
@@ -48,21 +52,35 @@ final class Attempts {
     private long startedNs;
     private boolean lastFailed;
 
-    private Attempts(Loop loop, BackendRuntime backend, BackendLog log) {
+    private Attempts(
+            Loop loop,
+            BackendRuntime backend,
+            BackendLog log,
+            Dispatch.Owner owner,
+            Stream stream) {
         this.loop = loop;
         this.backend = backend;
         this.safeguards = backend.safeguards();
         this.log = log;
+        this.compared =
+                safeguards.relative() == null
+                        ? null
+                        : new ComparedRequest(loop, safeguards.relative(), log, owner, stream);
     }
 
     /** Returns a reporter, or null if nothing in the backend depends on outcomes. */
-    static @Nullable Attempts on(BackendRuntime backend, Loop loop, BackendLog log) {
+    static @Nullable Attempts on(
+            BackendRuntime backend,
+            Loop loop,
+            BackendLog log,
+            Dispatch.Owner owner,
+            Stream stream) {
         BackendPart part = backend.part();
         boolean needed =
                 part.resilience() != null
                         || part.balance() instanceof Balance.LeastTime
                         || part.balance() instanceof Balance.LoadHeader;
-        return needed ? new Attempts(loop, backend, log) : null;
+        return needed ? new Attempts(loop, backend, log, owner, stream) : null;
     }
 
     /** Returns whether the circuit breaker allows the request. */
@@ -96,7 +114,21 @@ final class Attempts {
         return false;
     }
 
+    /** See {@link ComparedRequest#direct}. */
+    void direct(ServerRequest selection, boolean mayRetry) {
+        if (compared != null) {
+            compared.direct(selection, mayRetry);
+        }
+    }
+
+    boolean awaitsPeer() {
+        return compared != null && compared.awaitsPeer();
+    }
+
     void start(ServerRuntime server) {
+        if (compared != null) {
+            compared.start(server);
+        }
         pending = server;
         startedNs = loop.nowNs();
     }
@@ -105,6 +137,8 @@ final class Attempts {
     void connected() {
         if (!backend.isHttp()) {
             succeeded();
+        } else if (compared != null) {
+            compared.connected();
         }
     }
 
@@ -134,6 +168,9 @@ final class Attempts {
         pending = null;
         server.feedback().timeUs().add(elapsedUs(), loop.nowMs());
         server.feedback().outlier().succeeded();
+        if (compared != null) {
+            compared.finish(Result.SUCCESS);
+        }
         if (safeguards.breaker() != null && safeguards.breaker().succeeded(permit, loop.nowMs())) {
             warn("circuit breaker is closed, requests pass again");
         }
@@ -148,6 +185,9 @@ final class Attempts {
         }
         pending = null;
         lastFailed = true;
+        if (compared != null) {
+            compared.finish(Result.ERROR);
+        }
         MovingAverage time = server.feedback().timeUs();
         double penaltyUs =
                 Math.clamp(PENALTY_FACTOR * time.value(), MIN_PENALTY_US, MAX_PENALTY_US);
@@ -167,6 +207,9 @@ final class Attempts {
      * @param unreachable whether the request ends because no server was reachable
      */
     void end(boolean unreachable) {
+        if (compared != null) {
+            compared.close();
+        }
         CircuitBreaker breaker = safeguards.breaker();
         if (breaker == null || permit == CircuitBreaker.NO_PERMIT) {
             return;

@@ -70,6 +70,23 @@ public final class Dispatch {
 
         /** Sets the key that the backend's load balancing algorithm needs. */
         void fillKey(BackendRuntime backend, ServerRequest serverRequest);
+
+        /**
+         * Returns whether the request has no body, and the owner obeys {@link Dispatch#awaitsPeer}.
+         */
+        default boolean canRepeat() {
+            return false;
+        }
+
+        /** Returns whether a part of the request body has not been sent yet. */
+        default boolean isUploading() {
+            return false;
+        }
+
+        /** Retries as after a response timeout. Called only if {@link #canRepeat}. */
+        default void abandonTrial() {
+            throw new IllegalStateException("the request cannot be repeated");
+        }
     }
 
     /** Progress of the dispatch. */
@@ -160,7 +177,7 @@ public final class Dispatch {
         attempts = 0;
         replays = 0;
         hold.start(target);
-        results = Attempts.on(target, loop, log);
+        results = Attempts.on(target, loop, log, owner, stream);
         if (results != null && !results.admit()) {
             fail(ErrorKind.CIRCUIT_OPEN);
             return;
@@ -247,6 +264,9 @@ public final class Dispatch {
         ServerRuntime failed = sameNameInBackend(previousServer);
         if (failed != null) {
             serverRequest.selection().avoid(failed);
+        }
+        if (results != null) {
+            results.direct(serverRequest, !confined && replays < retries());
         }
         owner.fillKey(target, serverRequest);
         target.assign(serverRequest, queueEntry, assignment);
@@ -440,6 +460,14 @@ public final class Dispatch {
     }
 
     /**
+     * Returns whether the request has failed on a suspected or ejected server, and needs a {@link
+     * #replay}.
+     */
+    public boolean awaitsPeer() {
+        return results != null && results.awaitsPeer();
+    }
+
+    /**
      * Returns whether {@code retries} and the retry budget allow a retry, and withdraws it from the
      * budget.
      */
@@ -466,6 +494,10 @@ public final class Dispatch {
             nginx.connectFailed(failure == ErrorKind.CONNECT_TIMEOUT);
         }
         noResponse();
+        if (awaitsPeer()) {
+            sendElsewhere();
+            return;
+        }
         if (!backend().part().retryOn().contains(RetryCondition.CONN_FAILURE) || !takeRetry()) {
             if (hold.mayWait(owner.waitingBytes())) {
                 // The health checks, if any, have not yet detected that the server is down.
@@ -513,12 +545,16 @@ public final class Dispatch {
             return false;
         }
         releaseConnection.run();
+        sendElsewhere();
+        return true;
+    }
+
+    private void sendElsewhere() {
         replays++;
         stream.metrics().retried();
         stream.timers().forgetConnection();
         leaveServer(Check.present(server, "server"));
         choose();
-        return true;
     }
 
     /**

@@ -4,6 +4,7 @@ import static io.aplomb.testkit.PrometheusSample.parsePage;
 import static io.aplomb.testkit.PrometheusSample.sample;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.balancer.observability.events.ServerEventEmitter;
 import io.aplomb.balancer.state.Counter;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
@@ -17,6 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -118,6 +121,79 @@ class ResilienceTest {
                             config.lines().toList().getLast()));
             assertThat(responders(proxy, 4)).isEqualTo("bbbb");
         }
+    }
+
+    @Test
+    void relativeOutlier_whateverItsTrialsGet_costsNoRequest_untilNoOtherIsLeft() throws Exception {
+        AtomicInteger received = new AtomicInteger();
+        AtomicReference<Consumer<Wire>> fault = new AtomicReference<>(answer(500));
+        String failing =
+                "server b 127.0.0.1:"
+                        + port(
+                                wire -> {
+                                    wire.readMessage();
+                                    received.incrementAndGet();
+                                    fault.get().accept(wire);
+                                });
+        String option = "option outlier-ejection relative";
+        String config = config(option, good('a'), failing);
+        try (RunningProxy proxy = RunningProxy.start(config)) {
+            assertThat(responders(proxy, 2)).isEqualTo("ab");
+            awaitWhileServed(proxy, () -> proxy.backend("f").servers().getLast().isEjected());
+            proxy.reload(config);
+            for (Consumer<Wire> next :
+                    List.<Consumer<Wire>>of(answer(507), _ -> {}, Wire::readHead)) {
+                fault.set(next);
+                int before = received.get();
+                awaitWhileServed(proxy, () -> received.get() > before);
+            }
+            List<String> events = new ArrayList<>();
+            new ServerEventEmitter((kind, _, text, _) -> events.add(kind + " " + text))
+                    .update(proxy.backend("f").servers().getLast());
+            assertThat(events)
+                    .containsExactly(
+                            "SERVER_DOWN ejected: its requests fail while another server answers");
+            assertThat(proxy.backend("f").counters().sum(Counter.EJECTIONS)).isEqualTo(1);
+
+            fault.set(answer(500));
+            proxy.reload(config(option, failing));
+            assertThat(responders(proxy, 4)).isEqualTo("bbbb");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"POST, ''", "DELETE, ''", "GET, x"})
+    void relativeOutlier_unsafeRequestOrOneWithABody_isNotRepeated(String method, String body) {
+        try (RunningProxy proxy =
+                        RunningProxy.start(
+                                config("option outlier-ejection relative", good('a'), bad('b')));
+                Wire client = ScriptedClient.connect(proxy.port("f"))) {
+            String request =
+                    "%s / HTTP/1.1\r\nHost: h\r\nContent-Length: %d\r\n\r\n%s"
+                            .formatted(method, body.length(), body);
+            for (String name : List.of("a", "b", "a", "b", "a", "b")) {
+                assertThat(client.send(request).readMessage()).endsWith(name);
+            }
+        }
+    }
+
+    private static Consumer<Wire> answer(int status) {
+        return wire ->
+                wire.send(
+                        "HTTP/1.1 "
+                                + status
+                                + " Error\r\nconnection: close\r\ncontent-length: 1\r\n\r\nb");
+    }
+
+    private static void awaitWhileServed(RunningProxy proxy, BooleanSupplier condition)
+            throws Exception {
+        Polling.await(
+                "the next step of the ejection",
+                () -> {
+                    assertThat(responders(proxy, 1)).isEqualTo("a");
+                    return condition.getAsBoolean();
+                },
+                () -> "");
     }
 
     @Test

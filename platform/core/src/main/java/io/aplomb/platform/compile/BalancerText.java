@@ -72,6 +72,8 @@ record BalancerText(Platform platform) {
             "default-server check inter 1s fastinter 200ms downinter 500ms fall 2 rise 1"
                     + " observe layer4 error-limit 1 on-error mark-down tcp-ut 5s";
 
+    private static final String EJECTION = "option outlier-ejection relative";
+
     static String endpoint(IpAddress address, int port) {
         return (address.v6() ? "[" + address + "]" : address.toString()) + ":" + port;
     }
@@ -273,7 +275,8 @@ record BalancerText(Platform platform) {
 
     private List<String> backend(Application application) {
         Application.Routing routing = application.routing();
-        List<String> lines = new ArrayList<>(List.of("balance roundrobin", "option hold 10s"));
+        List<String> lines =
+                new ArrayList<>(List.of("balance roundrobin", "option hold 10s", EJECTION));
         routing.sessionCookie()
                 .ifPresent(name -> lines.add("cookie %s prefix nocache".formatted(name)));
         if (platform.entry().cache()) {
@@ -299,6 +302,7 @@ record BalancerText(Platform platform) {
                         List.of(
                                 "balance roundrobin",
                                 "option hold 10s",
+                                EJECTION,
                                 "option httpchk GET " + FileServerText.HEALTH,
                                 CHECKS));
         for (String machine : application.on()) {

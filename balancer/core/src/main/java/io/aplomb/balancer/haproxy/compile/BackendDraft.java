@@ -42,6 +42,7 @@ final class BackendDraft {
     Set<RetryCondition> retryOn = Set.of(RetryCondition.CONN_FAILURE);
     int redispatchInterval;
     Resilience.@Nullable Ejection ejection;
+    boolean relativeEjection;
     Resilience.@Nullable Breaker breaker;
     Resilience.@Nullable Budget budget;
     int fullConn;
@@ -96,9 +97,9 @@ final class BackendDraft {
     }
 
     @Nullable Resilience resilience() {
-        return ejection == null && breaker == null && budget == null
+        return ejection == null && breaker == null && budget == null && !relativeEjection
                 ? null
-                : new Resilience(ejection, breaker, budget);
+                : new Resilience(ejection, breaker, budget, relativeEjection);
     }
 
     /**
@@ -119,6 +120,7 @@ final class BackendDraft {
         copy.retries = retries;
         copy.retryOn = retryOn;
         copy.ejection = ejection;
+        copy.relativeEjection = relativeEjection;
         copy.breaker = breaker;
         copy.budget = budget;
         copy.redispatchInterval = redispatchInterval;

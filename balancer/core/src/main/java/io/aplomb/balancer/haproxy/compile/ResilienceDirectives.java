@@ -15,15 +15,23 @@ final class ResilienceDirectives {
     private ResilienceDirectives() {}
 
     static void register(Registry<ProxyDraft> registry) {
-        registry.onInvertible(
-                "option outlier-ejection",
-                (line, proxy) -> proxy.backend.ejection = isOff(line) ? null : ejection(line));
+        registry.onInvertible("option outlier-ejection", ResilienceDirectives::outlierEjection);
         registry.onInvertible(
                 "option circuit-breaker",
                 (line, proxy) -> proxy.backend.breaker = isOff(line) ? null : breaker(line));
         registry.onInvertible(
                 "option retry-budget",
                 (line, proxy) -> proxy.backend.budget = isOff(line) ? null : budget(line));
+    }
+
+    private static void outlierEjection(Line line, ProxyDraft proxy) throws InvalidLineException {
+        boolean off = isOff(line);
+        boolean relative = !off && line.takeIf("relative");
+        if (relative) {
+            line.end();
+        }
+        proxy.backend.relativeEjection = relative;
+        proxy.backend.ejection = off || relative ? null : ejection(line);
     }
 
     private static boolean isOff(Line line) throws InvalidLineException {

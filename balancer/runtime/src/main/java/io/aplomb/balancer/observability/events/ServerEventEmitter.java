@@ -31,21 +31,25 @@ public final class ServerEventEmitter {
         UP,
         FAILING,
         DOWN,
+        EJECTED,
         ASIDE;
 
-        static Availability of(ServerHealth health) {
+        static Availability of(ServerHealth health, boolean ejected) {
             if (health.inMaintenance() || health.draining()) {
                 return ASIDE;
             }
             if (!health.up()) {
                 return DOWN;
             }
+            if (ejected) {
+                return EJECTED;
+            }
             return health.check().last().status().isFailure() ? FAILING : UP;
         }
     }
 
     /** Consistent snapshot of a server's availability and last check result. */
-    private record Snapshot(Availability availability, CheckResult check) {}
+    private record Snapshot(Availability availability, CheckResult check, String ejection) {}
 
     /** Emits events for any change of the server after a check, a command or an agent reply. */
     public synchronized void update(ServerRuntime server) {
@@ -54,7 +58,11 @@ public final class ServerEventEmitter {
         Snapshot now =
                 backend.read(
                         server,
-                        health -> new Snapshot(Availability.of(health), health.check().last()));
+                        health ->
+                                new Snapshot(
+                                        Availability.of(health, server.isEjected()),
+                                        health.check().last(),
+                                        server.ejection()));
         Availability before = known.put(name, now.availability());
         if (now.availability() != (before == null ? Availability.UP : before)) {
             sink.emit(kind(now.availability()), name, reason(now));
@@ -66,16 +74,19 @@ public final class ServerEventEmitter {
         return switch (availability) {
             case UP -> EventKind.SERVER_UP;
             case FAILING -> EventKind.SERVER_FAILING;
-            case DOWN -> EventKind.SERVER_DOWN;
+            case DOWN, EJECTED -> EventKind.SERVER_DOWN;
             case ASIDE -> EventKind.SERVER_SET_ASIDE;
         };
     }
 
     /**
-     * Returns the check's failure message, or an empty string if the check did not cause the
+     * Returns the reason of an ejection or the check's failure message; empty if neither caused the
      * change.
      */
     private static String reason(Snapshot now) {
+        if (now.availability() == Availability.EJECTED) {
+            return "ejected: " + now.ejection();
+        }
         CheckResult check = now.check();
         if (now.availability() == Availability.ASIDE || !check.status().isFailure()) {
             return "";

@@ -15,8 +15,10 @@ final class ResilienceColumns {
     static void backend(BackendRuntime backend, StatsRow.Builder row) {
         ResilienceState safeguards = backend.safeguards();
         Counters counters = backend.counters();
-        if (safeguards.ejections() != null) {
-            row.put(Column.EJECT_CUR, safeguards.ejections().current())
+        if (safeguards.ejects()) {
+            row.put(
+                            Column.EJECT_CUR,
+                            backend.servers().stream().filter(ServerRuntime::isEjected).count())
                     .put(Column.EJECT_TOT, counters.sum(Counter.EJECTIONS));
         }
         if (safeguards.breaker() != null) {
@@ -35,7 +37,7 @@ final class ResilienceColumns {
 
     static void server(ServerRuntime server, StatsRow.Builder row) {
         BackendRuntime backend = server.backendRuntime();
-        if (backend.safeguards().ejections() != null) {
+        if (backend.safeguards().ejects()) {
             row.put(Column.EJECT_CUR, server.isEjected() ? 1 : 0)
                     .put(Column.EJECT_TOT, server.counters().sum(Counter.EJECTIONS));
         }

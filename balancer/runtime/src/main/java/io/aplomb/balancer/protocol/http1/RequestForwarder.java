@@ -135,6 +135,23 @@ final class RequestForwarder implements Dispatch.Owner, ServerUser {
     }
 
     @Override
+    public boolean canRepeat() {
+        return !upload.hasBody() && upload.isFinished();
+    }
+
+    @Override
+    public boolean isUploading() {
+        return !upload.isFinished();
+    }
+
+    @Override
+    public void abandonTrial() {
+        if (!retry(RetryCondition.RESPONSE_TIMEOUT, false)) {
+            refuse(ErrorKind.RESPONSE_TIMEOUT);
+        }
+    }
+
+    @Override
     public void fillKey(BackendRuntime backend, ServerRequest serverRequest) {
         BalancingKey.fill(backend.part().balance(), stream, serverRequest);
     }

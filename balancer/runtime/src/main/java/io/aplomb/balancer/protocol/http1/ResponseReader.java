@@ -214,7 +214,7 @@ final class ResponseReader {
             case 502 -> RetryCondition.RESPONSE_502;
             case 503 -> RetryCondition.RESPONSE_503;
             case 504 -> RetryCondition.RESPONSE_504;
-            default -> null;
+            default -> dispatch.awaitsPeer() ? RetryCondition.RESPONSE_500 : null;
         };
     }
 }

@@ -69,13 +69,13 @@ enum RetryMode {
     }
 
     /**
-     * Starts the retry.
+     * Starts the retry, or a replay if {@link Dispatch#awaitsPeer}.
      *
      * @param releaseConnection releases the current connection
      * @return false, with nothing changed, if no attempt remains
      */
     boolean start(Dispatch dispatch, Stream stream, Runnable releaseConnection) {
-        return switch (this) {
+        return switch (dispatch.awaitsPeer() ? REPLAY : this) {
             case NONE -> false;
             case DIAL_AGAIN -> {
                 releaseConnection.run();

@@ -237,6 +237,21 @@ final class ServerFetch implements Fetch, Dispatch.Owner, ServerUser, LiveSessio
     }
 
     @Override
+    public boolean canRepeat() {
+        return upload == null;
+    }
+
+    @Override
+    public boolean isUploading() {
+        return upload != null && !upload.isFinished();
+    }
+
+    @Override
+    public void abandonTrial() {
+        onTimeout();
+    }
+
+    @Override
     public void fillKey(BackendRuntime backend, ServerRequest serverRequest) {
         BalancingKey.fill(backend.part().balance(), stream, serverRequest);
     }

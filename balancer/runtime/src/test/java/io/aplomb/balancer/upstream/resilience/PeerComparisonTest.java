@@ -1,0 +1,249 @@
+package io.aplomb.balancer.upstream.resilience;
+
+import static io.aplomb.balancer.upstream.resilience.SimulatedBackend.ANY_SERVER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.balancer.upstream.resilience.SimulatedBackend.Reply;
+import io.aplomb.balancer.upstream.resilience.SimulatedBackend.Request;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Simulates each scenario with seeds, at 3, 20 and 100 requests a second. */
+class PeerComparisonTest {
+    private static final int SEEDS = Integer.getInteger("aplomb.seeds", 6);
+    private static final long FAULT_MS = 20_000;
+    private static final Request GET = new Request(1, true, ANY_SERVER, false);
+    private static final Request POST = new Request(2, false, ANY_SERVER, false);
+    private static final Reply NO_REPLY = new Reply(false, 60_000);
+
+    private static void simulate(Request traffic, Consumer<SimulatedBackend> scenario) {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            SimulatedBackend backend = new SimulatedBackend(seed);
+            backend.every(List.of(333, 50, 10).get(seed % 3), () -> backend.send(traffic));
+            try {
+                backend.runHealthy(FAULT_MS);
+                scenario.accept(backend);
+            } catch (AssertionError failure) {
+                throw new AssertionError("seed " + seed + ": " + failure.getMessage(), failure);
+            }
+        }
+    }
+
+    private static void assertHarmless(Consumer<SimulatedBackend> scenario) {
+        for (Request traffic : List.of(GET, POST)) {
+            simulate(
+                    traffic,
+                    backend -> {
+                        scenario.accept(backend);
+                        backend.runHealthy(10_000);
+                        assertThat(backend.ejectionsMs).isEmpty();
+                    });
+        }
+    }
+
+    private static void failFirstServer(SimulatedBackend backend, long durationMs) {
+        backend.run(durationMs, (server, _) -> backend.reply(server != 0));
+    }
+
+    @Test
+    void server_thatFailsOrHangs_isEjectedOnceAndReturnsAfterItsRepair() {
+        for (Reply fault : List.of(new Reply(false, 5), NO_REPLY)) {
+            simulate(
+                    GET,
+                    backend -> {
+                        backend.run(
+                                60_000, (server, _) -> server == 0 ? fault : backend.reply(true));
+                        assertThat(backend.returnsMs).isEmpty();
+                        backend.runHealthy(12_500);
+                        assertThat(backend.lastFailedMs - FAULT_MS).isBetween(0L, 5_000L);
+                        assertThat(backend.ejectionsMs).hasSize(1);
+                        assertThat(backend.returnsMs).hasSize(1);
+                    });
+        }
+    }
+
+    @Test
+    void server_thatFailsMostRequestsAmongCommonErrors_isEjectedOnce() {
+        simulate(
+                GET,
+                backend -> {
+                    backend.run(
+                            90_000,
+                            (server, _) ->
+                                    backend.reply(
+                                            backend.random.nextInt(100) >= (server == 0 ? 85 : 2)));
+                    assertThat(backend.ejectionsMs).hasSize(1);
+                    assertThat(backend.returnsMs).isEmpty();
+                });
+    }
+
+    @Test
+    void server_withoutTrials_returnsAtGrowingIntervals() {
+        simulate(
+                POST,
+                backend -> {
+                    failFirstServer(backend, 150_000);
+                    assertThat(backend.ejectionsMs.getFirst() - FAULT_MS).isLessThan(5_000);
+                    assertThat(backend.ejectionsMs).hasSize(4);
+                });
+    }
+
+    @Test
+    void server_withOnlyPersistentClients_isEjected() {
+        simulate(
+                new Request(1, true, 0, false),
+                backend -> {
+                    backend.every(333, () -> backend.send(new Request(1, true, 1, false)));
+                    failFirstServer(backend, 5_000);
+                    assertThat(backend.ejectionsMs).hasSize(1);
+                });
+    }
+
+    @Test
+    void onlyActiveServer_thatFails_yieldsToTheBackup() {
+        simulate(
+                GET,
+                backend -> {
+                    backend.available(List.of(0), List.of(1));
+                    failFirstServer(backend, 30_000);
+                    assertThat(backend.ejectionsMs).hasSize(1);
+                    assertThat(backend.lastFailedMs - FAULT_MS).isLessThan(5_000);
+                });
+    }
+
+    @Test
+    void ejectedServer_whenTheFaultMovesToItsPeer_replacesIt() {
+        simulate(
+                GET,
+                backend -> {
+                    failFirstServer(backend, 10_000);
+                    backend.run(30_000, (server, _) -> backend.reply(server == 0));
+                    assertThat(backend.lastFailedMs - FAULT_MS - 10_000).isLessThan(5_000);
+                    assertThat(backend.ejectionsMs).hasSize(2);
+                });
+    }
+
+    @Test
+    void pause_ofTwoSeconds_ejectsNothing() {
+        assertHarmless(
+                backend ->
+                        backend.run(
+                                2_500,
+                                (server, _) ->
+                                        server == 0
+                                                ? new Reply(true, FAULT_MS + 2_900 - backend.nowMs)
+                                                : backend.reply(true)));
+        assertHarmless(backend -> failFirstServer(backend, 2_000));
+    }
+
+    @Test
+    void databaseFailover_fromWhichOneServerRecoversLater_ejectsNothing() {
+        for (Reply fault : List.of(new Reply(false, 5), NO_REPLY)) {
+            assertHarmless(
+                    backend -> {
+                        backend.run(backend.random.nextLong(3_000, 20_000), (_, _) -> fault);
+                        failFirstServer(backend, 2_000);
+                    });
+        }
+    }
+
+    @Test
+    void overload_withAGrowingQueueOnOneServer_ejectsNothing() {
+        assertHarmless(
+                backend ->
+                        backend.run(
+                                60_000,
+                                (server, _) ->
+                                        server == 0
+                                                ? new Reply(true, backend.nowMs - FAULT_MS)
+                                                : backend.reply(true)));
+    }
+
+    @Test
+    void errors_thatGrowOnAllServers_ejectNothing() {
+        assertHarmless(
+                backend ->
+                        backend.run(
+                                120_000,
+                                (_, _) ->
+                                        backend.reply(
+                                                backend.random.nextLong(120_000)
+                                                        > backend.nowMs - FAULT_MS)));
+    }
+
+    @Test
+    void restartedServer_thatIsSlowToAnswerAtFirst_isNotEjected() {
+        assertHarmless(
+                backend -> {
+                    backend.available(List.of(1), List.of());
+                    backend.available(List.of(0, 1), List.of());
+                    backend.run(
+                            10_000,
+                            (server, _) ->
+                                    server == 0
+                                            ? new Reply(true, FAULT_MS + 10_001 - backend.nowMs)
+                                            : backend.reply(true));
+                });
+    }
+
+    @Test
+    void client_thatProvokesErrorsWithACookie_ejectsNothing() {
+        assertHarmless(
+                backend -> {
+                    backend.every(5, () -> backend.send(new Request(1, true, 0, true)));
+                    backend.run(20_000, (_, request) -> backend.reply(!request.provokes()));
+                });
+    }
+
+    @Test
+    void client_thatProvokesErrorsInStepWithRoundRobin_ejectsNothing() {
+        simulate(
+                new Request(1, true, 1, false),
+                backend -> {
+                    backend.every(
+                            backend.random.nextLong(10, 700),
+                            () -> {
+                                backend.send(new Request(1, true, ANY_SERVER, true));
+                                backend.send(GET);
+                            });
+                    backend.run(60_000, (_, request) -> backend.reply(!request.provokes()));
+                    assertThat(backend.ejectionsMs).isEmpty();
+                });
+    }
+
+    @Test
+    void faultsAndServers_thatKeepChanging_neverEmptyTheBackend() {
+        simulate(
+                GET,
+                backend -> {
+                    backend.every(
+                            100,
+                            () ->
+                                    backend.send(
+                                            new Request(
+                                                    1,
+                                                    false,
+                                                    backend.random.nextInt(-1, 4),
+                                                    false)));
+                    for (int step = 0; step < 40; step++) {
+                        int up = backend.random.nextInt(1, 16);
+                        int failing = backend.random.nextInt(16);
+                        Reply fault =
+                                backend.random.nextBoolean() ? NO_REPLY : backend.reply(false);
+                        backend.available(
+                                IntStream.range(0, 4)
+                                        .filter(server -> (up >> server & 1) == 1)
+                                        .boxed()
+                                        .toList(),
+                                List.of());
+                        backend.run(
+                                backend.random.nextLong(10_000),
+                                (server, _) ->
+                                        (failing >> server & 1) == 1 ? fault : backend.reply(true));
+                    }
+                    assertThat(backend.ejectionsMs).isNotEmpty();
+                });
+    }
+}
