@@ -1,4 +1,4 @@
-# The platform of the random drill's soak tests, which replace the engine.
+# The platform of the drill's soak tests, which replace the engine.
 name: portal
 machines: {node1: 192.0.2.11, node2: 192.0.2.12, node3: 192.0.2.13}
 witness: node3
@@ -7,7 +7,7 @@ applications:
   web:
     on: [node1, node2]
     files: web
-    command: python3 server.py
+    command: /usr/bin/python3 server.py
     health: /health
     workers: {clock: {command: exec sleep infinity, single: true}}
     jobs: {tick: {schedule: "* * * * *", command: sleep 5}}

@@ -274,6 +274,15 @@ public final class Lab implements AutoCloseable {
                         .formatted(from.name(), to.name(), networkName(network)));
     }
 
+    /** Drops the frames from one machine to another that match an nftables expression. */
+    public void dropMatching(LabMachine from, LabMachine to, String match) throws IOException {
+        for (int network : from.networks()) {
+            wiring.cables().dropFrames(network, from.number(), to.number(), match);
+        }
+        recordFault(
+                "what %s sends to %s with '%s' is lost".formatted(from.name(), to.name(), match));
+    }
+
     /** Partitions two machines from each other; all others can still reach both. */
     public void cut(LabMachine one, LabMachine other) throws IOException {
         dropFrames(one, other);

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The own disk of a machine: an ext4 file system in an image file, which can lose its unsynced
- * writes, be slow and be full. It requires root. Thread-safe.
+ * writes, and be slow, full or read-only. It requires root. Thread-safe.
  *
  * <p>Only the machine mounts it, in its boot script, so the kernel releases the mount and the loop
  * device however the machine ends. Other processes therefore cannot see its files. The daemon's
@@ -49,7 +49,17 @@ public final class MachineDisk {
             done
             """;
 
+    /** A remount fails while files are open for writing, so the script reports an error to ext4. */
+    private static final String FAIL =
+            """
+            set -e; device=$(findmnt -no SOURCE --mountpoint "$0")
+            mount -o remount,errors=remount-ro "$0"
+            echo lab >"/sys/fs/ext4/loop${device#/dev/loop}/trigger_fs_error"
+            ! touch "$0" 2>/dev/null
+            """;
+
     private final LabMachine machine;
+    private volatile boolean readOnly;
     private @Nullable Process stalls;
     private @Nullable SocketForwarder forwarder;
 
@@ -114,6 +124,19 @@ public final class MachineDisk {
         }
     }
 
+    /**
+     * Makes all writes fail, as the kernel does after an error of the disk, until the next boot.
+     */
+    public void makeReadOnly() throws IOException {
+        readOnly = true;
+        machine.runChecked("sh", "-c", FAIL, mountPoint().toString());
+    }
+
+    /** Returns whether {@link #makeReadOnly} is in effect. */
+    public boolean isReadOnly() {
+        return readOnly;
+    }
+
     /** Ends the effects of {@link #fill} and {@link #slow}. */
     public void repair() throws IOException {
         endStalls();
@@ -144,6 +167,7 @@ public final class MachineDisk {
 
     /** Releases what refers to the file system. The machine is about to end. */
     synchronized void detach() throws IOException {
+        readOnly = false;
         endStalls();
         if (forwarder != null) {
             forwarder.close();

@@ -19,8 +19,8 @@ public final class BridgeNetworks implements AutoCloseable {
     /** A machine's attachment point on a network. Each boot connects a new veth pair to it. */
     private record Attachment(int network, int machine) {}
 
-    /** A direction in which frames are dropped. */
-    private record Loss(Attachment from, Attachment to) {}
+    /** A direction in which frames are dropped, if they match an nftables expression. */
+    private record Loss(Attachment from, Attachment to, String match) {}
 
     private final NetworkNamespace bridges;
     private final Map<Attachment, String> ports = new LinkedHashMap<>();
@@ -171,7 +171,13 @@ public final class BridgeNetworks implements AutoCloseable {
      * Drops frames from one machine to another on one network. The reverse direction is unaffected.
      */
     public synchronized void dropFrames(int network, int from, int to) throws IOException {
-        losses.add(new Loss(new Attachment(network, from), new Attachment(network, to)));
+        dropFrames(network, from, to, "");
+    }
+
+    /** Drops only those frames from one machine to another that match an nftables expression. */
+    public synchronized void dropFrames(int network, int from, int to, String match)
+            throws IOException {
+        losses.add(new Loss(new Attachment(network, from), new Attachment(network, to), match));
         updateDropRules();
     }
 
@@ -211,7 +217,8 @@ public final class BridgeNetworks implements AutoCloseable {
             String from = bridgePort(loss.from());
             String to = bridgePort(loss.to());
             if (from != null && to != null) {
-                rules.add("iifname \"%s\" oifname \"%s\" drop".formatted(from, to));
+                rules.add(
+                        "iifname \"%s\" oifname \"%s\" %s drop".formatted(from, to, loss.match()));
             }
         }
         lossPercents.forEach(

@@ -4,13 +4,19 @@ import io.aplomb.api.event.EventKind;
 import io.aplomb.base.Check;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.host.events.EventJournal;
+import io.aplomb.host.rpc.Json;
 import io.aplomb.lab.IsolationMode;
 import io.aplomb.lab.Lab;
 import io.aplomb.lab.cli.LabControlProtocol.LabReply;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.LabService;
+import io.aplomb.platform.drill.Injection;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,15 +24,28 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Executes control requests on a running lab and describes the results. Thread-safe. */
 final class LabRequestHandler {
+    private static final Logger LOG = LoggerFactory.getLogger(LabRequestHandler.class);
     private static final LabReply DONE = new LabReply(0, "");
     private static final Pattern DELAY = Pattern.compile("([0-9]{1,5})(ms|s)");
 
+    /** The wait after the end of a drill, because the same signal may be ending the lab. */
+    private static final long REPAIR_DELAY_MS = 1_000;
+
+    /** Actions share this lock, so that the repair after a drill follows its last fault. */
+    private final ReadWriteLock actions = new ReentrantReadWriteLock();
+
     private final Lab lab;
+    private final DrillFaults faults;
     private final DrillRequests drill;
     private final IsolationMode mode;
     private final LabStatusFormatter status;
@@ -44,6 +63,7 @@ final class LabRequestHandler {
             EventJournal journal,
             CountDownLatch end) {
         this.lab = lab;
+        this.faults = new DrillFaults(lab);
         this.drill = new DrillRequests(lab);
         this.mode = mode;
         this.status = status;
@@ -76,14 +96,56 @@ final class LabRequestHandler {
                                         lab.machine(arguments.getFirst()),
                                         arguments.subList(1, arguments.size())));
                 case "save-logs" -> new LabReply(0, drill.saveLogs(Path.of(arguments.getFirst())));
+                case "repair-after" -> {
+                    Thread.ofPlatform()
+                            .daemon()
+                            .start(() -> repairAfter(Path.of(arguments.getFirst())));
+                    yield DONE;
+                }
                 case "down" -> {
                     end.countDown();
                     yield DONE;
                 }
-                default -> new LabReply(0, act(request.getFirst(), arguments));
+                default -> {
+                    actions.readLock().lock();
+                    try {
+                        yield new LabReply(0, act(request.getFirst(), arguments));
+                    } finally {
+                        actions.readLock().unlock();
+                    }
+                }
             };
         } catch (IOException | IllegalArgumentException refused) {
             return new LabReply(1, String.valueOf(refused.getMessage()));
+        }
+    }
+
+    /**
+     * Waits for the lock of a drill, and then ends all faults unless the drill has deleted the
+     * file.
+     */
+    private void repairAfter(Path file) {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE);
+                FileLock _ = channel.lock()) {
+            if (Files.deleteIfExists(file)
+                    && !end.await(REPAIR_DELAY_MS, TimeUnit.MILLISECONDS)
+                    && lab.machine(PlatformTopology.CLIENT).isOn()) {
+                repairAll();
+            }
+        } catch (IOException | InterruptedException failed) {
+            LOG.warn("cannot end the faults of an interrupted drill: {}", failed.getMessage());
+        }
+    }
+
+    private void repairAll() throws IOException {
+        actions.writeLock().lock();
+        try {
+            String _ = act("heal", List.of());
+            for (LabMachine machine : lab.machines()) {
+                String _ = act("repair", List.of(machine.name()));
+            }
+        } finally {
+            actions.writeLock().unlock();
         }
     }
 
@@ -105,12 +167,22 @@ final class LabRequestHandler {
                 switch (request) {
                     case "heal" -> heal();
                     case "wipe" -> wipe(lab.machine(arguments.getFirst()));
+                    case "inject" ->
+                            faults.inject(Json.read(arguments.getFirst(), Injection.class));
+                    case "repair" -> {
+                        faults.repair(lab.machine(arguments.getFirst()));
+                        yield onTarget(request, arguments.getFirst());
+                    }
                     case "cut" -> cut(arguments);
                     case "slow" -> slow(lab.machine(arguments.getFirst()), arguments.getLast());
                     default -> onTarget(request, arguments.getFirst());
                 };
         String commandLine =
-                "aplomb lab %s %s".formatted(request, String.join(" ", arguments)).strip();
+                request.equals("inject")
+                        ? "aplomb drill: " + done
+                        : "aplomb lab %s %s"
+                                .formatted(request, String.join(" ", arguments))
+                                .strip();
         boolean repair = Set.of("start", "resume", "heal", "repair").contains(request);
         journal.emit(startNs, repair ? EventKind.REPAIR : EventKind.ACT, commandLine, "", Map.of());
         return done;

@@ -55,6 +55,10 @@ final class PowerCommands {
                 disk(machine).fill();
                 yield name + " has a full disk";
             }
+            case "read-only-disk" -> {
+                disk(machine).makeReadOnly();
+                yield name + " has a read-only disk";
+            }
             default -> throw new IllegalArgumentException("unknown lab command '" + command + "'");
         };
     }
@@ -66,6 +70,9 @@ final class PowerCommands {
 
     /** Ends every fault of a machine, and starts the services that have ended, as systemd would. */
     private static String repair(LabMachine machine) throws IOException {
+        if (machine.disk().filter(MachineDisk::isReadOnly).isPresent()) {
+            machine.powerOff();
+        }
         if (!machine.isOn()) {
             return machine("start", machine);
         }

@@ -10,7 +10,11 @@ import io.aplomb.platform.apply.DaemonCluster;
 import io.aplomb.platform.drill.Injection;
 import io.aplomb.platform.drill.run.LabControl;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +47,23 @@ record SocketLabControl(Path lab) implements LabControl {
         send("start", machine);
     }
 
+    /**
+     * The lab waits for a lock that the kernel releases with this process; see {@link
+     * LabRequestHandler}.
+     */
+    @Override
+    public Cleanup repairAtExit() throws IOException {
+        Path file = Files.createTempFile(lab, "drill", ".lock");
+        FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE);
+        FileLock _ = channel.lock();
+        send("repair-after", file.toString());
+        return () -> {
+            try (channel) {
+                Files.delete(file);
+            }
+        };
+    }
+
     @Override
     public Path sharedDirectory() {
         return lab.resolve("shared-disk");
@@ -67,8 +88,16 @@ record SocketLabControl(Path lab) implements LabControl {
             case HANG_DAEMON -> send("pause", daemon);
             case SLOW_DISK -> send("slow-disk", machine);
             case FULL_DISK -> send("fill-disk", machine);
-            case BLACKOUT, KILL_SERVER, HANG_SERVER ->
-                    throw new IllegalArgumentException(fault.description());
+            case READ_ONLY_DISK -> send("read-only-disk", machine);
+            case CLOSED_PORT,
+                    LARGE_PACKETS,
+                    PACKET_LOSS,
+                    HANG_SERVER,
+                    HANG_BRICK,
+                    HANG_MOUNT,
+                    FAIL_REQUESTS ->
+                    send("inject", Json.write(fault));
+            case BLACKOUT, KILL_SERVER -> throw new IllegalArgumentException(fault.description());
         }
     }
 

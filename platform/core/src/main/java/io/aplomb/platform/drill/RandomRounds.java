@@ -6,6 +6,7 @@ import io.aplomb.platform.drill.Round.Task;
 import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Entry;
 import io.aplomb.platform.model.Platform;
+import io.aplomb.platform.model.SharedFiles;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -36,33 +38,101 @@ public record RandomRounds(long seed, Platform platform, boolean disks, boolean 
     /** One round in this many holds its faults for long. */
     private static final int LONG_HOLD_ODDS = 5;
 
+    /**
+     * The attempts to draw lasting faults. About one in ten begins with a fault that no other may
+     * follow.
+     */
+    private static final int MAX_DRAWS = 20;
+
     /** More than the rounds of any drill, so that no two seeds share a round. */
     private static final long SEED_STRIDE = 1_000_003;
 
-    /** Returns the round with a number. */
+    /**
+     * Returns the round with a number. The faults of an even one last, and leave a set of machines
+     * that could serve, if the platform has such faults.
+     */
     public Round round(int number) {
         SplittableRandom random = new SplittableRandom(seed * SEED_STRIDE + number);
+        List<Round.Timed> lasting = number % 2 == 0 ? drawLasting(random) : List.of();
+        if (!lasting.isEmpty()) {
+            return withRepairs(
+                    number,
+                    Optional.empty(),
+                    lasting,
+                    random.nextLong(SHORT_HOLD_MS, LONG_HOLD_MS),
+                    random);
+        }
         List<Task> tasks = tasks();
         Optional<Task> task =
                 tasks.isEmpty() || random.nextBoolean()
                         ? Optional.empty()
                         : Optional.of(pick(tasks, Task::kind, random));
         long atMs = task.map(each -> random.nextLong(durationMs(each.kind()))).orElse(0L);
+        return withRepairs(number, task, draw(atMs, _ -> true, random), 0, random);
+    }
+
+    private List<Round.Timed> drawLasting(SplittableRandom random) {
+        for (int attempt = 0; attempt < MAX_DRAWS; attempt++) {
+            List<Round.Timed> faults = draw(0, ServingSets::couldServe, random);
+            if (faults.size() > 1) {
+                return faults;
+            }
+        }
+        return List.of();
+    }
+
+    /** Draws two or three faults, or as many as leave an acceptable state. */
+    private List<Round.Timed> draw(
+            long firstMs, Predicate<ServingSets> acceptable, SplittableRandom random) {
         List<Round.Timed> faults = new ArrayList<>();
-        List<Injection> possible = faults();
-        for (int left = random.nextInt(2, 4); left > 0 && !possible.isEmpty(); left--) {
-            atMs += faults.isEmpty() ? 0 : random.nextLong(MAX_GAP_MS);
+        List<Injection> possible = new ArrayList<>(faults());
+        for (int left = random.nextInt(2, 4); left > 0; left--) {
+            possible.removeIf(next -> !acceptable.test(stateAfter(faults, next)));
+            if (possible.isEmpty()) {
+                break;
+            }
+            long atMs =
+                    faults.isEmpty()
+                            ? firstMs
+                            : faults.getLast().atMs() + random.nextLong(MAX_GAP_MS);
             Injection fault = pickFault(possible, random);
             faults.add(new Round.Timed(atMs, fault));
-            possible = possible.stream().filter(each -> canFollow(fault, each)).toList();
+            possible.removeIf(next -> !canFollow(fault, next));
         }
-        long holdMs = random.nextInt(LONG_HOLD_ODDS) == 0 ? LONG_HOLD_MS : SHORT_HOLD_MS;
+        return faults;
+    }
+
+    private ServingSets stateAfter(List<Round.Timed> earlier, Injection next) {
+        ServingSets state = ServingSets.of(platform);
+        List<Injection> present = new ArrayList<>();
+        for (Round.Timed each : earlier) {
+            present.add(each.fault());
+            state = state.after(present);
+        }
+        present.add(next);
+        return state.after(present);
+    }
+
+    private Round withRepairs(
+            int number,
+            Optional<Task> task,
+            List<Round.Timed> faults,
+            long holdMs,
+            SplittableRandom random) {
+        long atMs = faults.getLast().atMs();
+        long usualMs = random.nextInt(LONG_HOLD_ODDS) == 0 ? LONG_HOLD_MS : SHORT_HOLD_MS;
+        long latestMs = holdMs > 0 ? MAX_GAP_MS : usualMs;
         Map<String, Long> repairsMs = new HashMap<>();
         for (String machine : platform.machines().keySet()) {
-            repairsMs.put(machine, atMs + random.nextLong(MIN_HOLD_MS, holdMs));
+            repairsMs.put(machine, atMs + random.nextLong(MIN_HOLD_MS, latestMs));
         }
         return new Round(
-                number, task, faults, repairsMs, atMs + random.nextLong(MIN_HOLD_MS, holdMs));
+                number,
+                task,
+                faults,
+                repairsMs,
+                atMs + random.nextLong(MIN_HOLD_MS, latestMs),
+                holdMs);
     }
 
     /** Returns about the time that a task takes in a lab. */
@@ -103,7 +173,18 @@ public record RandomRounds(long seed, Platform platform, boolean disks, boolean 
             case POWER -> 4;
             case KILL_SERVER -> 3;
             case BLACKOUT, ISOLATION, HANG_SERVER, KILL_DAEMON, SLOW_DISK, FULL_DISK -> 2;
-            case PAUSE, PARTITION, ONE_WAY, HANG_DAEMON -> 1;
+            case PAUSE,
+                    PARTITION,
+                    ONE_WAY,
+                    HANG_DAEMON,
+                    CLOSED_PORT,
+                    LARGE_PACKETS,
+                    PACKET_LOSS,
+                    FAIL_REQUESTS,
+                    HANG_BRICK,
+                    HANG_MOUNT,
+                    READ_ONLY_DISK ->
+                    1;
         };
     }
 
@@ -118,11 +199,12 @@ public record RandomRounds(long seed, Platform platform, boolean disks, boolean 
         if (!earlier.machine().equals(next.machine())) {
             return true;
         }
-        // A machine's daemon kills and hangs its servers.
+        // A machine's daemon kills its servers.
         return switch (earlier.kind()) {
             case POWER -> false;
-            case PAUSE -> next.kind() == Kind.POWER;
+            case PAUSE, READ_ONLY_DISK -> next.kind() == Kind.POWER;
             case KILL_DAEMON, HANG_DAEMON -> next.kind() == Kind.POWER || next.kind().isDisk();
+            case SLOW_DISK -> next.kind() != Kind.READ_ONLY_DISK;
             default -> next.port() == 0 || next.port() != earlier.port();
         };
     }
@@ -137,7 +219,10 @@ public record RandomRounds(long seed, Platform platform, boolean disks, boolean 
                             Kind.KILL_DAEMON,
                             Kind.HANG_DAEMON,
                             Kind.SLOW_DISK,
-                            Kind.FULL_DISK)
+                            Kind.FULL_DISK,
+                            Kind.READ_ONLY_DISK,
+                            Kind.LARGE_PACKETS,
+                            Kind.PACKET_LOSS)
                     .filter(kind -> disks || !kind.isDisk())
                     .forEach(kind -> faults.add(new Injection(kind, machine)));
             for (String other : platform.machines().keySet()) {
@@ -152,8 +237,26 @@ public record RandomRounds(long seed, Platform platform, boolean disks, boolean 
         faults.addAll(server("the balancer", platform.entry().balancers(), Entry.HTTP_PORT));
         for (Application each : platform.applications()) {
             faults.addAll(server(each.name(), each.on(), each.port()));
+            if (platform.entry().balanced()) {
+                faults.addAll(on(each.on(), Kind.FAIL_REQUESTS, each.name(), each.port()));
+            }
+        }
+        platform.database()
+                .ifPresent(
+                        database ->
+                                faults.addAll(
+                                        on(database.on(), Kind.CLOSED_PORT, "", database.port())));
+        for (SharedFiles files : platform.files().filter(SharedFiles::isVolume).stream().toList()) {
+            faults.addAll(on(files.on(), Kind.HANG_BRICK, "", 0));
+            faults.addAll(on(platform.applicationMachines(), Kind.HANG_MOUNT, files.mount(), 0));
         }
         return faults;
+    }
+
+    private static List<Injection> on(List<String> machines, Kind kind, String subject, int port) {
+        return machines.stream()
+                .map(machine -> new Injection(kind, machine, subject, port))
+                .toList();
     }
 
     private static List<Injection> server(String name, List<String> machines, int port) {

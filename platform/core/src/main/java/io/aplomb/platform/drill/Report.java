@@ -29,9 +29,11 @@ public record Report(
      * @param writes the rows; empty without a database
      * @param fileWrites the appends to the shared files; empty without those
      * @param sessions empty unless the balancers move database sessions, and all have answered
+     * @param service empty if the event moves the service to another site
      * @param recoveryMs the time until every part was in service again
      * @param problem what had not recovered when the drill gave up, or empty
-     * @param violations the {@link Invariants} that did not hold
+     * @param violations the {@link Invariants} and the parts of the {@link ServiceCheck} that did
+     *     not hold
      */
     public record Trial(
             String kind,
@@ -40,6 +42,7 @@ public record Report(
             Optional<Writes> writes,
             Optional<Writes> fileWrites,
             Optional<Sessions> sessions,
+            Optional<Service> service,
             long recoveryMs,
             String problem,
             List<String> violations) {
@@ -48,8 +51,17 @@ public record Report(
             violations = List.copyOf(violations);
         }
 
-        /** Returns a copy with other violations. */
+        /** Returns a copy with further violations. */
         public Trial withViolations(List<String> found) {
+            return with(service, found);
+        }
+
+        /** Returns a copy with the results of a {@link ServiceCheck}. */
+        public Trial withService(Service measured, List<String> found) {
+            return with(Optional.of(measured), found);
+        }
+
+        private Trial with(Optional<Service> measured, List<String> found) {
             return new Trial(
                     kind,
                     event,
@@ -57,9 +69,10 @@ public record Report(
                     writes,
                     fileWrites,
                     sessions,
+                    measured,
                     recoveryMs,
                     problem,
-                    found);
+                    Stream.concat(violations.stream(), found.stream()).toList());
         }
 
         /** Returns whether the platform recovered, and kept all its promises. */
@@ -90,6 +103,23 @@ public record Report(
             long outageMs,
             long longestMs,
             String firstFailure) {}
+
+    /**
+     * The measurements of a {@link ServiceCheck}.
+     *
+     * @param downMs the longest outage while some set of machines could serve
+     * @param lasting empty unless the drill has kept the faults, and waited for the service
+     */
+    public record Service(long downMs, long limitMs, Optional<Lasting> lasting) {}
+
+    /**
+     * The service while the faults lasted.
+     *
+     * @param couldServe whether they left a set of machines that could serve
+     * @param served whether all requests succeeded again before the repair
+     * @param afterMs the time until then, or else until the repair
+     */
+    public record Lasting(boolean couldServe, boolean served, long afterMs) {}
 
     /**
      * The writes of a trial to one kind of storage.

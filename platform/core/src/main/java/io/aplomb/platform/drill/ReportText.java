@@ -2,6 +2,7 @@ package io.aplomb.platform.drill;
 
 import io.aplomb.base.TextTable;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -35,7 +36,32 @@ public final class ReportText {
                 + trial.writes().map(each -> ", %s writes lost".formatted(lost(each))).orElse("")
                 + trial.fileWrites()
                         .map(each -> ", %s file writes lost".formatted(lost(each)))
+                        .orElse("")
+                + lasting(trial)
+                        .map(
+                                each ->
+                                        (each.served() ? ", served after " : ", not served within ")
+                                                + seconds(each.afterMs()))
                         .orElse("");
+    }
+
+    private static Optional<Report.Lasting> lasting(Report.Trial trial) {
+        return trial.service().flatMap(Report.Service::lasting);
+    }
+
+    private static boolean hasLasting(Report report) {
+        return report.trials().stream().anyMatch(each -> lasting(each).isPresent());
+    }
+
+    private static List<String> serviceCells(Report.Service service) {
+        return List.of(
+                service.lasting()
+                        .map(each -> (each.served() ? "" : "over ") + seconds(each.afterMs()))
+                        .orElse("-"),
+                seconds(service.downMs()),
+                service.lasting().map(Report.Lasting::couldServe).orElse(true)
+                        ? seconds(service.limitMs())
+                        : "none");
     }
 
     private static String lost(Report.Writes writes) {
@@ -59,6 +85,9 @@ public final class ReportText {
             columns.addAll(List.of("File pause", "Lost in files"));
         }
         columns.add("Recovery");
+        if (hasLasting(report)) {
+            columns.addAll(List.of("Served after", "Down", "Limit"));
+        }
         return columns;
     }
 
@@ -78,6 +107,10 @@ public final class ReportText {
             cells.addAll(cells(trial.fileWrites()));
         }
         cells.add(trial.problem().isEmpty() ? seconds(trial.recoveryMs()) : "none");
+        if (hasLasting(report)) {
+            cells.addAll(
+                    trial.service().map(ReportText::serviceCells).orElse(List.of("-", "-", "-")));
+        }
         return cells;
     }
 
@@ -91,6 +124,16 @@ public final class ReportText {
         lines.add(
                 "No request is retried. The outage is the time in which requests failed or took more than %s."
                         .formatted(seconds(report.slowMs())));
+        report.trials().stream()
+                .flatMap(each -> each.service().stream())
+                .max(Comparator.comparingLong(Report.Service::downMs))
+                .ifPresent(
+                        worst ->
+                                lines.add(
+                                        "While some machines could serve, the service was down for at most %s at a time; the limit is %s."
+                                                .formatted(
+                                                        seconds(worst.downMs()),
+                                                        seconds(worst.limitMs()))));
         for (Report.Trial each : report.trials()) {
             if (each.requests().failed() > 0) {
                 lines.add(

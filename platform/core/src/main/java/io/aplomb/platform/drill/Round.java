@@ -13,13 +13,16 @@ import java.util.stream.Collectors;
  * @param faults in the order of their times
  * @param repairsMs the time at which all faults of a machine end, for every machine
  * @param healMs the time at which the faults of the network end
+ * @param holdMs the least time for which all faults stay while the drill waits for the service,
+ *     which postpones the repairs; 0 if it does not wait
  */
 public record Round(
         int number,
         Optional<Task> task,
         List<Timed> faults,
         Map<String, Long> repairsMs,
-        long healMs) {
+        long healMs,
+        long holdMs) {
     /** Copies the collections. */
     public Round {
         faults = List.copyOf(faults);
@@ -48,6 +51,13 @@ public record Round(
             SWITCHOVER
         }
 
+        /** Returns the fault that the command is to end, if there is one. */
+        public Optional<Injection> fault() {
+            return kind == Kind.REPLACEMENT
+                    ? Optional.of(new Injection(Injection.Kind.POWER, subject))
+                    : Optional.empty();
+        }
+
         /** Returns what happens, as a noun. */
         public String description() {
             return switch (kind) {
@@ -67,6 +77,7 @@ public record Round(
                         faults.stream()
                                 .map(each -> each.fault().description())
                                 .collect(Collectors.joining(", ")),
-                        task.map(each -> ", during " + each.description()).orElse(""));
+                        task.map(each -> ", during " + each.description())
+                                .orElse(holdMs > 0 ? ", lasting" : ""));
     }
 }

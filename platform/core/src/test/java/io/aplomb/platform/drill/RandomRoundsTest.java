@@ -7,6 +7,7 @@ import io.aplomb.platform.drill.Injection.Kind;
 import io.aplomb.platform.drill.Round.Task;
 import io.aplomb.platform.file.PlatformReader;
 import io.aplomb.platform.model.Platform;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -23,7 +24,7 @@ class RandomRoundsTest {
             applications:
               web: {on: [node1, node2], command: serve}
             """;
-    private static final String FULL =
+    static final String FULL =
             BARE
                     + """
                     database: {engine: postgresql, on: [node1, node2]}
@@ -31,12 +32,15 @@ class RandomRoundsTest {
                     backups: {to: /mnt/backups}
                     """;
 
+    static Platform platform(String file) {
+        return PlatformReader.read("platform.yaml", file, _ -> true, new Diagnostics())
+                .orElseThrow()
+                .main();
+    }
+
     private static List<Round> rounds(long seed, String file, boolean disksAndReleases) {
-        Platform platform =
-                PlatformReader.read("platform.yaml", file, _ -> true, new Diagnostics())
-                        .orElseThrow()
-                        .main();
-        RandomRounds rounds = new RandomRounds(seed, platform, disksAndReleases, disksAndReleases);
+        RandomRounds rounds =
+                new RandomRounds(seed, platform(file), disksAndReleases, disksAndReleases);
         return IntStream.rangeClosed(1, 300).mapToObj(rounds::round).toList();
     }
 
@@ -56,7 +60,7 @@ class RandomRoundsTest {
     void round_staysTheSameInEveryBuild() {
         assertThat(rounds(1, FULL, true).getFirst().description())
                 .isEqualTo(
-                        "round 1: cut the power of node3, hang the balancer on node1, during the backup 'database'");
+                        "round 1: hang the daemon on node3, make the disk of node3 read-only, during the backup 'database'");
     }
 
     @Test
@@ -70,6 +74,22 @@ class RandomRoundsTest {
                     .hasSize(3)
                     .allMatch(each -> each > startsMs.getLast());
         }
+    }
+
+    @Test
+    void everySecondRound_lasts_andLeavesASetThatCouldServe() {
+        Platform platform = platform(FULL);
+        List<Round> lasting =
+                rounds(1, FULL, true).stream().filter(round -> round.holdMs() > 0).toList();
+
+        assertThat(lasting).hasSize(150);
+        for (Round round : lasting) {
+            FaultHistory history = new FaultHistory(platform, 0);
+            round.faults().forEach(timed -> history.begin(timed.fault(), timed.atMs()));
+            assertThat(history.couldServe()).as(round.description()).isTrue();
+        }
+        assertThat(faults(lasting).map(Injection::kind))
+                .hasSameElementsAs(EnumSet.complementOf(EnumSet.of(Kind.BLACKOUT, Kind.SLOW_DISK)));
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the forms of a drill's report. */
@@ -18,6 +19,7 @@ class ReportTest {
                         Optional.of(new Report.Writes(70, 100, 0, Optional.empty())),
                         Optional.empty(),
                         Optional.of(Report.Sessions.NONE),
+                        Optional.empty(),
                         1500,
                         "",
                         List.of());
@@ -29,6 +31,7 @@ class ReportTest {
                         Optional.of(new Report.Writes(200, 6000, lost, Optional.empty())),
                         Optional.empty(),
                         Optional.of(new Report.Sessions(7, 1)),
+                        Optional.empty(),
                         20_000,
                         problem,
                         List.of());
@@ -53,6 +56,29 @@ class ReportTest {
                         Not tried: the site.
                         Passed: the platform recovered from 2 event(s), and lost no acknowledged write.
                         """);
+    }
+
+    @Test
+    void lastingFault_hasItsTimeBesideTheLimit() {
+        Report.Trial trial = report(0, "").trials().getLast();
+        List<Report.Trial> trials =
+                Stream.of(
+                                new Report.Lasting(true, true, 4_200),
+                                new Report.Lasting(false, false, 35_000))
+                        .map(
+                                lasting ->
+                                        trial.withService(
+                                                new Report.Service(
+                                                        3_900, 5_000, Optional.of(lasting)),
+                                                List.of()))
+                        .toList();
+
+        assertThat(ReportText.of(new Report("portal", "", 900, trials, List.of())))
+                .containsSubsequence(
+                        "SERVED AFTER  DOWN   LIMIT\n",
+                        "4.2 s         3.9 s  5.0 s\n",
+                        "over 35.0 s   3.9 s  none\n",
+                        "down for at most 3.9 s at a time; the limit is 5.0 s.");
     }
 
     @Test
@@ -86,6 +112,7 @@ class ReportTest {
                         new Report.Requests(300, 200, 0, 10_000, 15_000, "status 503"),
                         Optional.of(new Report.Writes(200, 6000, 0, Optional.empty())),
                         Optional.of(new Report.Writes(90, 9000, lostInFiles, announced)),
+                        Optional.empty(),
                         Optional.empty(),
                         20_000,
                         "",

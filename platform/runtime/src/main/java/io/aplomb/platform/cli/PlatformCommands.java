@@ -28,6 +28,7 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The commands of {@link PlatformSpec}, on this machine.
@@ -227,6 +229,7 @@ public record PlatformCommands(
 
     private int drill(Arguments command) throws IOException, InterruptedException {
         Optional<RandomOptions> random = RandomOptions.of(command);
+        Optional<Duration> limit = limit(command);
         Source source = source(command);
         Set<Fault.Kind> kinds = kinds(command.list(PlatformSpec.ONLY));
         Drill drill = prepareDrill(command, source);
@@ -234,8 +237,8 @@ public record PlatformCommands(
         random.ifPresent(each -> out.println("Seed " + each.seed()));
         Report report =
                 random.isEmpty()
-                        ? drill.run(kinds, command.list(PlatformSpec.SKIP), pages)
-                        : new RandomDrill(drill, source)
+                        ? drill.run(kinds, command.list(PlatformSpec.SKIP), pages, limit)
+                        : new RandomDrill(drill, source, limit)
                                 .run(
                                         random.get().seed(),
                                         random.get().first(),
@@ -282,8 +285,22 @@ public record PlatformCommands(
         return new Drill(cluster, compile(source, site), out::println);
     }
 
+    private static Optional<Duration> limit(Arguments command) throws IOException {
+        Optional<String> seconds = command.value(PlatformSpec.LIMIT);
+        if (seconds.isPresent() && !seconds.get().matches("[1-9]\\d{0,3}")) {
+            throw new IOException(
+                    "'%s' is not a limit; write 1 to 9999 seconds, such as 15"
+                            .formatted(seconds.get()));
+        }
+        return seconds.map(Long::parseLong).map(Duration::ofSeconds);
+    }
+
     private static Set<Fault.Kind> kinds(List<String> labels) throws IOException {
-        List<String> known = Arrays.stream(Fault.Kind.values()).map(Fault.Kind::label).toList();
+        List<String> known =
+                Stream.concat(
+                                Arrays.stream(Fault.Kind.values()).map(Fault.Kind::label),
+                                Stream.of(Fault.LASTING))
+                        .toList();
         for (String label : labels) {
             if (!known.contains(label)) {
                 throw new IOException(
@@ -292,7 +309,7 @@ public record PlatformCommands(
             }
         }
         return Arrays.stream(Fault.Kind.values())
-                .filter(each -> labels.isEmpty() ? each.isDefault() : labels.contains(each.label()))
+                .filter(each -> labels.isEmpty() ? each.isDefault() : each.isNamedIn(labels))
                 .collect(Collectors.toSet());
     }
 }

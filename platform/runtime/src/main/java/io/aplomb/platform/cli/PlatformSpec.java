@@ -39,6 +39,7 @@ public final class PlatformSpec {
     static final String ONLY = "--only";
     static final String SKIP = "--skip";
     static final String PAGE = "--page";
+    static final String LIMIT = "--limit";
     static final String RANDOM = "--random";
     static final String SEED = "--seed";
     static final String ROUNDS = "--rounds";

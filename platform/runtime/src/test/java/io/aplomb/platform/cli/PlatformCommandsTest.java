@@ -78,11 +78,18 @@ class PlatformCommandsTest {
     void randomDrill_withBadOptionsOrWithoutALab_isRefused() {
         Map<String, String> errors =
                 Map.of(
-                        "--random", "it needs a lab",
-                        "--seed 1", "need --random",
-                        "--random --seed x", "'x' is not a seed",
-                        "--random --rounds 5-3", "'5-3' names no rounds",
-                        "--random --only machine", "leave out --only");
+                        "--random",
+                        "it needs a lab",
+                        "--limit 0",
+                        "'0' is not a limit",
+                        "--seed 1",
+                        "need --random",
+                        "--random --seed x",
+                        "'x' is not a seed",
+                        "--random --rounds 5-3",
+                        "'5-3' names no rounds",
+                        "--random --only machine",
+                        "leave out --only");
 
         errors.forEach(
                 (options, error) -> {

@@ -21,12 +21,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(1800)
 class UnsyncedWritesSoak {
     /**
-     * This round cuts the power of all machines after 8 s. The sync at its start protects what the
+     * This round cuts the power of all machines after 7 s. The sync at its start protects what the
      * drill has prepared, so that only the clients' writes are at risk.
      */
     private static final String DRILL =
             """
-            aplomb drill --lab --random --seed 161 --rounds 1 2>&1 |
+            aplomb drill --lab --random --seed 10979 --rounds 1 2>&1 |
               while IFS= read -r line; do echo "$line"; case $line in 'round 1: '*s) sync ;; esac; done
             """;
 
@@ -96,8 +96,8 @@ class UnsyncedWritesSoak {
 
         assertThat(drill())
                 .containsPattern("FAILED: \\d+ acknowledged write\\(s\\) were lost")
-                .contains("Round 1 of seed 161 has failed");
-        lab.must("test -s drill-161-1/node1/aplomb.log");
+                .contains("Round 1 of seed 10979 has failed");
+        lab.must("test -s drill-10979-1/node1/aplomb.log");
     }
 
     @Test

@@ -37,6 +37,7 @@ final class WordPressSite {
     /** Builds the platform, and creates the first user. */
     void install() throws Exception {
         lab.copy("examples/platforms/wordpress/.", ".");
+        lab.must("cp note.php site/public");
         // The lab reaches no other network, so each check for updates would wait for its timeout.
         lab.must(
                 "sed -i 's/^require_once/define(\"WP_HTTP_BLOCK_EXTERNAL\", true);\\n&/' site/public/wp-config.php");
@@ -79,6 +80,17 @@ final class WordPressSite {
                                 .output())
                 .contains(" 403 ");
         return path;
+    }
+
+    /**
+     * Runs one round of a random drill, whose faults last, with a page that writes to the database
+     * and to the shared files.
+     */
+    void drill() throws Exception {
+        assertThat(story.get("/note.php")).contains("stored ");
+        assertThat(lab.must("aplomb drill --lab --random --seed 56 --rounds 2-2 --page /note.php"))
+                .contains(", lasting\n", ", served after ", "\nPassed: ")
+                .doesNotContain("could not ");
     }
 
     /** Deploys a second release. */

@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Deploys and updates Debian's WordPress, from the example's file, and replaces a machine. */
+/**
+ * Deploys and updates Debian's WordPress, from the example's file, replaces a machine, and runs a
+ * short random drill.
+ */
 @RunsClusters
 @Isolated("its three machines need both processors")
 @Timeout(1200)
@@ -37,6 +40,7 @@ class WordPressTest {
                         site.releaseAgain();
                         return site.releaseBroken();
                     });
+            site.drill();
             assertThat(new ApplicationStory(lab).get(upload)).contains("an upload");
         } finally {
             lab.printLogsAndRemove();

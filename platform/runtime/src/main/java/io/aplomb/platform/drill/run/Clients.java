@@ -36,13 +36,22 @@ final class Clients implements AutoCloseable {
 
     /** Starts the clients at the first of the sites. */
     Clients(Work work, List<DrillSite> sites) {
+        this(work, sites, false);
+    }
+
+    /** Starts the clients, whose {@link RequestLoad} can be steady. */
+    Clients(Work work, List<DrillSite> sites, boolean isSteady) {
         AtomicReference<DrillSite> current = new AtomicReference<>(sites.getFirst());
         Supplier<DrillSite> site = () -> Objects.requireNonNull(current.get());
         this.paths = work.paths();
         this.active = current;
-        this.requests = new RequestLoad(sites.getFirst().pages(paths));
+        this.requests = new RequestLoad(sites.getFirst().pages(paths), isSteady);
         this.rows = work.table().map(data -> new WriteLoad(data, sites, site));
         this.files = work.files().map(data -> new WriteLoad(data, sites, site));
+    }
+
+    RequestLoad requests() {
+        return requests;
     }
 
     /** Sends the clients to another site, as a change of the public name would. */
@@ -96,6 +105,7 @@ final class Clients implements AutoCloseable {
                 rowWrites,
                 fileWrites,
                 sessions,
+                Optional.empty(),
                 recoveryMs,
                 String.join("; ", problems),
                 List.of());

@@ -38,6 +38,12 @@ public record Drill(
         Consumer<String> out) {
     private static final Duration READY_LIMIT = Duration.ofSeconds(30);
 
+    /**
+     * The default limit of an outage after one lasting fault, which needs no boot and no long
+     * timeout.
+     */
+    private static final Duration LASTING_LIMIT = Duration.ofSeconds(30);
+
     /** Creates a drill of a real platform. */
     public Drill(Cluster cluster, Desired desired, Consumer<String> out) {
         this(cluster, Optional.empty(), desired, Optional.empty(), out);
@@ -49,18 +55,28 @@ public record Drill(
      * @param kinds the kinds of events to cause
      * @param skipped the instances and machines to leave alone
      * @param paths the pages to request; by default the first page of each application
+     * @param limit the longest acceptable outage while some machines could serve, if not the
+     *     default
      * @throws IOException if it cannot begin
      */
-    public Report run(Set<Fault.Kind> kinds, List<String> skipped, List<String> paths)
+    public Report run(
+            Set<Fault.Kind> kinds,
+            List<String> skipped,
+            List<String> paths,
+            Optional<Duration> limit)
             throws IOException, InterruptedException {
         String startedAt = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
         List<String> notTried = new ArrayList<>();
         List<Fault> faults = select(kinds, skipped, notTried);
         Clients.Work work = begin(paths);
         List<Report.Trial> trials = new ArrayList<>();
+        if (faults.stream().anyMatch(each -> each.kind().isLasting())) {
+            missingPage(paths).ifPresent(notTried::add);
+        }
+        LabControl.Cleanup cleanup = lab.isPresent() ? lab.get().repairAtExit() : () -> {};
         for (Fault fault : faults) {
             String number = "[%d/%d] ".formatted(trials.size() + 1, faults.size());
-            Report.Trial trial = attempt(fault, work, line -> out.accept(number + line));
+            Report.Trial trial = attempt(fault, work, limit, line -> out.accept(number + line));
             trials.add(trial);
             out.accept(Applier.INDENT + ReportText.line(trial));
             if (!trial.problem().isEmpty() && trials.size() < faults.size()) {
@@ -68,9 +84,17 @@ public record Drill(
                 break;
             }
         }
+        cleanup.cancel();
         work.data().forEach(this::remove);
         return new Report(
                 desired.platform().name(), startedAt, RequestLoad.SLOW_MS, trials, notTried);
+    }
+
+    /** Returns what a drill leaves untested if the user has named no page. */
+    Optional<String> missingPage(List<String> paths) {
+        return paths.isEmpty() && desired.platform().database().isPresent()
+                ? Optional.of("a page that is known to need the database; name one with --page")
+                : Optional.empty();
     }
 
     /** Waits for a healthy platform, and prepares its storage for the clients. */
@@ -149,10 +173,13 @@ public record Drill(
         if (lab.isEmpty() && faults.removeIf(each -> each.kind() == Fault.Kind.NETWORK)) {
             notTried.add("the loss of the network, which only a lab can cause");
         }
+        if (lab.isEmpty() && faults.removeIf(each -> each.kind().isLasting())) {
+            notTried.add("the lasting faults, which only a lab can cause");
+        }
         if (faults.stream().anyMatch(each -> each.kind().needsDisks())
                 && (lab.isEmpty() || !lab.get().hasDisks())) {
             faults.removeIf(each -> each.kind().needsDisks());
-            notTried.add("slow and full disks, which need aplomb lab up --disks");
+            notTried.add("slow, full and read-only disks, which need aplomb lab up --disks");
         }
         if (lab.isEmpty() && faults.removeIf(each -> each.kind() == Fault.Kind.MACHINE)) {
             notTried.add("the loss of a machine, which only a lab can cause");
@@ -170,10 +197,18 @@ public record Drill(
         return faults;
     }
 
-    private Report.Trial attempt(Fault fault, Clients.Work work, Consumer<String> announce)
+    private Report.Trial attempt(
+            Fault fault, Clients.Work work, Optional<Duration> limit, Consumer<String> announce)
             throws InterruptedException {
-        try (Trial trial = new Trial(sites(fault), work, lab)) {
-            return trial.run(fault, announce);
+        boolean lasts = fault.kind().isLasting();
+        Duration usual = lasts ? LASTING_LIMIT : Trial.SERVICE_LIMIT;
+        try {
+            if (lasts) {
+                new LastingEvents(site(), lab.orElseThrow()).prepare(fault);
+            }
+            try (Trial trial = new Trial(sites(fault), work, lab, limit.orElse(usual), lasts)) {
+                return trial.run(fault, announce);
+            }
         } catch (IOException failed) {
             String label = fault.kind().label();
             return unmeasured(label, (label + " " + fault.subject()).strip(), failed);
@@ -185,6 +220,7 @@ public record Drill(
                 kind,
                 event,
                 new Report.Requests(0, 0, 0, 0, 0, ""),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),

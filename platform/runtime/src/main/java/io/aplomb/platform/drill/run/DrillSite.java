@@ -1,14 +1,21 @@
 package io.aplomb.platform.drill.run;
 
+import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.DatabaseStatus.MemberState;
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.databases.admin.DatabaseAdmin;
+import io.aplomb.databases.failover.Change;
 import io.aplomb.platform.apply.Cluster;
 import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.drill.Page;
+import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.node.MachineClient;
 import io.aplomb.platform.plan.Health;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -59,6 +66,39 @@ record DrillSite(Desired desired, Cluster cluster, Optional<Power> power) {
                 .max(Comparator.comparing(DatabaseStatus.DatabaseMember::voter))
                 .orElseThrow(() -> new IOException("no replica of the database is streaming"))
                 .node();
+    }
+
+    Instance instance(String id) {
+        return desired().instances().stream()
+                .filter(each -> each.id().equals(id))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    String roles(String machine) throws IOException {
+        List<String> roles = new ArrayList<>();
+        if (desired().address().isPresent() && entryMachine().equals(machine)) {
+            roles.add("address");
+        }
+        if (platform().database().isPresent() && primary().equals(machine)) {
+            roles.add("primary");
+        }
+        return roles.isEmpty() ? "" : " (" + String.join(", ", roles) + ")";
+    }
+
+    String leader() throws IOException {
+        ClusterOverview overview = cluster.snapshot().cluster();
+        if (overview == null || overview.leader().isEmpty()) {
+            throw new IOException("the cluster has no leader");
+        }
+        return overview.leader();
+    }
+
+    void switchOver(String machine) throws CommandFailure, IOException, InterruptedException {
+        cluster.databases()
+                .switchOver(
+                        Database.SET,
+                        new Change.Switchover(machine, DatabaseAdmin.DRAIN.toMillis(), false));
     }
 
     String location(String resource) throws IOException {

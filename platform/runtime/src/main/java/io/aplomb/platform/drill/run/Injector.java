@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** Causes the faults of a round in a lab, and repairs them. Thread-safe. */
-record Injector(DrillSite site, LabControl lab, Consumer<String> out) {
+record Injector(DrillSite site, LabControl lab, ServiceWatch watch, Consumer<String> out) {
     /** Returns, once all is repaired, the number of faults that had a target. */
     int run(Round round) throws IOException, InterruptedException {
         int caused = 0;
@@ -25,9 +25,8 @@ record Injector(DrillSite site, LabControl lab, Consumer<String> out) {
             TimeUnit.MILLISECONDS.sleep(each.atMs() - lastMs);
             lastMs = each.atMs();
             try {
-                begin(
-                        each.fault(),
-                        round.repairsMs().getOrDefault(each.fault().machine(), 0L) - lastMs);
+                watch.begin(each.fault());
+                begin(each.fault());
                 caused++;
             } catch (IOException absent) {
                 // An earlier fault, or the task, may have stopped the server.
@@ -36,15 +35,17 @@ record Injector(DrillSite site, LabControl lab, Consumer<String> out) {
                                 .formatted(each.fault().description(), absent.getMessage()));
             }
         }
+        if (round.holdMs() > 0) {
+            watch.hold(Duration.ofMillis(round.holdMs()));
+        }
         repair(round, lastMs);
+        watch.end(_ -> true);
         return caused;
     }
 
-    private void begin(Injection fault, long durationMs) throws IOException, InterruptedException {
+    private void begin(Injection fault) throws IOException, InterruptedException {
         switch (fault.kind()) {
             case KILL_SERVER -> site.machine(fault.machine()).kill(fault.port());
-            case HANG_SERVER ->
-                    site.machine(fault.machine()).hang(fault.port(), Duration.ofMillis(durationMs));
             case BLACKOUT -> {
                 // No machine may outlive another for long enough to act on its loss.
                 onAll(Injection.Kind.PAUSE);
@@ -67,10 +68,9 @@ record Injector(DrillSite site, LabControl lab, Consumer<String> out) {
 
     private void repair(Round round, long nowMs) throws IOException, InterruptedException {
         List<Callable<Boolean>> all = new ArrayList<>();
-        all.add(after(round.healMs() - nowMs, lab::heal));
+        all.add(after(round.healMs() - nowMs, this::heal));
         round.repairsMs()
-                .forEach(
-                        (machine, atMs) -> all.add(after(atMs - nowMs, () -> lab.repair(machine))));
+                .forEach((machine, atMs) -> all.add(after(atMs - nowMs, () -> repair(machine))));
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (Future<Boolean> each : threads.invokeAll(all)) {
                 boolean _ = each.get();
@@ -78,6 +78,16 @@ record Injector(DrillSite site, LabControl lab, Consumer<String> out) {
         } catch (ExecutionException failed) {
             throw new IOException(Objects.requireNonNull(failed.getCause()).getMessage(), failed);
         }
+    }
+
+    private void repair(String machine) throws IOException {
+        lab.repair(machine);
+        watch.end(fault -> !fault.kind().isNetwork() && fault.machine().equals(machine));
+    }
+
+    private void heal() throws IOException {
+        lab.heal();
+        watch.end(fault -> fault.kind().isNetwork());
     }
 
     private interface Action {

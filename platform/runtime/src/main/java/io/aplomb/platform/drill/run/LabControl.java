@@ -20,13 +20,22 @@ public interface LabControl extends Power {
      */
     record Sighting(String role, String holder) {}
 
+    /** A repair that the lab has been asked to do later. */
+    interface Cleanup {
+        /** Withdraws the request. */
+        void cancel() throws IOException;
+    }
+
+    /** Makes the lab end all faults when this process ends, even if it is killed. */
+    Cleanup repairAtExit() throws IOException;
+
     /** Returns a directory that all machines share, and that is removed with the lab. */
     Path sharedDirectory();
 
     /** Returns whether the machines have their own disks, which lose unsynced writes. */
     boolean hasDisks() throws IOException;
 
-    /** Causes a fault of one machine or of the network, other than that of a server. */
+    /** Causes a fault of one machine or of the network, other than the kill of a server. */
     void inject(Injection fault) throws IOException;
 
     /** Ends all faults of a machine: it is then on, and its daemon runs. */

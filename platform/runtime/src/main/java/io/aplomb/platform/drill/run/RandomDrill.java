@@ -12,6 +12,7 @@ import io.aplomb.platform.drill.WriteLedger;
 import io.aplomb.platform.plan.Redundancy;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -35,10 +36,17 @@ public final class RandomDrill {
     private final Administrator administrator;
     private final DrillCommits commits = new DrillCommits(new WriteLedger());
     private final Consumer<String> note;
+    private final Duration limit;
     private int faults;
 
-    /** Prepares the random form of a drill, which must have a lab. */
-    public RandomDrill(Drill drill, Source source) throws IOException {
+    /**
+     * Prepares the random form of a drill, which must have a lab.
+     *
+     * @param limit the longest acceptable outage while some machines could serve, if not the
+     *     default
+     */
+    public RandomDrill(Drill drill, Source source, Optional<Duration> limit) throws IOException {
+        this.limit = limit.orElse(Trial.SERVICE_LIMIT);
         this.drill = drill;
         this.site = drill.site();
         this.lab = drill.lab().orElseThrow();
@@ -66,6 +74,7 @@ public final class RandomDrill {
                         lab.hasDisks(),
                         administrator.releaseDirectory().isPresent());
         List<Report.Trial> trials = new ArrayList<>();
+        LabControl.Cleanup cleanup = lab.repairAtExit();
         try (RoleWatch roles = new RoleWatch(site.desired(), lab)) {
             for (int number = first; number <= last; number++) {
                 Report.Trial trial = attempt(rounds.round(number), number == last, work, roles);
@@ -86,18 +95,20 @@ public final class RandomDrill {
                                             administrator.restores(),
                                             roles.jobRuns()));
         }
+        cleanup.cancel();
         if (trials.getLast().passed()) {
             work.data().forEach(drill::remove);
             drill.remove(commits);
         }
-        return new Report(site.name(), startedAt, RequestLoad.SLOW_MS, trials, notTried(rounds));
+        return new Report(
+                site.name(), startedAt, RequestLoad.SLOW_MS, trials, notTried(rounds, paths));
     }
 
-    private static List<String> notTried(RandomRounds rounds) {
-        List<String> notTried = new ArrayList<>();
+    private List<String> notTried(RandomRounds rounds, List<String> paths) {
+        List<String> notTried = new ArrayList<>(drill.missingPage(paths).stream().toList());
         if (!rounds.disks()) {
             notTried.add(
-                    "the loss of unsynced writes, slow and full disks, and replacements, which need aplomb lab up --disks");
+                    "the loss of unsynced writes, faults of disks, and replacements, which need aplomb lab up --disks");
         }
         if (!rounds.releases()) {
             notTried.add("apply, because no application has a directory of files");
@@ -112,14 +123,17 @@ public final class RandomDrill {
     private Report.Trial attempt(Round round, boolean isLast, Clients.Work work, RoleWatch roles)
             throws InterruptedException {
         List<DrillSite> sites = List.of(site);
-        try (Trial trial = new Trial(sites, work, Optional.of(lab));
+        try (Trial trial = new Trial(sites, work, Optional.of(lab), limit, false);
                 WriteLoad committing = new WriteLoad(commits, sites, () -> site);
                 DaemonRestarts restarts =
                         new DaemonRestarts(lab, site.platform().machines().keySet(), note)) {
             Report.Trial result =
                     trial.run(
                             KIND,
-                            () -> new Event(round.description(), () -> cause(round, restarts)),
+                            () ->
+                                    new Event(
+                                            round.description(),
+                                            () -> cause(round, trial.watch(), restarts)),
                             drill.out());
             List<String> violations = new ArrayList<>(roles.violations());
             if (work.table().orElse(null) instanceof DrillTable table) {
@@ -141,19 +155,22 @@ public final class RandomDrill {
         }
     }
 
-    private Optional<String> cause(Round round, DaemonRestarts restarts)
+    private Optional<String> cause(Round round, ServiceWatch watch, DaemonRestarts restarts)
             throws IOException, InterruptedException {
-        Injector injector = new Injector(site, lab, note);
+        Injector injector = new Injector(site, lab, watch, note);
         if (round.task().isEmpty()) {
             faults += injector.run(round);
             restarts.start();
             return Optional.empty();
         }
         Round.Task task = round.task().get();
+        task.fault().ifPresent(watch::begin);
         administrator.prepare(task);
         FutureTask<Optional<String>> command = new FutureTask<>(() -> administrator.attempt(task));
         Thread.ofVirtual().start(command);
         faults += injector.run(round);
+        // The repairs do not give a machine its data back.
+        task.fault().ifPresent(watch::begin);
         restarts.start();
         try {
             if (command.get().isEmpty()) {

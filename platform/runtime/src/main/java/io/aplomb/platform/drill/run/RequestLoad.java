@@ -3,9 +3,12 @@ package io.aplomb.platform.drill.run;
 import io.aplomb.host.probe.Endpoint;
 import io.aplomb.host.probe.HttpProbe;
 import io.aplomb.host.security.InsecureTrustManager;
+import io.aplomb.host.time.SystemClock;
 import io.aplomb.monitoring.timeline.ProbeSeries;
 import io.aplomb.platform.drill.Page;
+import io.aplomb.platform.drill.Period;
 import io.aplomb.platform.drill.Report;
+import io.aplomb.platform.drill.ServiceCheck;
 import io.aplomb.platform.model.Entry;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -33,12 +36,19 @@ import javax.net.ssl.TrustManager;
  *
  * <p>A connection that is not yet established is no load for the site, so the limit does not count
  * it. The clients therefore notice at once when an address answers again.
+ *
+ * <p>The limit can delay the first good request by seconds. <em>Steady</em> clients, which only a
+ * lab gets, send five requests a second without it.
  */
 public final class RequestLoad implements AutoCloseable {
+    /** The header line by which a lab recognizes these requests. */
+    public static final String USER_AGENT = "User-Agent: aplomb-drill";
+
     /** As in {@code aplomb probe}: a request that has lost a packet takes longer than this. */
     static final long SLOW_MS = 900;
 
     private static final long INTERVAL_MS = 50;
+    private static final long STEADY_INTERVAL_MS = 200;
 
     /** Longer than the balancers hold a request. It also bounds the attempts to connect. */
     private static final int TIMEOUT_MS = 15_000;
@@ -50,11 +60,13 @@ public final class RequestLoad implements AutoCloseable {
 
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor();
-    private final ProbeSeries series = new ProbeSeries();
+    private final boolean isSteady;
 
     // The following fields are guarded by this.
     private final RequestLimit limit = new RequestLimit();
     private final Set<Request> inProgress = new HashSet<>();
+    private final FailurePeriods outages = new FailurePeriods();
+    private final FailurePeriods unserved = new FailurePeriods();
     private List<Page> pages;
     private long begun;
     private long dueNs = System.nanoTime();
@@ -62,16 +74,27 @@ public final class RequestLoad implements AutoCloseable {
     private long failed;
     private long slow;
     private long longestNs;
-    private long outageNs;
-    private OptionalLong outageSinceNs = OptionalLong.empty();
     private String firstFailure = "";
 
-    private record Request(Page page, ProbeSeries.Attempt attempt, long startNs) {}
+    private record Request(
+            Page page,
+            ProbeSeries.Attempt inOutages,
+            ProbeSeries.Attempt inUnserved,
+            long startNs) {}
 
     /** Starts the clients, which request the pages in turn. */
     public RequestLoad(List<Page> pages) {
+        this(pages, false);
+    }
+
+    RequestLoad(List<Page> pages, boolean isSteady) {
+        this.isSteady = isSteady;
         this.pages = List.copyOf(pages);
-        var _ = timer.scheduleWithFixedDelay(this::send, 0, INTERVAL_MS, TimeUnit.MILLISECONDS);
+        var _ = timer.scheduleWithFixedDelay(this::send, 0, intervalMs(), TimeUnit.MILLISECONDS);
+    }
+
+    private long intervalMs() {
+        return isSteady ? STEADY_INTERVAL_MS : INTERVAL_MS;
     }
 
     /** Makes the next requests go to other pages. */
@@ -85,10 +108,10 @@ public final class RequestLoad implements AutoCloseable {
      */
     private synchronized void send() {
         long nowNs = System.nanoTime();
-        if (limit.admits(nowNs)) {
+        if (isSteady || limit.admits(nowNs)) {
             Page page = pages.get((int) (begun++ % pages.size()));
-            Request request = new Request(page, series.begin(dueNs), nowNs);
-            dueNs = nowNs + TimeUnit.MILLISECONDS.toNanos(INTERVAL_MS);
+            Request request = new Request(page, outages.begin(dueNs), unserved.begin(dueNs), nowNs);
+            dueNs = nowNs + TimeUnit.MILLISECONDS.toNanos(intervalMs());
             inProgress.add(request);
             clients.execute(() -> perform(request));
         }
@@ -119,7 +142,7 @@ public final class RequestLoad implements AutoCloseable {
     /** Returns the time from which the limit counts a request, or empty if it has no room. */
     private synchronized OptionalLong admit() {
         long nowNs = System.nanoTime();
-        if (!limit.admits(nowNs)) {
+        if (!isSteady && !limit.admits(nowNs)) {
             return OptionalLong.empty();
         }
         limit.begin(nowNs);
@@ -142,8 +165,8 @@ public final class RequestLoad implements AutoCloseable {
     /** Sends the request, and closes the socket. The cookie makes the request bypass a cache. */
     private static Optional<String> exchange(Socket plain, Page page) {
         String request =
-                "GET %s HTTP/1.1\r\nHost: %s\r\nCookie: aplomb-drill=1\r\nUser-Agent: aplomb-drill\r\nConnection: close\r\n\r\n"
-                        .formatted(page.url().getRawPath(), page.host());
+                "GET %s HTTP/1.1\r\nHost: %s\r\nCookie: aplomb-drill=1\r\n%s\r\nConnection: close\r\n\r\n"
+                        .formatted(page.url().getRawPath(), page.host(), USER_AGENT);
         try (plain;
                 Socket socket = isEncrypted(page) ? encrypted(plain, page.host()) : plain) {
             int status = HttpProbe.fetchBody(socket, request).status();
@@ -219,12 +242,17 @@ public final class RequestLoad implements AutoCloseable {
             ended(request, Optional.empty());
         } else {
             inProgress.remove(request);
-            count(series.discard(request.attempt()));
+            outages.discard(request.inOutages());
+            unserved.discard(request.inUnserved());
         }
     }
 
     private static boolean isSlow(Request request, long nowNs) {
         return TimeUnit.NANOSECONDS.toMillis(nowNs - request.startNs()) > SLOW_MS;
+    }
+
+    private static boolean isLate(Request request, long nowNs) {
+        return TimeUnit.NANOSECONDS.toMillis(nowNs - request.startNs()) > ServiceCheck.ANSWER_MS;
     }
 
     private synchronized void ended(Request request, Optional<String> failure) {
@@ -237,40 +265,41 @@ public final class RequestLoad implements AutoCloseable {
         if (failure.isPresent() && failed++ == 0) {
             firstFailure = failure.get();
         }
-        count(series.end(request.attempt(), nowNs, isSlow ? Optional.of("slow") : failure));
-    }
-
-    private void count(List<ProbeSeries.Transition> transitions) {
-        for (ProbeSeries.Transition each : transitions) {
-            switch (each) {
-                case ProbeSeries.Transition.Stopped it ->
-                        outageSinceNs = OptionalLong.of(it.atNs());
-                case ProbeSeries.Transition.Recovered it -> {
-                    outageNs += it.outageNs();
-                    outageSinceNs = OptionalLong.empty();
-                }
-            }
-        }
+        outages.end(request.inOutages(), nowNs, failure.isEmpty() && !isSlow);
+        unserved.end(request.inUnserved(), nowNs, failure.isEmpty() && !isLate(request, nowNs));
     }
 
     /** Returns whether there is no outage, and no request is waiting for long. */
     synchronized boolean isServed() {
         long nowNs = System.nanoTime();
-        return outageSinceNs.isEmpty()
-                && inProgress.stream().noneMatch(each -> isSlow(each, nowNs));
+        return !outages.isFailing() && inProgress.stream().noneMatch(each -> isSlow(each, nowNs));
+    }
+
+    /**
+     * Returns the periods in which requests were not served, as a {@link ServiceCheck} counts them.
+     */
+    synchronized List<Period> failures() {
+        return unserved.until(SystemClock.nowMs());
+    }
+
+    /** Returns whether every request of the last {@link ServiceCheck#STABLE_MS} was served. */
+    synchronized boolean isStable() {
+        long nowNs = System.nanoTime();
+        long sinceMs = SystemClock.nowMs() - ServiceCheck.STABLE_MS;
+        return failures().stream().allMatch(each -> each.toMs() <= sinceMs)
+                && inProgress.stream().noneMatch(each -> isLate(each, nowNs));
     }
 
     /** Ends the clients, and returns their measurements. */
     public Report.Requests finish() {
-        long endNs = System.nanoTime();
+        long endMs = SystemClock.nowMs();
         close();
         synchronized (this) {
-            long totalNs = outageNs + Math.max(0, endNs - outageSinceNs.orElse(endNs));
             return new Report.Requests(
                     sent,
                     failed,
                     slow,
-                    TimeUnit.NANOSECONDS.toMillis(totalNs),
+                    outages.until(endMs).stream().mapToLong(Period::lengthMs).sum(),
                     TimeUnit.NANOSECONDS.toMillis(longestNs),
                     firstFailure);
         }

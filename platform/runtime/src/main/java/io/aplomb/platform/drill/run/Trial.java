@@ -2,8 +2,6 @@ package io.aplomb.platform.drill.run;
 
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.cluster.cli.CommandFailure;
-import io.aplomb.databases.admin.DatabaseAdmin;
-import io.aplomb.databases.failover.Change;
 import io.aplomb.platform.apply.Cluster;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Instance;
@@ -16,7 +14,6 @@ import io.aplomb.platform.plan.ClusterChange;
 import io.aplomb.platform.plan.Health;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -45,6 +42,7 @@ final class Trial implements AutoCloseable {
     private final DrillSite site;
     private final Cluster cluster;
     private final Clients clients;
+    private final ServiceWatch watch;
     private long healthySinceMs;
     private long nextStatusMs = Long.MIN_VALUE;
     private Optional<String> statusProblem = Optional.empty();
@@ -53,13 +51,25 @@ final class Trial implements AutoCloseable {
      * Starts the clients.
      *
      * @param sites the active site, and then the other one if the event moves the service there
+     * @param limit the longest acceptable outage while some machines could serve
+     * @param isSteady see {@link RequestLoad}
      */
-    Trial(List<DrillSite> sites, Clients.Work work, Optional<LabControl> lab) {
+    Trial(
+            List<DrillSite> sites,
+            Clients.Work work,
+            Optional<LabControl> lab,
+            Duration limit,
+            boolean isSteady) {
         this.lab = lab;
         this.sites = sites;
         this.site = sites.getFirst();
         this.cluster = site.cluster();
-        this.clients = new Clients(work, sites);
+        this.clients = new Clients(work, sites, isSteady);
+        this.watch = new ServiceWatch(site, clients.requests(), limit);
+    }
+
+    ServiceWatch watch() {
+        return watch;
     }
 
     /** The source of an event, which may depend on the state of the platform. */
@@ -87,12 +97,15 @@ final class Trial implements AutoCloseable {
                 cluster.poll(
                         sites.size() > 1 ? SITE_RECOVERY_LIMIT : RECOVERY_LIMIT,
                         this::recoveryProblem);
-        return clients.finish(
-                kind,
-                event.description(),
-                sessionsSince(startMs),
-                healthySinceMs - startMs,
-                problem.or(() -> unrecovered));
+        Report.Trial result =
+                clients.finish(
+                        kind,
+                        event.description(),
+                        sessionsSince(startMs),
+                        healthySinceMs - startMs,
+                        problem.or(() -> unrecovered));
+        // An administrator decides when another site takes over.
+        return sites.size() > 1 ? result : watch.judge(result);
     }
 
     private Optional<Report.Sessions> sessionsSince(long startMs) {
@@ -128,19 +141,16 @@ final class Trial implements AutoCloseable {
     private Event event(Fault fault) throws IOException {
         return switch (fault.kind()) {
             case SWITCHOVER -> {
-                Change.Switchover request =
-                        new Change.Switchover(
-                                site.replica(), DatabaseAdmin.DRAIN.toMillis(), false);
+                String replica = site.replica();
                 yield move(
-                        "move the primary from " + site.primary(),
-                        () -> cluster.databases().switchOver(Database.SET, request));
+                        "move the primary from " + site.primary(), () -> site.switchOver(replica));
             }
             case ADDRESS ->
                     move(
                             "move the address from " + site.entryMachine(),
                             () -> cluster.change(new ClusterChange.Move(Desired.ADDRESS)));
             case APPLICATION -> {
-                Instance instance = instance(fault.subject());
+                Instance instance = site.instance(fault.subject());
                 yield kill("kill " + instance.id(), site.location(instance.id()), instance.port());
             }
             case BALANCER ->
@@ -157,9 +167,20 @@ final class Trial implements AutoCloseable {
             case NETWORK -> hold(Injection.Kind.ISOLATION, fault.subject());
             case SLOW_DISK -> hold(Injection.Kind.SLOW_DISK, fault.subject());
             case FULL_DISK -> hold(Injection.Kind.FULL_DISK, fault.subject());
+            case SEPARATION,
+                    CLOSED_PORT,
+                    LARGE_PACKETS,
+                    PACKET_LOSS,
+                    FAILING_INSTANCE,
+                    HUNG_BALANCER,
+                    FILE_SERVER,
+                    HUNG_BRICK,
+                    HUNG_MOUNT,
+                    READ_ONLY_DISK ->
+                    new LastingEvents(site, lab.orElseThrow()).event(fault, watch);
             case MACHINE ->
                     new Event(
-                            "cut the power of " + fault.subject() + roles(fault.subject()),
+                            "cut the power of " + fault.subject() + site.roles(fault.subject()),
                             () -> cut(fault.subject(), site.power().orElseThrow()));
             case SITE -> {
                 SiteEvents events = new SiteEvents(site, sites.getLast(), clients);
@@ -168,26 +189,21 @@ final class Trial implements AutoCloseable {
         };
     }
 
-    private Instance instance(String id) {
-        return site.desired().instances().stream()
-                .filter(each -> each.id().equals(id))
-                .findFirst()
-                .orElseThrow();
-    }
-
     private Event hang(String server) throws IOException {
         return switch (server) {
             case Fault.PRIMARY ->
                     hang(server, site.primary(), site.platform().database().orElseThrow().port());
             case Fault.ACTIVE_BALANCER -> hang(server, site.entryMachine(), Entry.HTTP_PORT);
-            default -> hang(server, site.location(server), instance(server).port());
+            default -> hang(server, site.location(server), site.instance(server).port());
         };
     }
 
     private Event hang(String server, String machine, int port) {
+        Injection fault = new Injection(Injection.Kind.HANG_SERVER, machine, server, port);
         return new Event(
-                new Injection(Injection.Kind.HANG_SERVER, machine, server, port).description(),
+                fault.description(),
                 () -> {
+                    watch.begin(fault);
                     cluster.machine(machine).hang(port, HOLD);
                     Thread.sleep(HOLD);
                     return Optional.empty();
@@ -199,9 +215,10 @@ final class Trial implements AutoCloseable {
         Injection fault = new Injection(kind, machine);
         LabControl control = lab.orElseThrow();
         return new Event(
-                fault.description() + roles(machine),
+                fault.description() + site.roles(machine),
                 () -> {
                     try {
+                        watch.begin(fault);
                         control.inject(fault);
                         Thread.sleep(HOLD);
                     } finally {
@@ -210,17 +227,6 @@ final class Trial implements AutoCloseable {
                     }
                     return Optional.empty();
                 });
-    }
-
-    private String roles(String machine) throws IOException {
-        List<String> roles = new ArrayList<>();
-        if (site.desired().address().isPresent() && site.entryMachine().equals(machine)) {
-            roles.add("address");
-        }
-        if (site.platform().database().isPresent() && site.primary().equals(machine)) {
-            roles.add("primary");
-        }
-        return roles.isEmpty() ? "" : " (" + String.join(", ", roles) + ")";
     }
 
     private interface Move {
@@ -246,6 +252,7 @@ final class Trial implements AutoCloseable {
         return new Event(
                 description,
                 () -> {
+                    watch.begin(new Injection(Injection.Kind.KILL_SERVER, machine, "", port));
                     cluster.machine(machine).kill(port);
                     return Optional.empty();
                 });
@@ -257,6 +264,7 @@ final class Trial implements AutoCloseable {
      */
     private Optional<String> cut(String machine, Power power)
             throws IOException, InterruptedException {
+        watch.begin(new Injection(Injection.Kind.POWER, machine));
         power.off(machine);
         try {
             return cluster.poll(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import io.aplomb.platform.drill.Page;
 import io.aplomb.platform.drill.Report;
+import io.aplomb.platform.drill.ServiceCheck;
 import io.aplomb.testkit.Polling;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -114,6 +115,24 @@ class RequestLoadTest {
         }
     }
 
+    @Test
+    void steadyClients_waitForNoRequest_andCountALateResponseAsAFailure() throws Exception {
+        CompletableFuture<Boolean> end = new CompletableFuture<>();
+        HttpServer server = serve(_ -> end.join());
+        try (RequestLoad load = new RequestLoad(pages(server), true)) {
+            awaitRequests(20);
+            boolean wasStable = load.isStable();
+            end.complete(true);
+
+            assertThat(wasStable).isFalse();
+            assertThat(load.finish().failed()).isZero();
+            assertThat(load.failures().getFirst().lengthMs()).isGreaterThan(ServiceCheck.ANSWER_MS);
+        } finally {
+            end.complete(true);
+            server.stop(0);
+        }
+    }
+
     private void awaitRequests(int count) throws Exception {
         Polling.await(count + " requests", () -> received.get() >= count, received::toString);
     }
@@ -135,7 +154,11 @@ class RequestLoadTest {
     }
 
     private static RequestLoad load(HttpServer server) {
+        return new RequestLoad(pages(server));
+    }
+
+    private static List<Page> pages(HttpServer server) {
         URI url = URI.create("http://127.0.0.1:%d/".formatted(server.getAddress().getPort()));
-        return new RequestLoad(List.of(new Page(url, "site.example", List.of())));
+        return List.of(new Page(url, "site.example", List.of()));
     }
 }

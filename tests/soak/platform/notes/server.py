@@ -1,0 +1,58 @@
+"""The application of the drills. Its health page is trivial. Every other page writes 4 kB to the database and to a shared file.
+
+/pinned is a planted defect: that page also needs the machine 192.0.2.11.
+"""
+import contextlib, functools, os, secrets, socket
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+
+import psycopg2, pymysql
+
+DRIVER = psycopg2 if os.environ["DATABASE_URL"].startswith("postgres") else pymysql
+LOGIN = {key: os.environ["DATABASE_" + key.upper()] for key in ("host", "user", "password")}
+
+
+def execute(*statement):
+    connection = DRIVER.connect(port=int(os.environ["DATABASE_PORT"]), database=os.environ["DATABASE_NAME"], **LOGIN)
+    with contextlib.closing(connection):
+        connection.cursor().execute(*statement)
+        connection.commit()
+
+
+@functools.cache
+def create_table():
+    execute("CREATE TABLE IF NOT EXISTS notes (id char(32) PRIMARY KEY, note text)")
+
+
+def write_note():
+    note = secrets.token_hex(2048)
+    create_table()
+    execute("INSERT INTO notes VALUES (%s, %s)", [note[:32], note])
+    with open(f"{os.environ['FILES']}/{socket.gethostname()}-{note[0]}", "w") as file:
+        print(note, file=file, flush=True)
+        os.fsync(file)
+    return note
+
+
+class Pages(BaseHTTPRequestHandler):
+    def do_GET(self):
+        try:
+            if self.path == "/pinned":
+                socket.create_connection(("192.0.2.11", 80), timeout=1).close()
+            status, text = 200, "ok" if self.path == "/health" else write_note()
+        except (OSError, DRIVER.Error) as error:
+            print(error, flush=True)
+            status, text = 500, "failed"
+        self.send_response(status)
+        self.send_header("Content-Length", str(len(text)))
+        self.end_headers()
+        self.wfile.write(text.encode())
+
+    def log_message(self, *arguments):
+        """The health checks would fill the log."""
+
+
+class Server(ThreadingHTTPServer):
+    request_queue_size = 512
+
+
+Server(("", int(os.environ["PORT"])), Pages).serve_forever()
