@@ -82,7 +82,7 @@ public final class VerdictText {
             case SERVING -> (verdict.parts().isEmpty() ? "is running" : "is serving") + redundancy;
             case STANDBY -> "is the standby site" + redundancy;
             case DOWN -> "has an outage";
-            case UNKNOWN -> "has no node that answers, apart from a witness";
+            case UNKNOWN -> "cannot be judged from this machine; try another";
         };
     }
 

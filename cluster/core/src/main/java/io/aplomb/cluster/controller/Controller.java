@@ -368,7 +368,10 @@ public final class Controller {
                         && before.own().phase() == LeasePhase.ACTIVE
                         && !status.own().held()
                         && status.own().session() == before.own().session();
-        if (lapsed && exclusion == null && state != null && (phase == Phase.IN || phase == Phase.RESUMING)) {
+        if (lapsed
+                && exclusion == null
+                && state != null
+                && (phase == Phase.IN || phase == Phase.RESUMING)) {
             boolean frozen = QuorumPolicy.onLeaseExpiry(state, self) == LeaseExpiryPolicy.FREEZE;
             String text =
                     "no majority of voters is responding: "

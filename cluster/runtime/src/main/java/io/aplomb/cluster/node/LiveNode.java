@@ -646,6 +646,11 @@ final class LiveNode implements ClusterNode {
         }
 
         @Override
+        public boolean isExcluded() {
+            return excluded().containsKey(self);
+        }
+
+        @Override
         public void storeChanged(boolean working, String description) {
             degraded(description);
         }
@@ -653,7 +658,7 @@ final class LiveNode implements ClusterNode {
         @Override
         public void quorumChanged(boolean present, String description) {
             if (!present) {
-                explained = excluded().containsKey(self);
+                explained = isExcluded();
             }
             if (!explained) {
                 alerts.sendLocal(

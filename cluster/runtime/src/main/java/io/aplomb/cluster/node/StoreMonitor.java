@@ -128,7 +128,9 @@ final class StoreMonitor {
                             .formatted(String.join(", ", refusing));
         }
         remoteProblem = lacksMajority && reachable.size() >= quorum ? description : "";
-        failed(lacksMajority || status.appliedIndex() > appliedBefore, description);
+        failed(
+                lacksMajority || owner.isExcluded() || status.appliedIndex() > appliedBefore,
+                description);
     }
 
     private void failed(boolean explained, String description) {

@@ -54,6 +54,11 @@ final class StoreSupervisor implements AutoCloseable {
         /** Returns whether the daemon of another node responds. */
         boolean isReachable(String node);
 
+        /** Returns whether a known fault of the network may keep this node from the leader. */
+        default boolean isExcluded() {
+            return false;
+        }
+
         /** Reports that the store has failed, or that it works again. */
         void storeChanged(boolean working, String description);
 

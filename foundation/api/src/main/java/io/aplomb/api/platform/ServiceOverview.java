@@ -1,6 +1,7 @@
 package io.aplomb.api.platform;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -9,22 +10,30 @@ import java.util.Optional;
  *
  * @param balancers the machines on which a load balancer must run
  * @param maintainedMachine the machine whose turn it is in {@code aplomb maintain}, or empty
+ * @param excluded the machines that are out of service because of the network, with the reasons
  */
 public record ServiceOverview(
         List<ServedApplication> applications,
         List<String> balancers,
         String maintainedMachine,
-        List<MeasuredFault> faults) {
+        List<MeasuredFault> faults,
+        Map<String, String> excluded) {
     /** Copies the lists. */
     public ServiceOverview {
         applications = List.copyOf(applications);
         balancers = List.copyOf(balancers);
         faults = List.copyOf(faults);
+        excluded = Map.copyOf(excluded);
     }
 
     /** Returns a copy with other faults. */
     public ServiceOverview withFaults(List<MeasuredFault> changed) {
-        return new ServiceOverview(applications, balancers, maintainedMachine, changed);
+        return new ServiceOverview(applications, balancers, maintainedMachine, changed, excluded);
+    }
+
+    /** Returns a copy with other excluded machines. */
+    public ServiceOverview withExcluded(Map<String, String> changed) {
+        return new ServiceOverview(applications, balancers, maintainedMachine, faults, changed);
     }
 
     /**

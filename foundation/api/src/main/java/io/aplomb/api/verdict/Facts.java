@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -28,7 +29,7 @@ record Facts(PlatformSnapshot snapshot) {
     private static final ClusterOverview NO_CLUSTER =
             new ClusterOverview(true, "", "", false, List.of(), List.of());
     private static final ServiceOverview NO_SERVICE =
-            new ServiceOverview(List.of(), List.of(), "", List.of());
+            new ServiceOverview(List.of(), List.of(), "", List.of(), Map.of());
     private static final Pattern ADDRESS_AGENT = Pattern.compile("(?i)ipaddr|ipsrcaddr|\\bvip\\b");
 
     /** The state of a server for one balancer. */

@@ -49,6 +49,13 @@ record MachineChecks(Facts facts, Problems problems) {
     }
 
     private void checkNode(NodeStatus node) {
+        String fault = facts.service().excluded().get(node.name());
+        if (fault != null) {
+            problems.add(Impact.WARNING, ProblemKind.NODE_EXCLUDED, node.name(), fault)
+                    .explainsMachine(node.name());
+            return;
+        }
+
         // A platform file fixes the machines of each part, so no other machine replaces this one.
         Impact standby = facts.cluster().service() == null ? Impact.NOTICE : Impact.WARNING;
         switch (node.state()) {

@@ -29,7 +29,10 @@ public record PlatformVerdict(
         DOWN,
         /** The other site is meant to serve. */
         STANDBY,
-        /** Only witnesses have answered, which do not know the resources. */
+        /**
+         * Only witnesses have answered, which do not know the resources, or the others serve
+         * without this machine and it cannot reach them.
+         */
         UNKNOWN;
 
         @Override
@@ -118,6 +121,10 @@ public record PlatformVerdict(
     }
 
     private static ServiceState state(Facts facts, List<PlatformProblem> problems) {
+        if (!facts.cluster().quorum()
+                && facts.service().excluded().containsKey(facts.snapshot().self())) {
+            return ServiceState.UNKNOWN;
+        }
         if (facts.cluster().quorum()
                 && facts.reachable().stream()
                         .allMatch(

@@ -12,6 +12,7 @@ public enum ProblemKind implements StatusValue {
     CLUSTER(true, "aplomb pcs status"),
     NODE_UNCLEAN(true, "aplomb stonith fence %s"),
     NODE_OFFLINE(true, "aplomb cluster start %s"),
+    NODE_EXCLUDED(true, "aplomb logs %s"),
     NODE_JOINING(true, "aplomb logs %s"),
     NODE_STANDBY(true, "aplomb node unstandby %s"),
     NODE_MAINTENANCE(true, "aplomb node unmaintenance %s"),

@@ -40,6 +40,18 @@ class PlatformVerdictTest {
     }
 
     @Test
+    void excludedMachine_isOneProblem_thatNamesTheFault() {
+        platform.lost.add("b");
+        platform.excluded.put("b", "many packets are lost");
+
+        assertThat(verdict())
+                .isEqualTo(
+                        "serving not-redundant; node-excluded database-alone volume instance-stopped");
+        assertThat(PlatformVerdict.of(platform.snapshot()).problems().getFirst().text())
+                .endsWith("many packets are lost");
+    }
+
+    @Test
     void silentDaemon_isNoOutage_andAWitnessAloneKnowsNothing() {
         platform.silent.add("a");
         assertThat(verdict()).isEqualTo("serving not-redundant; machine-silent");

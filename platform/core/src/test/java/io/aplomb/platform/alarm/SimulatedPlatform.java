@@ -35,6 +35,7 @@ final class SimulatedPlatform {
 
     final Map<String, String> serverStates = new HashMap<>();
     final Map<String, String> ejections = new HashMap<>();
+    final Map<String, String> excluded = new HashMap<>();
     final Set<String> lost = new HashSet<>();
     final Set<String> silent = new HashSet<>();
     final Set<String> hungBalancers = new HashSet<>();
@@ -91,7 +92,8 @@ final class SimulatedPlatform {
                                                 new ServedInstance(
                                                         "web-" + name + "-80", name, name + ":80"))
                                 .toList());
-        var service = new ServiceOverview(List.of(application), SERVERS, maintained, List.of());
+        var service =
+                new ServiceOverview(List.of(application), SERVERS, maintained, List.of(), excluded);
         return new PlatformSnapshot(
                 nowMs,
                 "shop",

@@ -90,7 +90,8 @@ public final class StatusService implements DaemonService {
                         .sorted()
                         .toList(),
                 maintainedMachine,
-                List.of());
+                List.of(),
+                Map.of());
     }
 
     private static String[] log(DaemonContext daemon, ApplicationQueries.LogRequest request)

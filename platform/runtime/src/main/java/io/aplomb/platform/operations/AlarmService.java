@@ -32,7 +32,9 @@ import io.aplomb.platform.node.StatusService;
 import io.aplomb.platform.plan.Health;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -108,7 +110,10 @@ public final class AlarmService implements DaemonService {
                                     .withFaults(read(state).faults()));
             described = known;
         }
-        return overview.withService(known.service());
+        // An excluded node learns of that without a change of its state.
+        Map<String, String> excluded = new HashMap<>();
+        node.excluded().forEach((name, fault) -> excluded.put(name, fault.text()));
+        return overview.withService(known.service().withExcluded(excluded));
     }
 
     @Override
