@@ -36,7 +36,7 @@ final class Redaction {
                     pattern("://[^\\s?\"]{1,2000}\\?([^\\s\"']+)"),
                     pattern("://[^\\s\"]{1,2000}/([\\w:-]{20,}[^\\s\"']*)"),
                     // the CIB
-                    pattern("<recipient [^>]{0,200}value=\"https?://[^/\"]+/([^\"]+)"),
+                    pattern("<recipient [^>]{0,200}value=\"https?://([^/\"]+/[^\"]+)"),
                     pattern("name=\"" + NAME + "\" value=\"([^\"]+)"),
                     // parameters, options, JSON and VCL
                     pattern("\"" + NAME + "=([^\"\\n]+)\""),

@@ -9,6 +9,7 @@ import io.aplomb.api.platform.ServiceOverview.ServedApplication;
 import io.aplomb.api.verdict.PlatformProblem;
 import io.aplomb.api.verdict.PlatformProblem.Impact;
 import io.aplomb.api.verdict.PlatformVerdict;
+import io.aplomb.api.verdict.PlatformVerdict.ServiceState;
 import io.aplomb.api.verdict.ProblemKind;
 import io.aplomb.platform.model.Database;
 import java.util.ArrayList;
@@ -63,7 +64,14 @@ public final class AlarmPolicy {
     }
 
     /** The result of a round: the state to commit, and the verdict on which it rests. */
-    public record Decision(Alarms alarms, PlatformVerdict verdict) {}
+    public record Decision(Alarms alarms, PlatformVerdict verdict) {
+        /** Returns whether this site serves. One good round during an outage is not enough. */
+        public boolean serves() {
+            return verdict.state() == ServiceState.SERVING
+                    && alarms.alarms().stream()
+                            .noneMatch(alarm -> alarm.isOpen() && alarm.kind().isOutage());
+        }
+    }
 
     /**
      * Evaluates one round.

@@ -140,4 +140,23 @@ class AlarmPolicyTest {
         assertThat(HexFormat.of().formatHex(alarms.encode().toByteArray()))
                 .isEqualTo("0a0c08041201611a016220012802120808031201631a0164");
     }
+
+    @Test
+    void heartbeat_needsAnActiveSiteWithoutAnOutage_butNoRedundancy() {
+        platform.lost.add("b");
+        assertThat(serves()).isTrue();
+        platform.setServers("DOWN");
+        assertThat(serves()).isFalse();
+        assertThat(run(20, 0, 0)).containsExactly("application-down");
+        platform.setServers("UP");
+        assertThat(serves()).isFalse();
+        assertThat(run(20, 0, 0)).containsExactly("application-up");
+        assertThat(serves()).isTrue();
+        platform.phase = DatabasePhase.STANDBY;
+        assertThat(serves()).isFalse();
+    }
+
+    private boolean serves() {
+        return policy.next(stored, platform.snapshot(), database).serves();
+    }
 }

@@ -84,14 +84,7 @@ public final class ReportService implements DaemonService {
         Map<String, Text> files = new TreeMap<>();
         ClusterState state = node.state();
         if (JournalStore.exists(state)) {
-            files.put(
-                    ReportFiles.PLATFORM_FILE,
-                    () ->
-                            FILE.read(state, NAME)
-                                    .orElseThrow(
-                                            () ->
-                                                    new IOException(
-                                                            "not recorded yet; run: aplomb apply")));
+            files.put(ReportFiles.PLATFORM_FILE, () -> platformFile(state));
         }
         for (Instance instance : Instance.all(state.cib())) {
             if (instance.machine().isEmpty() || instance.machine().equals(node.self())) {
@@ -109,6 +102,13 @@ public final class ReportService implements DaemonService {
         addLogs(files, "gluster-", Path.of("/var/log/glusterfs"), ".log");
         addLogs(files, "gluster-brick-", Path.of("/var/log/glusterfs/bricks"), ".log");
         return files;
+    }
+
+    /** The path of a webhook or of a heartbeat URL is its credential, so no URL keeps its path. */
+    private static String platformFile(ClusterState state) throws IOException {
+        return FILE.read(state, NAME)
+                .orElseThrow(() -> new IOException("not recorded yet; run: aplomb apply"))
+                .replaceAll("(https?://[^\\s/\"']+/)[^\\s\"']+", "$1***");
     }
 
     private static String output(DaemonContext daemon, String self, String application)

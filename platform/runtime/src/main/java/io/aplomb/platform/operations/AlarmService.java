@@ -8,7 +8,6 @@ import io.aplomb.api.platform.ServiceOverview;
 import io.aplomb.api.platform.ServiceOverview.FaultKind;
 import io.aplomb.api.platform.ServiceOverview.MeasuredFault;
 import io.aplomb.api.platform.ServiceOverview.ServedApplication;
-import io.aplomb.api.verdict.PlatformVerdict.ServiceState;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.ReplicatedValue;
@@ -169,7 +168,7 @@ public final class AlarmService implements DaemonService {
         AlarmPolicy.Decision decision =
                 policy.next(
                         known, snapshot, checkDatabase(daemon, snapshot, cluster.service(), known));
-        if (decision.verdict().state() == ServiceState.SERVING) {
+        if (decision.serves()) {
             heartbeat.sendIfDue(
                     node.state().cib(),
                     SecretSource.of(node::state, daemon.state()),

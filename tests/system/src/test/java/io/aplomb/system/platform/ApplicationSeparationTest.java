@@ -99,6 +99,7 @@ class ApplicationSeparationTest {
                         "n1",
                         "aplomb backup export-key >key; aplomb backup run files; aplomb backup run database"));
 
+        assertThat(lab.must(lab.on("n1", "aplomb alert test"))).contains("sent from n1");
         lab.must("aplomb lab kill w");
         Path alerts = lab.disk("client").resolveSibling("alerts.log");
         Polling.await(
