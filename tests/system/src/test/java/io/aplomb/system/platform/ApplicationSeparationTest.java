@@ -83,6 +83,14 @@ class ApplicationSeparationTest {
         String maintain = "aplomb maintain -- sh -c \"hostname >>$PWD/patched\"";
         assertThat(lab.must(lab.on("n1", maintain))).contains("Maintained 3 machines");
         assertThat(lab.read("patched").lines()).containsExactlyInAnyOrder("n1", "n2", "w");
+        Path alerts = lab.disk("client").resolveSibling("alerts.log");
+        Polling.await(
+                "the end of the maintenance in the lab's receiver",
+                () -> Files.readString(alerts).contains("maintenance-ended"),
+                () -> "");
+        assertThat(Files.readString(alerts))
+                .contains("maintenance-started")
+                .doesNotContain("application-down", "database-down", "entry-down");
         assertThat(platform.as("payroll", OWN_PSQL + " 'SELECT 7'")).isEqualTo("7\n");
     }
 
