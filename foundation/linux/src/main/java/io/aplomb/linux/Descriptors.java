@@ -190,7 +190,7 @@ public final class Descriptors {
         return open(path, O_PATH | AppendedFiles.O_NOFOLLOW);
     }
 
-    private static int open(String path, int direction) throws SystemCallException {
+    static int open(String path, int direction) throws SystemCallException {
         return Libc.call(
                 "open " + path,
                 (arena, state) ->

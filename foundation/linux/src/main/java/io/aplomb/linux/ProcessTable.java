@@ -1,5 +1,6 @@
 package io.aplomb.linux;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryIteratorException;
@@ -9,9 +10,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Reader for process information in /proc (proc(5)). Thread-safe. Each result is a snapshot. */
 public final class ProcessTable {
@@ -50,6 +53,29 @@ public final class ProcessTable {
         } catch (IOException e) {
             return Optional.empty();
         }
+    }
+
+    /** Returns whether a thread of a process runs, or waits for a processor or a disk. */
+    public static boolean isBusy(int pid) {
+        return threads(pid).values().stream()
+                .anyMatch(thread -> thread.state() == 'R' || thread.state() == 'D');
+    }
+
+    /** Returns the inode numbers of the sockets that a process has open; none if it has exited. */
+    public static Set<Long> sockets(int pid) {
+        Set<Long> inodes = new HashSet<>();
+        File[] descriptors = PROC.resolve(pid + "/fd").toFile().listFiles();
+        for (File descriptor : descriptors == null ? new File[0] : descriptors) {
+            try {
+                String target = Files.readSymbolicLink(descriptor.toPath()).toString();
+                if (target.startsWith("socket:[")) {
+                    inodes.add(Long.parseLong(target.replaceAll("\\D", "")));
+                }
+            } catch (IOException _) {
+                // The descriptor has been closed.
+            }
+        }
+        return inodes;
     }
 
     /** Returns the status of a process, or empty if it does not exist. */
