@@ -554,6 +554,7 @@ final class LiveNode implements ClusterNode {
             hardwareWatchdog.poll(watchdog.handle().isDeviceFed());
             StoreStatus status = store.status();
             watchdog.poll(store.hasLeaderContact(), links::isUp);
+            watchdog.limitDaemonTimeout(store.daemonTimeoutLimitMs());
             LeadershipReconciler.correction(status, controller.leader(), controller.leaderTerm())
                     .ifPresent(inputs::add);
             if (controller.isEstablishedLeader()) {

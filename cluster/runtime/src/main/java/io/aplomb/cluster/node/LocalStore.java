@@ -14,6 +14,7 @@ import io.aplomb.cluster.store.StoreSettings;
 import io.aplomb.cluster.store.StoreTimings;
 import io.aplomb.cluster.store.StoreTls;
 import io.aplomb.host.file.AtomicFile;
+import io.aplomb.linux.Disks;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.FileSystemException;
@@ -124,6 +125,13 @@ final class LocalStore {
 
     StoreTimings timings() {
         return settings.timings();
+    }
+
+    /**
+     * Returns whether the store's disk is read-only or reports errors. A full disk does neither.
+     */
+    boolean hasDiskFailed() {
+        return Disks.refusesWrites(files.store(), false);
     }
 
     /**

@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,6 +63,10 @@ final class NodeWatchdog implements LeaseWatchdog.Listener {
     private List<Peer> members = List.of();
     private SafetySettings settings = SafetySettings.DEFAULT;
     private boolean joined;
+
+    // The controller's last configuration, and a limit for it. Confined to the controller thread.
+    private @Nullable LeaseConfiguration configured;
+    private int daemonTimeoutLimitMs = Integer.MAX_VALUE;
 
     /**
      * Attaches to the watchdog of a state directory, or starts one.
@@ -115,6 +120,7 @@ final class NodeWatchdog implements LeaseWatchdog.Listener {
                 setSettings(settings);
             }
         }
+        configured = wanted;
         LeaseTiming timing = wanted.timing();
         int leaseMs = file.use(timing.leaseMs(), System.nanoTime());
         watchdog.configure(
@@ -127,9 +133,19 @@ final class NodeWatchdog implements LeaseWatchdog.Listener {
                                 timing.heartbeatMs(),
                                 timing.silenceMs(),
                                 leaseMs,
-                                timing.daemonTimeoutMs()),
+                                Math.min(timing.daemonTimeoutMs(), daemonTimeoutLimitMs)),
                         wanted.policy(),
                         wanted.unguarded()));
+    }
+
+    /** Sets an upper limit for {@code daemon-timeout}, on the controller thread. */
+    void limitDaemonTimeout(int limitMs) {
+        if (limitMs != daemonTimeoutLimitMs) {
+            daemonTimeoutLimitMs = limitMs;
+            if (configured != null) {
+                configure(configured);
+            }
+        }
     }
 
     /** Returns the key that a member needs to verify this node's heartbeats. */

@@ -40,6 +40,9 @@ final class StoreSupervisor implements AutoCloseable {
     /** Short enough that a repaired node is back before its watchdog stops the resources. */
     private static final Duration MAX_REOPEN_DELAY = Duration.ofSeconds(8);
 
+    /** The time in which another node announces that it has lost its leader. */
+    private static final Duration CONTACT_MARGIN = Duration.ofSeconds(1);
+
     /** How often a closing store is checked for progress. */
     private static final int SAMPLES_PER_TIMEOUT = 5;
 
@@ -91,6 +94,7 @@ final class StoreSupervisor implements AutoCloseable {
     private volatile String failure = "";
 
     private volatile boolean removed;
+    private volatile boolean diskFailed;
     private boolean mustContinueAlone; // guarded by replacing
 
     private record Opened(Store store, Replica replica) {}
@@ -149,7 +153,18 @@ final class StoreSupervisor implements AutoCloseable {
      * within the store's deadline (5 s). This is tried every 2 s, on voters and listeners alike.
      */
     boolean hasLeaderContact() {
-        return monitor.hasLeaderContact();
+        return !diskFailed && monitor.hasLeaderContact();
+    }
+
+    /**
+     * Returns a limit for {@code daemon-timeout}, in milliseconds. A disk that has become read-only
+     * does not recover, so the node waits only until the others have shown that they have a leader
+     * without it. They report a contact for one timeout after it has ended.
+     */
+    int daemonTimeoutLimitMs() {
+        return diskFailed
+                ? Math.toIntExact(timeout.plus(CONTACT_MARGIN).toMillis())
+                : Integer.MAX_VALUE;
     }
 
     /** Returns a description of a failed store on this or another node, or the empty string. */
@@ -300,6 +315,7 @@ final class StoreSupervisor implements AutoCloseable {
                 owner.halt(new IllegalStateException("the store is stuck and cannot be closed"));
                 return;
             }
+            diskFailed = localStore.hasDiskFailed();
             localStore.checkWritable();
             if (mustContinueAlone) {
                 localMembership = localStore.continueAlone(state.state().membership());

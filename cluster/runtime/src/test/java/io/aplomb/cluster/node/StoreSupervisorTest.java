@@ -187,6 +187,7 @@ class StoreSupervisorTest {
             }
             await("the advice", () -> full.store.problem().contains("No space left"));
             configure(other, "while full");
+            assertThat(full.store.daemonTimeoutLimitMs()).isEqualTo(Integer.MAX_VALUE);
 
             Files.delete(disk.resolve("filler"));
 
@@ -194,6 +195,37 @@ class StoreSupervisorTest {
         } finally {
             close();
             run("umount", "-l", disk.toString());
+        }
+    }
+
+    @Test
+    @SystemTest
+    void readOnlyDisk_shortensTheDaemonTimeoutOfThatNode() throws Exception {
+        RequiredPrivileges.root();
+        String disk = Files.createDirectory(directory.resolve("node3")).toString();
+        run(
+                "sh",
+                "-ec",
+                "mkfs.ext4 -q $0.img 32M >/dev/null; mount -o loop,errors=remount-ro $0.img $0",
+                disk);
+        try {
+            Node other = start(Member.Kind.VOTER, Member.Kind.VOTER, Member.Kind.VOTER);
+            Node failed = nodes.getLast();
+            await("the contact", failed.store::hasLeaderContact);
+            assertThat(failed.store.daemonTimeoutLimitMs()).isEqualTo(Integer.MAX_VALUE);
+
+            run(
+                    "sh",
+                    "-ec",
+                    "d=$(findmnt -no SOURCE $0); echo test >/sys/fs/ext4/${d#/dev/}/trigger_fs_error",
+                    disk);
+
+            await("the limit", () -> failed.store.daemonTimeoutLimitMs() <= 6_000);
+            assertThat(failed.store.hasLeaderContact()).isFalse();
+            assertThat(other.store.daemonTimeoutLimitMs()).isEqualTo(Integer.MAX_VALUE);
+        } finally {
+            close();
+            run("umount", "-l", disk);
         }
     }
 
