@@ -20,7 +20,8 @@ public record BrickReport(
         long freeBytes,
         List<String> splitFiles,
         List<String> stalledFiles,
-        Set<Protection> protections) {
+        Set<Protection> protections,
+        DiskFault diskFault) {
     /** The use from which a brick counts as nearly full. Gluster refuses writes at 99 %. */
     static final int FULL_PERCENT = 95;
 
@@ -31,13 +32,15 @@ public record BrickReport(
     public BrickReport {
         splitFiles = splitFiles.stream().sorted().limit(MAX_FILES).toList();
         stalledFiles = stalledFiles.stream().sorted().limit(MAX_FILES).toList();
-        // The JSON of an earlier release lacks this field.
+        // The JSON of an earlier release lacks these fields.
         protections = protections == null ? Set.of() : Set.copyOf(protections);
+        diskFault = diskFault == null ? DiskFault.UNKNOWN : diskFault;
     }
 
     /** Returns the report of a brick whose files cannot be examined. */
     public static BrickReport of(Brick brick, BrickState state) {
-        return new BrickReport(brick.name(), state, 0, 0, 0, List.of(), List.of(), Set.of());
+        return new BrickReport(
+                brick.name(), state, 0, 0, 0, List.of(), List.of(), Set.of(), DiskFault.UNKNOWN);
     }
 
     /** Returns a copy with another state. */
@@ -50,13 +53,36 @@ public record BrickReport(
                 freeBytes,
                 splitFiles,
                 stalledFiles,
-                protections);
+                protections,
+                diskFault);
     }
 
     /** Returns a copy with other protections. */
     public BrickReport withProtections(Set<Protection> changed) {
         return new BrickReport(
-                brick, state, pending, sizeBytes, freeBytes, splitFiles, stalledFiles, changed);
+                brick,
+                state,
+                pending,
+                sizeBytes,
+                freeBytes,
+                splitFiles,
+                stalledFiles,
+                changed,
+                diskFault);
+    }
+
+    /** Returns a copy with another verdict on the disk. */
+    public BrickReport withDiskFault(DiskFault changed) {
+        return new BrickReport(
+                brick,
+                state,
+                pending,
+                sizeBytes,
+                freeBytes,
+                splitFiles,
+                stalledFiles,
+                protections,
+                changed);
     }
 
     /** Returns a copy with the files that block healing. There are none if nothing is pending. */
@@ -64,12 +90,20 @@ public record BrickReport(
         return pending == 0
                 ? this
                 : new BrickReport(
-                        brick, state, pending, sizeBytes, freeBytes, split, stalled, protections);
+                        brick,
+                        state,
+                        pending,
+                        sizeBytes,
+                        freeBytes,
+                        split,
+                        stalled,
+                        protections,
+                        diskFault);
     }
 
     /** Returns whether the brick serves. */
     public boolean isOnline() {
-        return state == BrickState.ONLINE;
+        return state == BrickState.ONLINE && !diskFault.isPresent();
     }
 
     /** Returns whether the reports lead to the same diagnosis. Their statistics may differ. */

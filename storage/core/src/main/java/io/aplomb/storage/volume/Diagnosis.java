@@ -155,6 +155,19 @@ public final class Diagnosis {
     private void checkBrick(Brick brick) {
         BrickReport report = volume.report(brick);
         String name = "brick " + volume.node(brick) + ':' + brick.path();
+        if (report.diskFault().isPresent()) {
+            add(
+                    "disk-failed",
+                    false,
+                    "the disk of "
+                            + name
+                            + (report.diskFault() == DiskFault.HUNG
+                                    ? " does not respond"
+                                    : " is read-only or reports errors"),
+                    "see dmesg on %s, repair the disk and mount it again; the brick then returns by itself"
+                            .formatted(volume.node(brick)));
+            return;
+        }
         switch (report.state()) {
             case ONLINE -> {
                 if (report.isFull()) {

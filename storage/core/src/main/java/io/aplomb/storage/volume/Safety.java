@@ -87,7 +87,11 @@ public final class Safety {
     public static List<String> objectionsToStop(
             Volume volume, Set<String> leaving, Set<String> resting) {
         Predicate<Brick> online = each -> volume.report(each).isOnline();
-        Predicate<Brick> leaves = online.and(each -> leaving.contains(volume.node(each)));
+        // A running brick with a faulty disk can still have the only good copy.
+        Predicate<Brick> leaves =
+                each ->
+                        volume.report(each).state() == BrickState.ONLINE
+                                && leaving.contains(volume.node(each));
         Predicate<Brick> stays =
                 online.and(leaves.negate()).and(each -> !resting.contains(volume.node(each)));
         List<String> found = new ArrayList<>();
@@ -124,6 +128,28 @@ public final class Safety {
                 : Optional.of(
                         "volume %s would lose its quorum without %s"
                                 .formatted(volume.name(), volume.node(brick)));
+    }
+
+    /**
+     * Returns whether clients can use every file without some bricks, according to the last
+     * reports: the others have a quorum and a copy, and lack no change.
+     *
+     * @param reporting selects the nodes whose reports are current
+     */
+    public static boolean canServeWithout(
+            Volume volume, Predicate<Brick> absent, Predicate<String> reporting) {
+        Predicate<Brick> stays =
+                absent.negate()
+                        .and(
+                                brick ->
+                                        volume.report(brick).isOnline()
+                                                && reporting.test(volume.node(brick)));
+        for (Brick brick : volume.definition().bricks().stream().filter(absent).toList()) {
+            if (objection(volume, brick, stays).isPresent()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /**

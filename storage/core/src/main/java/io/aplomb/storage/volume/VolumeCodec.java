@@ -17,6 +17,8 @@ public final class VolumeCodec {
             new EnumMapping<>(BrickState.class, VolumeProto.BrickState.class);
     private static final EnumMapping<Protection, VolumeProto.Protection> PROTECTIONS =
             new EnumMapping<>(Protection.class, VolumeProto.Protection.class);
+    private static final EnumMapping<DiskFault, VolumeProto.DiskFault> DISK_FAULTS =
+            new EnumMapping<>(DiskFault.class, VolumeProto.DiskFault.class);
 
     private VolumeCodec() {}
 
@@ -79,6 +81,7 @@ public final class VolumeCodec {
                 .setBrick(it.brick())
                 .setState(STATES.write(it.state()))
                 .setPending(it.pending())
+                .setDiskFault(DISK_FAULTS.write(it.diskFault()))
                 .setSizeBytes(it.sizeBytes())
                 .setFreeBytes(it.freeBytes())
                 .addAllSplitFiles(it.splitFiles())
@@ -115,6 +118,7 @@ public final class VolumeCodec {
                 it.getProtectionsList().stream()
                         .filter(PROTECTIONS::knows)
                         .map(PROTECTIONS::read)
-                        .collect(Collectors.toSet()));
+                        .collect(Collectors.toSet()),
+                DISK_FAULTS.read(it.getDiskFault()));
     }
 }

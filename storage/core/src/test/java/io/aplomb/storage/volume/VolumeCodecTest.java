@@ -39,6 +39,16 @@ final class VolumeCodecTest {
                 .isEqualTo(sample.withReports(List.of(report.withState(BrickState.UNKNOWN))));
     }
 
+    @Test
+    void diskFault_isStored() {
+        Volume sample = samples().getFirst();
+        BrickReport report = sample.report(sample.definition().bricks().getFirst());
+        for (DiskFault fault : DiskFault.values()) {
+            Volume changed = sample.withReports(List.of(report.withDiskFault(fault)));
+            assertThat(VolumeCodec.decode(VolumeCodec.encode(changed))).isEqualTo(changed);
+        }
+    }
+
     private static List<Volume> samples() {
         List<Brick> bricks = new ArrayList<>();
         List<BrickReport> reports = new ArrayList<>();
@@ -54,7 +64,8 @@ final class VolumeCodecTest {
                             23,
                             List.of("/split"),
                             List.of("/stalled"),
-                            Set.of(Protection.values())));
+                            Set.of(Protection.values()),
+                            DiskFault.UNKNOWN));
         }
         Definition definition =
                 new Definition("id", true, 3, bricks, Map.of("one", "on", "two", "off"));

@@ -55,7 +55,8 @@ class VolumeDecisionsTest {
                                 50,
                                 List.of(split),
                                 List.of(),
-                                PROTECTED)));
+                                PROTECTED,
+                                DiskFault.UNKNOWN)));
     }
 
     private static VolumeStatus status(Volume volume) {
@@ -64,6 +65,40 @@ class VolumeDecisionsTest {
 
     private static List<String> stop(Volume volume, String... nodes) {
         return Safety.objectionsToStop(volume, Set.of(nodes), Set.of());
+    }
+
+    private static Volume readOnly(Volume volume, Brick brick) {
+        return volume.withReports(List.of(volume.report(brick).withDiskFault(DiskFault.READ_ONLY)));
+    }
+
+    private static boolean canServeWithout(Volume volume, Brick brick) {
+        return Safety.canServeWithout(volume, brick::equals, _ -> true);
+    }
+
+    @Test
+    void canServeWithout_requiresAQuorumAndAnotherGoodCopy() {
+        assertThat(List.of(A, B, ARBITER)).allMatch(brick -> canServeWithout(HEALTHY, brick));
+        assertThat(canServeWithout(with(HEALTHY, B, ONLINE, 2), A)).isTrue();
+        assertThat(canServeWithout(readOnly(HEALTHY, A), A)).isTrue();
+
+        assertThat(canServeWithout(with(HEALTHY, A, ONLINE, 2), A)).isFalse();
+        assertThat(canServeWithout(with(HEALTHY, ARBITER, MISSING, 0), A)).isFalse();
+        assertThat(canServeWithout(readOnly(HEALTHY, B), A)).isFalse();
+        assertThat(canServeWithout(volume(Map.of("cluster.quorum-type", "auto"), A, B), A))
+                .isFalse();
+        assertThat(Safety.canServeWithout(HEALTHY, A::equals, "b"::equals)).isFalse();
+    }
+
+    @Test
+    void diskFault_isNamed_andTheOnlyGoodCopyStaysProtected() {
+        VolumeStatus status = status(readOnly(HEALTHY, A));
+        assertThat(status.state()).isEqualTo(VolumeState.DEGRADED);
+        assertThat(status.problems())
+                .extracting(VolumeProblem::text)
+                .containsExactly("the disk of brick a:/b is read-only or reports errors");
+        assertThat(stop(readOnly(HEALTHY, A), "a")).isEmpty();
+        assertThat(stop(readOnly(HEALTHY, A), "b")).isNotEmpty();
+        assertThat(stop(readOnly(with(HEALTHY, A, ONLINE, 2), A), "a")).isNotEmpty();
     }
 
     @Test
@@ -305,7 +340,8 @@ class VolumeDecisionsTest {
                                 100 - percent,
                                 List.of(),
                                 List.of(),
-                                PROTECTED)));
+                                PROTECTED,
+                                DiskFault.UNKNOWN)));
     }
 
     @Test

@@ -2,17 +2,23 @@ package io.aplomb.storage.gluster;
 
 import io.aplomb.cluster.agent.Mounts;
 import io.aplomb.linux.ChildProcess;
+import io.aplomb.linux.ProcessTable;
 import io.aplomb.linux.Processes;
 import io.aplomb.linux.RunningProcess;
+import io.aplomb.linux.netlink.TcpSockets;
 import io.aplomb.storage.program.FixedPath;
 import io.aplomb.storage.program.Program;
 import io.aplomb.storage.volume.Brick;
 import io.aplomb.storage.volume.BrickReport;
 import io.aplomb.storage.volume.BrickState;
+import io.aplomb.storage.volume.DiskFault;
 import io.aplomb.storage.volume.Protection;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -66,7 +72,8 @@ public record LocalBrick(String volume, Brick brick) {
         return Path.of(brick.path());
     }
 
-    private Optional<RunningProcess> process() {
+    /** Returns the process that serves the brick. */
+    public Optional<RunningProcess> process() {
         String name = brick.host() + brick.path().replace('/', '-') + ".pid";
         return Program.process(Path.of("/run/gluster/vols", volume, name), "glusterfsd");
     }
@@ -87,7 +94,8 @@ public record LocalBrick(String volume, Brick brick) {
                 disk.getUsableSpace(),
                 List.of(),
                 List.of(),
-                protections());
+                protections(),
+                DiskFault.UNKNOWN);
     }
 
     /**
@@ -249,6 +257,34 @@ public record LocalBrick(String volume, Brick brick) {
                                             && !fields[INODE_FIELD].equals("0"));
         } catch (NoSuchFileException _) {
             return false;
+        }
+    }
+
+    /**
+     * Blocks until a brick's process has accepted and closed a connection to its Unix socket. That
+     * needs its event loop, but neither its disk nor another machine.
+     */
+    public static void ping(RunningProcess process) throws IOException {
+        int option = process.commandLine().indexOf("-S");
+        if (option >= 0) {
+            try (SocketChannel channel =
+                    SocketChannel.open(
+                            UnixDomainSocketAddress.of(process.commandLine().get(option + 1)))) {
+                channel.shutdownOutput().read(ByteBuffer.allocate(1));
+            }
+        }
+    }
+
+    /**
+     * Kills the process, and resets its connections. They would otherwise stay open while one of
+     * its threads waits for the disk.
+     */
+    public void abort() throws IOException {
+        Optional<RunningProcess> process = process();
+        if (process.isPresent()) {
+            Set<Long> sockets = ProcessTable.sockets(process.get().pid());
+            kill();
+            TcpSockets.abort(sockets, _ -> true);
         }
     }
 

@@ -2,6 +2,7 @@ package io.aplomb.storage.gluster;
 
 import io.aplomb.cluster.agent.Mounts;
 import io.aplomb.linux.ChildProcess;
+import io.aplomb.linux.FileNodes;
 import io.aplomb.linux.Processes;
 import io.aplomb.linux.RunningProcess;
 import io.aplomb.storage.program.FixedPath;
@@ -22,8 +23,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * A directory of this machine on which a volume is mounted. No method touches the mounted file
- * system, which would block while its servers are silent. Thread-safe.
+ * A directory of this machine on which a volume is mounted. No method waits for the servers of the
+ * mounted file system. Thread-safe.
  */
 public record MountPoint(Path directory) {
     private static final String TYPE = "fuse.glusterfs";
@@ -71,6 +72,17 @@ public record MountPoint(Path directory) {
                 .filter(each -> !each.commandLine().isEmpty())
                 .filter(each -> Path.of(each.commandLine().getLast()).equals(directory))
                 .findFirst();
+    }
+
+    /**
+     * Blocks until the client has answered a request of the kernel. It answers this one without
+     * asking a brick, unless it has the option {@code --selinux}.
+     */
+    public void ping(RunningProcess client) throws IOException {
+        if (!client.commandLine().contains("--selinux")) {
+            FileNodes.attribute(
+                    directory.toString().getBytes(StandardCharsets.UTF_8), "security.selinux", 1);
+        }
     }
 
     /** Names the processes that use the mount, if there are any. */

@@ -35,6 +35,7 @@ class VolumeTest {
             fullBrickRaisesAnAlertAndHealsAfterwards(lab);
             FileChecker files = lab.startWriters();
             lab.awaitHealthy();
+            hungMountIsReplacedAndPausedBrickIsNot(lab);
             standbyProtectsTheMountPointAndTheLastCopy(lab);
             lab.awaitAlert("files", "a brick is online again");
             lab.awaitHealthy();
@@ -85,6 +86,15 @@ class VolumeTest {
         lab.volume("heal files");
         String contents = "cd %s/full; stat -c '%%N %%h' *; cat *".formatted(BRICK);
         assertThat(lab.sh("fs2", contents)).isEqualTo(lab.sh("fs1", contents)).contains("link");
+    }
+
+    private static void hungMountIsReplacedAndPausedBrickIsNot(VolumeLab lab) throws Exception {
+        String brick = lab.sh("fs1", "pgrep -x glusterfsd");
+        lab.sh("fs2", "kill -STOP $(pgrep -f '^/usr/sbin/glusterfs .*/srv/files$')");
+        lab.sh("fs1", "p=$(pgrep -x glusterfsd); kill -STOP $p; sleep 2; kill -CONT $p");
+        lab.awaitWrite("fs2");
+        lab.awaitHealthy();
+        assertThat(lab.sh("fs1", "pgrep -x glusterfsd")).isEqualTo(brick);
     }
 
     private static void standbyProtectsTheMountPointAndTheLastCopy(VolumeLab lab) throws Exception {

@@ -40,6 +40,11 @@ final class Supervisor {
     private final ServerClient peers;
     private final Loop loop;
 
+    /** Runs the monitors, because the other loop can wait for a brick or a disk that hangs. */
+    private final Loop monitoring;
+
+    private final Map<Brick, BrickMonitor> monitors = new HashMap<>(); // confined to monitoring
+
     /** The latest reports, committed or not, by the name of the brick. */
     private final Map<String, BrickReport> latest = new ConcurrentHashMap<>();
 
@@ -52,13 +57,15 @@ final class Supervisor {
         this.name = name;
         this.nodes = nodes;
         this.peers = peers;
-        this.loop = new Loop("volume-" + name, this::round, () -> INTERVAL_MS);
+        this.loop = new Loop("volume-" + name, this::round, () -> INTERVAL_MS).onPlatformThread();
+        this.monitoring = new Loop("bricks-" + name, this::monitor, () -> INTERVAL_MS);
     }
 
     static Supervisor start(
             String name, Supplier<Optional<ClusterNode>> nodes, ServerClient peers) {
         Supervisor supervisor = new Supervisor(name, nodes, peers);
         supervisor.loop.start();
+        supervisor.monitoring.start();
         return supervisor;
     }
 
@@ -67,6 +74,7 @@ final class Supervisor {
     }
 
     void stop() {
+        monitoring.stop();
         loop.stop();
     }
 
@@ -75,14 +83,38 @@ final class Supervisor {
         BrickReport known = latest.getOrDefault(fresh.brick(), fresh);
         boolean unconnected = fresh.isOnline() && known.state() == BrickState.UNCONNECTED;
         return fresh.withState(unconnected ? known.state() : fresh.state())
-                .withFiles(known.splitFiles(), known.stalledFiles());
+                .withFiles(known.splitFiles(), known.stalledFiles())
+                .withDiskFault(known.diskFault());
+    }
+
+    private void monitor() throws IOException, InterruptedException {
+        VolumeStore store = nodes.get().map(VolumeStore::new).orElse(null);
+        Volume volume = store == null ? null : store.find(name).orElse(null);
+        if (store == null || volume == null) {
+            return;
+        }
+        String self = store.node().self();
+        boolean resting = new VolumeResources(store.node().state()).restingNodes().contains(self);
+        // In standby or maintenance, only the end of a known fault is awaited.
+        List<Brick> bricks =
+                volume.bricksOn(self).stream()
+                        .filter(
+                                brick ->
+                                        (volume.definition().started() && !resting)
+                                                || volume.report(brick).diskFault().isPresent())
+                        .toList();
+        monitors.keySet().retainAll(bricks);
+        for (Brick brick : bricks) {
+            monitors.computeIfAbsent(brick, _ -> new BrickMonitor(volume, brick))
+                    .check(store, volume);
+        }
     }
 
     private void round() throws InterruptedException {
         Optional<VolumeStore> store = nodes.get().map(VolumeStore::new);
         Optional<Volume> volume = store.flatMap(each -> each.find(name));
         if (volume.isEmpty()) {
-            loop.stop();
+            stop();
         } else {
             check(store.orElseThrow(), volume.get());
         }
@@ -110,8 +142,10 @@ final class Supervisor {
             BrickWatch watch =
                     watches.computeIfAbsent(brick.name(), _ -> new BrickWatch(SystemClock.nowMs()));
             BrickReport report = observe(volume, local, watch);
-            attempt("report " + brick.path(), () -> report(store, volume.report(brick), watch));
-            if (!resting && watch.takeRestart(report.state(), SystemClock.nowMs())) {
+            attempt("report " + brick.path(), () -> report(store, volume, brick, watch));
+            if (!resting
+                    && !report.diskFault().isPresent()
+                    && watch.takeRestart(report.state(), SystemClock.nowMs())) {
                 attempt(
                         "restart " + brick.path(),
                         () -> restart(volume, local, report, restingNodes));
@@ -203,16 +237,25 @@ final class Supervisor {
                     BrickReport.of(local.brick(), BrickState.EMPTY)
                             .withProtections(volume.report(local.brick()).protections());
         }
+        report = report.withDiskFault(volume.report(local.brick()).diskFault());
         latest.put(report.brick(), report);
         return report;
     }
 
-    private void report(VolumeStore store, BrickReport committed, BrickWatch watch)
+    private void report(VolumeStore store, Volume volume, Brick brick, BrickWatch watch)
             throws IOException, InterruptedException {
+        BrickReport committed = volume.report(brick);
         BrickReport report = Objects.requireNonNull(latest.get(committed.brick()));
         if (store.node().view().hasQuorum()
                 && watch.takeReport(committed, report, SystemClock.nowMs())) {
-            store.update(name, known -> known.withReports(List.of(report)));
+            // The monitor may have committed another verdict on the disk meanwhile.
+            store.update(
+                    name,
+                    known ->
+                            known.withReports(
+                                    List.of(
+                                            report.withDiskFault(
+                                                    known.report(brick).diskFault()))));
         }
     }
 

@@ -103,7 +103,8 @@ public final class VolumeAgent implements ResourceAgent {
         }
         return point.get().client().isPresent()
                 ? MonitorResult.RUNNING
-                : Failure.error("the Gluster client has exited");
+                : Failure.error(
+                        "the Gluster client has exited, or was killed because it did not respond");
     }
 
     @Override
@@ -122,10 +123,5 @@ public final class VolumeAgent implements ResourceAgent {
     @Override
     public Optional<EmergencyStopPlan> emergencyStopPlan(AgentCall call) {
         return Optional.empty();
-    }
-
-    @Override
-    public boolean leavesProcesses() {
-        return false;
     }
 }

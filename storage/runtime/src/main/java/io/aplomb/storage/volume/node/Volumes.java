@@ -1,17 +1,21 @@
 package io.aplomb.storage.volume.node;
 
 import io.aplomb.cluster.agent.ResourceAgent;
+import io.aplomb.cluster.controller.NodeSession;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.host.time.Loop;
 import io.aplomb.host.time.Poll;
 import io.aplomb.storage.gluster.GlusterTls;
+import io.aplomb.storage.gluster.MountPoint;
 import io.aplomb.storage.volume.Volume;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +40,8 @@ public final class Volumes implements AutoCloseable {
     private final GlusterTls tls;
     private final Map<String, Supervisor> supervisors = new ConcurrentHashMap<>();
     private volatile Supplier<Optional<ClusterNode>> nodes = Optional::empty;
+    private final LostMachines lost = new LostMachines(() -> nodes.get());
+    private final Map<MountPoint, MountMonitor> mounts = new HashMap<>(); // guarded by this
 
     private volatile @Nullable Loop loop;
     private long rounds; // guarded by this
@@ -78,6 +84,7 @@ public final class Volumes implements AutoCloseable {
         refreshCertificates();
         Runnable resume = () -> Optional.ofNullable(loop).ifPresent(Loop::resume);
         node.subscribeState(_ -> resume.run());
+        node.subscribeState(lost::stateChanged);
         resume.run();
     }
 
@@ -87,7 +94,7 @@ public final class Volumes implements AutoCloseable {
                 : INTERVAL_MS;
     }
 
-    private synchronized void follow(ServerClient peers) {
+    private synchronized void follow(ServerClient peers) throws IOException {
         if (loop == null) {
             return;
         }
@@ -95,11 +102,38 @@ public final class Volumes implements AutoCloseable {
             refreshCertificates();
         }
         supervisors.values().removeIf(Supervisor::hasEnded);
-        nodes.get().map(VolumeStore::new).ifPresent(store -> supervise(store, peers));
+        Optional<VolumeStore> store = nodes.get().map(VolumeStore::new);
+        if (store.isPresent()) {
+            supervise(store.get(), peers);
+            checkMounts(store.get());
+        }
+    }
+
+    private void checkMounts(VolumeStore store) throws IOException {
+        VolumeResources resources = new VolumeResources(store.node().state());
+        NodeSession session = store.node().state().session(store.node().self());
+        Set<String> unmanaged = session == null ? Set.of() : session.terms().unguarded();
+        List<MountPoint> points =
+                store.all().stream()
+                        .map(Volume::name)
+                        .filter(
+                                name ->
+                                        !unmanaged.contains(name)
+                                                && resources
+                                                        .runningOn(name)
+                                                        .contains(store.node().self()))
+                        .flatMap(name -> resources.directory(name).stream())
+                        .map(directory -> new MountPoint(Path.of(directory).normalize()))
+                        .toList();
+        mounts.keySet().retainAll(points);
+        for (MountPoint point : points) {
+            mounts.computeIfAbsent(point, MountMonitor::new).killIfHung();
+        }
     }
 
     private void supervise(VolumeStore store, ServerClient peers) {
         for (Volume volume : store.all()) {
+            lost.start();
             if (volume.nodes().contains(store.node().self())) {
                 supervisors.computeIfAbsent(
                         volume.name(), name -> Supervisor.start(name, nodes, peers));
@@ -149,6 +183,7 @@ public final class Volumes implements AutoCloseable {
     public synchronized void close() {
         Optional.ofNullable(loop).ifPresent(Loop::stop);
         loop = null;
+        lost.close();
         supervisors.values().forEach(Supervisor::stop);
     }
 }
