@@ -88,7 +88,7 @@ final class WordPressSite {
      */
     void drill() throws Exception {
         assertThat(story.get("/note.php")).contains("stored ");
-        assertThat(lab.must("aplomb drill --lab --random --seed 56 --rounds 2-2 --page /note.php"))
+        assertThat(lab.must("aplomb drill --lab --random --seed 35 --rounds 2-2 --page /note.php"))
                 .contains(", lasting\n", ", served after ", "\nPassed: ")
                 .doesNotContain("could not ");
     }
