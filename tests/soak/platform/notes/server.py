@@ -11,8 +11,12 @@ DRIVER = psycopg2 if os.environ["DATABASE_URL"].startswith("postgres") else pymy
 LOGIN = {key: os.environ["DATABASE_" + key.upper()] for key in ("host", "user", "password")}
 
 
+def connect():
+    return DRIVER.connect(port=int(os.environ["DATABASE_PORT"]), database=os.environ["DATABASE_NAME"], **LOGIN)
+
+
 def execute(*statement):
-    connection = DRIVER.connect(port=int(os.environ["DATABASE_PORT"]), database=os.environ["DATABASE_NAME"], **LOGIN)
+    connection = connect()
     with contextlib.closing(connection):
         connection.cursor().execute(*statement)
         connection.commit()
@@ -55,4 +59,5 @@ class Server(ThreadingHTTPServer):
     request_queue_size = 512
 
 
-Server(("", int(os.environ["PORT"])), Pages).serve_forever()
+if __name__ == "__main__":
+    Server(("", int(os.environ["PORT"])), Pages).serve_forever()

@@ -75,6 +75,7 @@ public final class Databases implements AutoCloseable {
         node = started;
         arbitrators = new Arbitrators(started, AgentPaths.of(started.self(), state));
         started.subscribeState(now -> changed(started, now));
+        started.subscribeState(new LostClients(started)::stateChanged);
     }
 
     private void changed(ClusterNode source, ClusterState now) {

@@ -40,6 +40,22 @@ public final class TcpSockets {
      *     kernel lacks CONFIG_INET_DIAG_DESTROY
      */
     public static void abort(Set<Long> inodes, Predicate<InetAddress> peers) throws IOException {
+        abortAll(
+                socket ->
+                        inodes.contains(
+                                Integer.toUnsignedLong(
+                                        socket.order(ByteOrder.nativeOrder())
+                                                .getInt(INODE_OFFSET))),
+                peers);
+    }
+
+    /** Like {@link #abort}, for the sockets that have a local port. */
+    public static void abortOnPort(int port, Predicate<InetAddress> peers) throws IOException {
+        abortAll(socket -> Short.toUnsignedInt(socket.getShort(ID_OFFSET)) == port, peers);
+    }
+
+    private static void abortAll(Predicate<ByteBuffer> candidates, Predicate<InetAddress> peers)
+            throws IOException {
         try (NetlinkSocket netlink = NetlinkSocket.open(NETLINK_SOCK_DIAG)) {
             for (int family : List.of(SocketAddresses.AF_INET, SocketAddresses.AF_INET6)) {
                 int peerEnd = PEER_OFFSET + (family == SocketAddresses.AF_INET ? 4 : 16);
@@ -51,8 +67,7 @@ public final class TcpSockets {
                     InetAddress peer =
                             InetAddress.getByAddress(
                                     Arrays.copyOfRange(socket, PEER_OFFSET, peerEnd));
-                    if (inodes.contains(Integer.toUnsignedLong(reply.body().intAt(INODE_OFFSET)))
-                            && peers.test(peer)) {
+                    if (candidates.test(ByteBuffer.wrap(socket)) && peers.test(peer)) {
                         destroy(netlink, request(family).put(socket, ID_OFFSET, ID_BYTES).array());
                     }
                 }
