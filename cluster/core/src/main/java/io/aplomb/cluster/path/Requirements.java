@@ -9,15 +9,21 @@ import java.util.Set;
  * The nodes that a service needs. Immutable.
  *
  * @param parts the parts of the service, such as an application or a complete copy of the data
+ * @param impaired the nodes on which a part is stopped or fails
  * @param preferred the nodes whose roles are costly to move, such as a primary's
  * @param exempt the nodes whose paths are not judged
  * @param port the port of the database's primary, if there is one
  */
 public record Requirements(
-        List<Part> parts, Set<String> preferred, Set<String> exempt, Optional<Port> port) {
+        List<Part> parts,
+        Set<String> impaired,
+        Set<String> preferred,
+        Set<String> exempt,
+        Optional<Port> port) {
     /** Copies the collections. */
     public Requirements {
         parts = List.copyOf(parts);
+        impaired = Set.copyOf(impaired);
         preferred = Set.copyOf(preferred);
         exempt = Set.copyOf(exempt);
     }

@@ -91,6 +91,7 @@ record ServingSet(
                 .thenComparingInt(set -> without(set, excluded).size())
                 .thenComparingInt(Set::size)
                 .thenComparing(this::isBeyondDoubt)
+                .thenComparingInt(set -> without(set, requirements.impaired()).size())
                 .thenComparingLong(
                         set -> set.stream().filter(requirements.preferred()::contains).count())
                 .thenComparing(set -> set.contains(leader));

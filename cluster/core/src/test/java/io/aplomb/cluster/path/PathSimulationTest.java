@@ -40,6 +40,19 @@ final class PathSimulationTest {
     }
 
     @Test
+    void separatedServers_instanceAtThePrimaryFails_replicaTakesOver() {
+        forSeeds(
+                THREE,
+                (cluster, _) -> {
+                    cluster.impaired.add("a");
+                    cluster.between("a", "b", Fault.CUT);
+                    cluster.run(3_500);
+                    assertThat(cluster.primary).isEqualTo("b");
+                    assertThat(cluster.serves()).isTrue();
+                });
+    }
+
+    @Test
     void faultyInterface_thatNodeIsExcludedAndReturnsAfterTheRepair() {
         forSeeds(
                 THREE,

@@ -27,6 +27,7 @@ final class SimulatedPaths {
     final List<String> names;
     final Map<Link, Fault> faults = new HashMap<>();
     final Set<String> paused = new HashSet<>();
+    final Set<String> impaired = new HashSet<>();
     final Set<String> exempt = new HashSet<>();
     final Set<String> online = new TreeSet<>();
     Exclusions committed = Exclusions.NONE;
@@ -216,6 +217,7 @@ final class SimulatedPaths {
                         List.of(
                                 Requirements.Part.anyOf(
                                         synchronous ? List.of("a", "b") : List.of(primary))),
+                        impaired,
                         Set.of(primary),
                         exempt,
                         Optional.empty());

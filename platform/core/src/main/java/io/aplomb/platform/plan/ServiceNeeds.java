@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The machines that a platform needs in order to serve, from which the cluster chooses while the
@@ -32,12 +33,14 @@ public final class ServiceNeeds {
     private final List<Part> configured = new ArrayList<>();
     private final Set<String> applicationMachines = new HashSet<>();
     private final Set<String> exempt = new HashSet<>();
+    private final List<Instance> instances;
     private final boolean databaseHeld;
 
     /** Reads the applications, the entry address and the administrator's settings from a CIB. */
     public ServiceNeeds(Element cib, List<String> machines, OffsetDateTime now) {
         Map<String, List<String>> places = new HashMap<>();
-        for (Instance instance : Instance.all(cib)) {
+        instances = Instance.all(cib);
+        for (Instance instance : instances) {
             List<String> on = instance.definition().machines();
             applicationMachines.addAll(on);
             if (!instance.isFileServer() && !Definition.isHeld(cib, instance.id())) {
@@ -66,12 +69,14 @@ public final class ServiceNeeds {
      *
      * @param volumes the volumes, without the reports of machines that are offline
      * @param excluded the machines that are excluded so far
+     * @param working the resources that run, and are not known to fail
      */
     public Requirements with(
             Optional<ReplicaSet> database,
             List<Volume> volumes,
             List<DrbdVolume> devices,
-            Set<String> excluded) {
+            Set<String> excluded,
+            Set<String> working) {
         List<Part> parts = new ArrayList<>(configured);
         Set<String> preferred = new HashSet<>();
         Optional<ReplicaSet> active = database.filter(set -> !set.isPassive());
@@ -91,7 +96,12 @@ public final class ServiceNeeds {
                                     .toList()));
             preferred.add(device.owner());
         }
-        return new Requirements(parts, preferred, exempt, active.map(this::port));
+        Set<String> impaired =
+                instances.stream()
+                        .filter(instance -> !working.contains(instance.id()))
+                        .map(Instance::machine)
+                        .collect(Collectors.toSet());
+        return new Requirements(parts, impaired, preferred, exempt, active.map(this::port));
     }
 
     private Part completeCopies(ReplicaSet set, Set<String> excluded) {

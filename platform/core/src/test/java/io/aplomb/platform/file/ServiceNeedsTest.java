@@ -47,7 +47,7 @@ final class ServiceNeedsTest {
 
     @Test
     void applicationsAndEntry_eachNeedOneOfTheirMachines() {
-        assertThat(needs.with(Optional.empty(), List.of(), List.of(), Set.of()).parts())
+        assertThat(needs.with(Optional.empty(), List.of(), List.of(), Set.of(), Set.of()).parts())
                 .containsExactlyInAnyOrder(anyOf("n1", "n2"), anyOf("n2"), anyOf("n1", "n3"));
     }
 
@@ -80,7 +80,7 @@ final class ServiceNeedsTest {
                                 "n1",
                                 members)
                         .with(new Voters(Set.of("n2"), synchronous, Position.START));
-        return needs.with(Optional.of(set), List.of(), List.of(), Set.of());
+        return needs.with(Optional.of(set), List.of(), List.of(), Set.of(), Set.of());
     }
 
     private static Requirements.Part anyOf(String... machines) {

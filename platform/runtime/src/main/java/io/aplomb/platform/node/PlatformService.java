@@ -2,7 +2,6 @@ package io.aplomb.platform.node;
 
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.cluster.controller.ClusterState;
-import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.daemon.capability.DaemonContext;
 import io.aplomb.daemon.capability.DaemonService;
 import io.aplomb.doctor.facts.FileCheck;
@@ -86,11 +85,6 @@ public final class PlatformService implements DaemonService {
                                         request.file().mount(),
                                         request.file().writer(),
                                         request.delete()));
-    }
-
-    @Override
-    public void nodeStarted(ClusterNode node, DaemonContext daemon) {
-        node.supervisePaths(new PlatformRequirements(node)::in);
     }
 
     @Override

@@ -42,8 +42,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The service that gives each snapshot its {@link ServiceOverview}. On the leader, it also runs the
- * {@link AlarmPolicy} and requests the heartbeat URL. Thread-safe.
+ * The service that gives each snapshot its {@link ServiceOverview}, and the node its {@link
+ * PlatformRequirements}. On the leader, it also runs the {@link AlarmPolicy} and requests the
+ * heartbeat URL. Thread-safe.
  */
 public final class AlarmService implements DaemonService {
     private static final Logger LOG = LoggerFactory.getLogger(AlarmService.class);
@@ -76,7 +77,7 @@ public final class AlarmService implements DaemonService {
         }
     }
 
-    private static Alarms read(ClusterState state) {
+    static Alarms read(ClusterState state) {
         return TYPE.read(state, NAME).orElse(Alarms.NONE);
     }
 
@@ -118,6 +119,7 @@ public final class AlarmService implements DaemonService {
     @Override
     public void nodeStarted(ClusterNode node, DaemonContext daemon) {
         context = daemon;
+        node.supervisePaths(new PlatformRequirements(node)::in);
         var _ =
                 node.subscribeState(
                         state -> {

@@ -1,4 +1,4 @@
-package io.aplomb.platform.node;
+package io.aplomb.platform.operations;
 
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Member;
@@ -6,13 +6,17 @@ import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.path.Requirements;
 import io.aplomb.databases.node.SetStore;
+import io.aplomb.platform.alarm.Alarm;
 import io.aplomb.platform.model.Database;
+import io.aplomb.platform.node.PlatformService;
 import io.aplomb.platform.plan.ServiceNeeds;
 import io.aplomb.storage.drbd.node.DrbdStore;
 import io.aplomb.storage.volume.node.VolumeStore;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The source of a platform's {@link Requirements} for its cluster node. Not thread-safe. */
@@ -46,6 +50,25 @@ final class PlatformRequirements {
                                 : Optional.empty(),
                         volumes.all().stream().map(volumes::reachable).toList(),
                         new DrbdStore(node).all(),
-                        node.excluded().keySet()));
+                        node.excluded().keySet(),
+                        workingResources(state)));
+    }
+
+    /** Returns the resources that run, and about which no alarm is open. */
+    private static Set<String> workingResources(ClusterState state) {
+        Set<String> working = new HashSet<>();
+        state.routes()
+                .resources()
+                .forEach(
+                        (id, routes) -> {
+                            if (!routes.instances().isEmpty()) {
+                                working.add(id);
+                            }
+                        });
+        AlarmService.read(state).alarms().stream()
+                .filter(Alarm::isOpen)
+                .map(Alarm::subject)
+                .forEach(working::remove);
+        return working;
     }
 }
