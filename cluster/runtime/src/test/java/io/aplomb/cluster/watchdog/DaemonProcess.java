@@ -112,6 +112,7 @@ final class DaemonProcess implements AutoCloseable {
                     case WatchdogMessage.Hello hello ->
                             watchdogPid = hello.pid() == 0 ? watchdogPid : hello.pid();
                     case WatchdogMessage.Status status -> answers.add(status);
+                    case WatchdogMessage.Paths _ -> {}
                     case WatchdogMessage.Report(WatchdogReport report) -> reports.report(report);
                 }
             }
