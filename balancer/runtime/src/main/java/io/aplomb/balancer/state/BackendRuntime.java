@@ -700,7 +700,7 @@ public final class BackendRuntime implements ProxyFacts {
         rotation.update(servers);
     }
 
-    private long nowMs() {
+    long nowMs() {
         return clock.monotonicNs() / 1_000_000;
     }
 

@@ -54,6 +54,17 @@ public record ResilienceState(
         return ejections != null || relative != null;
     }
 
+    /**
+     * Returns whether a timeout shows only that a server is overloaded, because it has answered
+     * other requests meanwhile. Always false without relative ejection.
+     */
+    public boolean excusesTimeout(ServerRuntime server, long waitedMs) {
+        return relative != null
+                && relative.comparison()
+                        .hasSucceededAfter(
+                                server.feedback(), relative.backend().nowMs() - waitedMs);
+    }
+
     /** Restores the ejected servers that are due, at a monotonic time. */
     public void restoreExpired(long nowMs, BackendLog log) {
         if (ejections != null) {

@@ -20,6 +20,7 @@ import io.aplomb.balancer.state.Ticket;
 import io.aplomb.balancer.state.Waiter;
 import io.aplomb.balancer.transport.Deadline;
 import io.aplomb.balancer.transport.Loop;
+import io.aplomb.balancer.upstream.resilience.PeerComparison;
 import io.aplomb.base.Check;
 import io.aplomb.http.HttpHead;
 import org.jspecify.annotations.Nullable;
@@ -489,7 +490,12 @@ public final class Dispatch {
         Check.state(state == State.DIALLING, "failure without a dial");
         loop.disarm(deadline);
         ServerRuntime failed = Check.present(server, "dialled server");
-        failed.observer().connectionFailed();
+        if (failure != ErrorKind.CONNECT_TIMEOUT
+                || !failed.backendRuntime()
+                        .safeguards()
+                        .excusesTimeout(failed, PeerComparison.SLOW_MS)) {
+            failed.observer().connectionFailed();
+        }
         if (nginx != null) {
             nginx.connectFailed(failure == ErrorKind.CONNECT_TIMEOUT);
         }

@@ -421,7 +421,7 @@ class HealthChecksTest {
         return start(proxies, new LogCollector(lines::add));
     }
 
-    private static HealthChecks start(RunningProxies proxies, HealthEvents events) {
+    static HealthChecks start(RunningProxies proxies, HealthEvents events) {
         ProgramFacts facts = new ProgramFacts(proxies.config(), 0, () -> false);
         return HealthChecks.start(
                 proxies,
@@ -435,7 +435,7 @@ class HealthChecksTest {
     }
 
     /** Forwards the log lines to the test. */
-    private record LogCollector(Consumer<String> lines) implements HealthEvents {
+    record LogCollector(Consumer<String> lines) implements HealthEvents {
         @Override
         public void serverUpdated(ServerRuntime server) {}
 

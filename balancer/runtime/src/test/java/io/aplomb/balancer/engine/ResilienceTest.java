@@ -177,6 +177,43 @@ class ResilienceTest {
         }
     }
 
+    @Test
+    void relativeOutlier_checksTimeOut_serverStaysUpOnlyWhileItAnswers() throws Exception {
+        AtomicInteger checks = new AtomicInteger();
+        int port =
+                port(
+                        wire -> {
+                            if (wire.readMessage().contains("/health")) {
+                                checks.incrementAndGet();
+                                wire.readHead();
+                            } else {
+                                wire.send(
+                                        "HTTP/1.1 200 OK\r\nconnection: close\r\ncontent-length: 1\r\n\r\na");
+                            }
+                        });
+        try (RunningProxy proxy =
+                        RunningProxy.start(
+                                config(
+                                        "option outlier-ejection relative",
+                                        "option httpchk /health",
+                                        "timeout check 3s",
+                                        "server a 127.0.0.1:" + port + " check inter 3s fall 1"));
+                var _ =
+                        HealthChecksTest.start(
+                                proxy.proxies(), new HealthChecksTest.LogCollector(_ -> {}))) {
+            awaitWhileServed(proxy, () -> checks.get() >= 2);
+
+            Polling.await(
+                    "the idle server to go down",
+                    () ->
+                            proxy.backend("f")
+                                    .read(
+                                            proxy.backend("f").servers().getFirst(),
+                                            health -> !health.up()),
+                    () -> "");
+        }
+    }
+
     private static Consumer<Wire> answer(int status) {
         return wire ->
                 wire.send(

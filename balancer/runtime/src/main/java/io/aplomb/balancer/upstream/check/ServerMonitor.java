@@ -70,10 +70,23 @@ final class ServerMonitor implements TrafficObserver, AutoCloseable {
                     health.checkStarted();
                     return health;
                 });
-        CheckResult result = run();
+        CheckResult result = excused(run());
         if (!task.isClosed()) {
             checks.change(server, health -> health.checkEnded(result, checks.nowMs()));
         }
+    }
+
+    private CheckResult excused(CheckResult result) {
+        boolean timedOut =
+                result.status() == CheckStatus.L4_TIMEOUT
+                        || result.status() == CheckStatus.L7_TIMEOUT;
+        return timedOut && backend.safeguards().excusesTimeout(server, result.durationMs())
+                ? new CheckResult(
+                        CheckStatus.L4_OK,
+                        0,
+                        result.durationMs(),
+                        "timeout, but the server answers requests")
+                : result;
     }
 
     private CheckResult run() {

@@ -182,6 +182,12 @@ public final class PeerComparison<K> {
         return changed;
     }
 
+    /** Returns whether an available server has completed a request successfully after a time. */
+    public synchronized boolean hasSucceededAfter(K server, long sinceMs) {
+        Member member = members.get(server);
+        return member != null && member.successMs > sinceMs;
+    }
+
     /** Returns the reason for which a server is ejected, or null. */
     public synchronized @Nullable String ejection(K server) {
         Member member = members.get(server);
