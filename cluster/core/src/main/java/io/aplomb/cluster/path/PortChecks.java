@@ -14,7 +14,7 @@ public final class PortChecks {
     private static final long INTERVAL_MS = 950;
     private static final long FAILING_INTERVAL_MS = 200;
 
-    /** With fewer attempts, a full listen queue could fail them all by chance. */
+    /** With fewer attempts, a full listen queue could fail them all at random. */
     private static final int MIN_FAILURES = 8;
 
     /**
