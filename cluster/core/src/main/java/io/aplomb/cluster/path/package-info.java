@@ -6,4 +6,3 @@
 package io.aplomb.cluster.path;
 
 import org.jspecify.annotations.NullMarked;
-

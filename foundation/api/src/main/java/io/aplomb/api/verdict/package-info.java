@@ -3,4 +3,3 @@
 package io.aplomb.api.verdict;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -3,4 +3,3 @@
 package io.aplomb.platform.alarm;
 
 import org.jspecify.annotations.NullMarked;
-
