@@ -51,7 +51,10 @@ class DatabaseGuideTest {
                             .takeWhile(each -> !each.equals("aplomb lab down"))
                             .toList()) {
                 int status = run(command, printed);
-                assertThat(status).as("%s%n%s", command, Files.readString(printed)).isZero();
+                // The guide asks for the status while a machine is off, which is a warning.
+                assertThat(status)
+                        .as("%s%n%s", command, Files.readString(printed))
+                        .isEqualTo(command.contains("aplomb status") ? 1 : 0);
             }
         } finally {
             run("aplomb lab down", printed);
