@@ -177,6 +177,10 @@ final class LiveNode implements ClusterNode {
             parts.complete();
         }
         this.paths = new PathSupervisor(this, watchdog.handle(), store, loop::submit);
+        startThreads();
+    }
+
+    private void startThreads() {
         var _ = links.ended().whenComplete((_, error) -> linksEnded(error));
         loop.start();
         store.start();
