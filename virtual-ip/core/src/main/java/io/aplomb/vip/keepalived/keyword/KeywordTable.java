@@ -6,9 +6,11 @@ import io.aplomb.base.KeywordRows;
 import io.aplomb.base.Suggestions;
 import io.aplomb.base.config.Status;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Table of all keywords of keepalived.conf(5) version 2.2.7, including legacy ones that keepalived
@@ -19,9 +21,17 @@ public final class KeywordTable {
     private static final int COLUMNS = 4;
 
     private final KeywordRows<Scope, Keyword> rows;
+    private final Map<String, List<Scope>> scopesByName;
 
     private KeywordTable(KeywordRows<Scope, Keyword> rows) {
         this.rows = rows;
+        this.scopesByName =
+                rows.all().stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        Keyword::name,
+                                        Collectors.mapping(
+                                                Keyword::scope, Collectors.toUnmodifiableList())));
     }
 
     private static final class Standard {
@@ -71,7 +81,7 @@ public final class KeywordTable {
 
     /** Returns the scopes that have this keyword, to diagnose its use in the wrong block. */
     public List<Scope> scopesOf(String name) {
-        return all().stream().filter(each -> each.name().equals(name)).map(Keyword::scope).toList();
+        return scopesByName.getOrDefault(name, List.of());
     }
 
     /** Returns the rows of a scope in table order. */
