@@ -55,14 +55,21 @@ public record ResilienceState(
     }
 
     /**
-     * Returns whether a timeout shows only that a server is overloaded, because it has answered
-     * other requests meanwhile. Always false without relative ejection.
+     * Returns whether the timeout of a connection shows only that a server is overloaded, because
+     * it has answered other requests meanwhile. Always false without relative ejection.
      */
     public boolean excusesTimeout(ServerRuntime server, long waitedMs) {
         return relative != null
                 && relative.comparison()
                         .hasSucceededAfter(
                                 server.feedback(), relative.backend().nowMs() - waitedMs);
+    }
+
+    /** Like {@link #excusesTimeout}, for a health check that got no response. */
+    public boolean excusesCheck(ServerRuntime server, long waitedMs) {
+        return relative != null
+                && relative.comparison()
+                        .excusesCheck(server.feedback(), relative.backend().nowMs() - waitedMs);
     }
 
     /** Restores the ejected servers that are due, at a monotonic time. */

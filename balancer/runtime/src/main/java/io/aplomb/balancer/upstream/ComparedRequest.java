@@ -64,7 +64,7 @@ final class ComparedRequest extends Deadline {
         this.owner = owner;
         this.stream = stream;
         HttpHead head = stream.requestHead();
-        this.page = head == null ? 0 : 31 * head.path().hashCode() + head.method().hashCode();
+        this.page = head == null ? 0 : 31 * head.target().hashCode() + head.method().hashCode();
         boolean safe =
                 head != null
                         && (head.methodToken() == HttpMethod.GET

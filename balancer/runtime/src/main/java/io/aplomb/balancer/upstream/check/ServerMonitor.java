@@ -77,10 +77,15 @@ final class ServerMonitor implements TrafficObserver, AutoCloseable {
     }
 
     private CheckResult excused(CheckResult result) {
-        boolean timedOut =
-                result.status() == CheckStatus.L4_TIMEOUT
-                        || result.status() == CheckStatus.L7_TIMEOUT;
-        return timedOut && backend.safeguards().excusesTimeout(server, result.durationMs())
+        boolean overloaded =
+                switch (result.status()) {
+                    case L4_TIMEOUT ->
+                            backend.safeguards().excusesTimeout(server, result.durationMs());
+                    case L7_TIMEOUT ->
+                            backend.safeguards().excusesCheck(server, result.durationMs());
+                    default -> false;
+                };
+        return overloaded
                 ? new CheckResult(
                         CheckStatus.L4_OK,
                         0,

@@ -71,7 +71,7 @@ public final class PeerComparison<K> {
     /**
      * One request to one server.
      *
-     * @param page a hash of the method and the path
+     * @param page a hash of the method, the path and the query
      * @param persistent whether the client has chosen the server, as with a cookie
      */
     public record Attempt<K>(K server, int page, boolean persistent, long startedMs) {}
@@ -188,6 +188,20 @@ public final class PeerComparison<K> {
         return member != null && member.successMs > sinceMs;
     }
 
+    /**
+     * Returns whether a server should stay up although a health check that began at a time got no
+     * response. A slow success shows overload. A server that answers other requests at once has a
+     * fault, and stays only if it is the last.
+     */
+    public synchronized boolean excusesCheck(K server, long sinceMs) {
+        Member member = members.get(server);
+        return member != null
+                && (workingPeers(member, sinceMs).isEmpty()
+                                ? member.successMs
+                                : member.slowSuccessMs)
+                        > sinceMs;
+    }
+
     /** Returns the reason for which a server is ejected, or null. */
     public synchronized @Nullable String ejection(K server) {
         Member member = members.get(server);
@@ -240,6 +254,7 @@ public final class PeerComparison<K> {
         double averageFailures;
         long successMs = NEVER;
         long fastSuccessMs = NEVER;
+        long slowSuccessMs = NEVER;
         long failureMs = NEVER;
         long failingSinceMs;
 
@@ -291,6 +306,7 @@ public final class PeerComparison<K> {
                 balancedExcess = Math.max(0, balancedExcess - 1);
             } else {
                 // The server may be overloaded, and its ejection would overload the others.
+                slowSuccessMs = nowMs;
                 balancedExcess = 0;
                 comparedSinceMs = nowMs;
             }

@@ -3,6 +3,8 @@ package io.aplomb.balancer.upstream.resilience;
 import static io.aplomb.balancer.upstream.resilience.SimulatedBackend.ANY_SERVER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.balancer.upstream.resilience.PeerComparison.Attempt;
+import io.aplomb.balancer.upstream.resilience.PeerComparison.Result;
 import io.aplomb.balancer.upstream.resilience.SimulatedBackend.Reply;
 import io.aplomb.balancer.upstream.resilience.SimulatedBackend.Request;
 import java.util.List;
@@ -123,6 +125,18 @@ class PeerComparisonTest {
                     assertThat(backend.lastFailedMs - FAULT_MS - 10_000).isLessThan(5_000);
                     assertThat(backend.ejectionsMs).hasSize(2);
                 });
+    }
+
+    @Test
+    void checkWithoutAResponse_isExcusedOnlyByASlowSuccess() {
+        PeerComparison<String> comparison = new PeerComparison<>();
+        comparison.available(List.of("a", "b"), List.of(), 0);
+
+        comparison.record(new Attempt<>("a", 1, false, 4_990), Result.SUCCESS, 5_000);
+        comparison.record(new Attempt<>("b", 1, false, 1_000), Result.SUCCESS, 5_000);
+
+        assertThat(comparison.excusesCheck("a", 4_000)).isFalse();
+        assertThat(comparison.excusesCheck("b", 4_000)).isTrue();
     }
 
     @Test
