@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class SecretExpansion {
+    /** A shorter line of a value, such as a brace, also occurs in ordinary text. */
+    private static final int MIN_LINE_CHARS = 8;
+
     private final SecretSource source;
 
     /** The name of each value that was handed out. */
@@ -45,6 +48,11 @@ public final class SecretExpansion {
         try {
             String value = source.value(name);
             names.put(value, name);
+            // A log puts a prefix before each line of a value.
+            value.lines()
+                    .map(String::strip)
+                    .filter(line -> line.length() >= MIN_LINE_CHARS)
+                    .forEach(line -> names.putIfAbsent(line, name));
             return value;
         } catch (IOException missing) {
             failure = String.valueOf(missing.getMessage());
