@@ -152,9 +152,11 @@ record DataChecks(Facts facts, Problems problems) {
             problems.add(facts.essential(), ProblemKind.VOLUME_FULL, name);
         }
         for (VolumeProblem problem : volume.problems()) {
+            // A split brain leaves the other files usable, and has an alert of its own.
+            boolean outage = problem.severe() && !problem.kind().equals("split-brain");
             Problems.Entry entry =
                     problems.add(
-                            problem.severe() ? facts.essential() : Impact.WARNING,
+                            outage ? facts.essential() : Impact.WARNING,
                             ProblemKind.VOLUME,
                             name,
                             problem.text());

@@ -130,7 +130,7 @@ record MachineChecks(Facts facts, Problems problems) {
                 anyMissing |= expected;
                 anyLeft |= (expected || !machine.proxies().isEmpty()) && !facts.isLost(name);
             } else if (!machine.proxies().isEmpty()) {
-                anyLeft = true;
+                anyLeft |= !onlyRoutesToDatabase(machine);
             } else if (expected) {
                 anyMissing = true;
                 Impact impact =
@@ -143,6 +143,16 @@ record MachineChecks(Facts facts, Problems problems) {
         if (anyMissing && !anyLeft) {
             problems.add(facts.essential(), ProblemKind.NO_BALANCER);
         }
+    }
+
+    /** A platform's application machine has such a balancer unless it is part of the entry. */
+    private boolean onlyRoutesToDatabase(MachineStatus machine) {
+        return facts.cluster().service() != null
+                && machine.proxies().stream()
+                        .flatMap(proxy -> proxy.backends().stream())
+                        .map(ProxyStatus.BackendStatus::name)
+                        .toList()
+                        .equals(List.of("database"));
     }
 
     private void checkAddress(ResourceStatus address) {

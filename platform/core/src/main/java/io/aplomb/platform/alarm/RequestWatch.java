@@ -21,11 +21,17 @@ final class RequestWatch {
     /** Without any request for five minutes, earlier failures no longer count. */
     private static final int MAX_IDLE_ROUNDS = 60;
 
+    /** Failures that are half a minute apart do not add up to a fault. */
+    private static final int MAX_GAP_ROUNDS = 6;
+
     private Map<String, Counts> previous = Map.of();
     private boolean failing;
     private int failingRounds;
     private int idleRounds;
     private long failures;
+
+    /** The requests that have accumulated in the failing rounds, and are still open. */
+    private long waiting;
 
     /**
      * The counters of a backend.
@@ -82,17 +88,22 @@ final class RequestWatch {
             if (growth.ended() >= 0) {
                 good += growth.successes();
                 bad += growth.failures();
+                waiting += growth.open();
             }
         }
         previous = current;
 
+        waiting = Math.max(0, waiting);
+        // Clients with a fixed number of connections send nothing more while their requests hang.
+        boolean hangs = good == 0 && waiting >= MIN_FAILURES;
         idleRounds = good + bad == 0 ? idleRounds + 1 : 0;
         // A fault begins above half of the requests, and ends at a quarter.
-        if ((failing ? 3 * bad : bad) > good) {
+        if ((hangs && idleRounds < MAX_IDLE_ROUNDS) || (failing ? 3 * bad : bad) > good) {
             failingRounds++;
             failures += bad;
             failing |= failingRounds >= AlarmPolicy.FAULT_ROUNDS && failures >= MIN_FAILURES;
-        } else if (good > 0 || idleRounds >= MAX_IDLE_ROUNDS) {
+        } else if (good > 0 || idleRounds >= (failing ? MAX_IDLE_ROUNDS : MAX_GAP_ROUNDS)) {
+            waiting = 0;
             failing = false;
             failingRounds = 0;
             failures = 0;

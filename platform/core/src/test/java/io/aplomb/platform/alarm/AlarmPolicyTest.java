@@ -74,6 +74,20 @@ class AlarmPolicyTest {
     }
 
     @Test
+    void requestsOfAFixedPoolThatHang_raiseTheAlarm() {
+        platform.waiting = 20;
+        assertThat(run(20, 0, 0)).containsExactly("application-down");
+    }
+
+    @Test
+    void crawlerOfABrokenPage_onAnIdleSite_raisesNothing() {
+        for (int i = 0; i < 10; i++) {
+            platform.errors++;
+            assertThat(run(60, 0, 0)).isEmpty();
+        }
+    }
+
+    @Test
     void webSockets_overload_andSomeErrors_raiseNothing() {
         assertThat(run(60, () -> platform.webSockets += 20)).isEmpty();
         platform.waiting = 500;

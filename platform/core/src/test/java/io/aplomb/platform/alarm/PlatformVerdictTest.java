@@ -69,6 +69,13 @@ class PlatformVerdictTest {
     }
 
     @Test
+    void balancerThatOnlyRoutesToTheDatabase_isNoEntry() {
+        platform.databaseRouters.add("a");
+        platform.hungBalancers.add("b");
+        assertThat(verdict()).startsWith("down").contains("no-balancer");
+    }
+
+    @Test
     void fullVolume_isAnOutage() {
         platform.freeBytes = 9;
         assertThat(verdict()).startsWith("down").endsWith("volume-full");

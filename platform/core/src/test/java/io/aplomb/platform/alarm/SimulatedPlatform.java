@@ -39,6 +39,7 @@ final class SimulatedPlatform {
     final Set<String> lost = new HashSet<>();
     final Set<String> silent = new HashSet<>();
     final Set<String> hungBalancers = new HashSet<>();
+    final Set<String> databaseRouters = new HashSet<>();
     final Set<String> failedResources = new HashSet<>();
     DatabasePhase phase = DatabasePhase.SERVING;
     boolean hasFile = true;
@@ -169,14 +170,19 @@ final class SimulatedPlatform {
                 0,
                 0,
                 0,
-                balances ? List.of(proxy(name.equals("a"))) : List.of(),
+                balances
+                        ? List.of(
+                                proxy(
+                                        name.equals("a"),
+                                        databaseRouters.contains(name) ? "database" : "web"))
+                        : List.of(),
                 List.of(),
                 List.of(),
                 List.of(),
                 List.of());
     }
 
-    private ProxyStatus proxy(boolean active) {
+    private ProxyStatus proxy(boolean active, String backend) {
         Traffic none = traffic(0, 0, 0, 0);
         List<ServerStatus> servers =
                 List.of(
@@ -196,7 +202,7 @@ final class SimulatedPlatform {
                 0,
                 0,
                 List.of(),
-                List.of(new BackendStatus("web", "http", "UP", 0, 0, all, servers, 0)),
+                List.of(new BackendStatus(backend, "http", "UP", 0, 0, all, servers, 0)),
                 List.of());
     }
 
