@@ -128,7 +128,8 @@ public final class ExclusionPlanner {
         for (String node : facts.nodes().all()) {
             boolean good =
                     excluded.contains(node)
-                            && facts.nodes().online().stream()
+                            && ServingSet.without(facts.nodes().online(), facts.nodes().witnesses())
+                                    .stream()
                                     .filter(
                                             peer ->
                                                     !excluded.contains(peer)
@@ -191,11 +192,18 @@ public final class ExclusionPlanner {
                                 node ->
                                         nodes.online().contains(node)
                                                 || history(node).wouldJoin(nowMs)),
-                        excluded.keySet());
+                        excluded.keySet(),
+                        select(present, node -> history(node).mayReturn(nowMs)));
         Optional<Set<String>> best = choice.choose(self);
         // If no set can serve, an exclusion cannot help.
         Map<String, PathFault> next =
                 best.map(set -> exclusions(choice, set, excluded, nowMs)).orElse(Map.of());
+        // A node whose daemon is restarting can neither vote nor take over.
+        if (!excluded.keySet().containsAll(next.keySet())
+                && ServingSet.without(nodes.online(), next.keySet()).stream()
+                        .anyMatch(graph::lacksDaemon)) {
+            return excluded;
+        }
         if (next.equals(excluded)) {
             settledMs = nowMs;
         }

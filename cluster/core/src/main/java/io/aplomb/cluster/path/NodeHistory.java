@@ -36,7 +36,7 @@ final class NodeHistory {
     /**
      * Records an observation.
      *
-     * @param good whether its paths to all nodes that serve are good
+     * @param good whether its paths to all servers that are in service are good
      */
     void observe(boolean present, boolean good, boolean isExcluded, long nowMs) {
         if (isExcluded && !excluded) {

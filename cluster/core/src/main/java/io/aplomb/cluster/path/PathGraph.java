@@ -23,6 +23,12 @@ final class PathGraph {
         return Collections.unmodifiableMap(daemons);
     }
 
+    /** Returns whether a node's watchdog process reports that its daemon is absent. */
+    boolean lacksDaemon(String node) {
+        PathReport report = reports.get(node);
+        return report != null && report.daemon().isEmpty();
+    }
+
     /** Returns whether a node exchanges packets with any other. */
     boolean isPresent(String node) {
         for (String other : reports.keySet()) {

@@ -110,7 +110,10 @@ public final class PathProber {
                                     new PathProbe(
                                             incarnation, number, urgent, ownBytes, 0, report)));
                     PathProbe theirs = peer.meter.latest();
-                    if (number % SMALL_PER_LARGE == 0 && theirs != null) {
+                    if (number % SMALL_PER_LARGE == 0
+                            && theirs != null
+                            && ownBytes > 0
+                            && theirs.maxBytes() > 0) {
                         // TCP also uses the smaller of the two sizes.
                         int bytes = Math.min(ownBytes, theirs.maxBytes());
                         due.add(

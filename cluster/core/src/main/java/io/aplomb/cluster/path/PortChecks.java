@@ -37,7 +37,9 @@ public final class PortChecks {
     public enum Outcome {
         CONNECTED,
         REFUSED,
-        TIMED_OUT
+        TIMED_OUT,
+        /** This node lacks a descriptor or a local port, which says nothing about the path. */
+        NOT_SENT
     }
 
     /**
@@ -70,6 +72,9 @@ public final class PortChecks {
 
     /** Records the end of the attempt that was started at a time. */
     public void ended(long startMs, Outcome outcome) {
+        if (outcome == Outcome.NOT_SENT) {
+            return;
+        }
         if (outcome == Outcome.CONNECTED) {
             succeededMs = Math.max(succeededMs, startMs);
             failures = 0;

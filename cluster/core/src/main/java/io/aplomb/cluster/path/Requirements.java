@@ -1,6 +1,8 @@
 package io.aplomb.cluster.path;
 
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -37,7 +39,24 @@ public record Requirements(
 
         /** Returns a part that any one of some nodes can provide. */
         public static Part anyOf(Collection<String> nodes) {
-            return new Part(nodes.stream().map(Set::of).toList());
+            return anyOf(1, List.copyOf(nodes));
+        }
+
+        /** Returns a part that any {@code count} of some nodes can provide together. */
+        public static Part anyOf(int count, List<String> nodes) {
+            if (count == 0) {
+                return new Part(List.of(Set.of()));
+            }
+            List<Set<String>> alternatives = new ArrayList<>();
+            for (int first = 0; first < nodes.size(); first++) {
+                for (Set<String> rest :
+                        anyOf(count - 1, nodes.subList(first + 1, nodes.size())).alternatives) {
+                    Set<String> together = new HashSet<>(rest);
+                    together.add(nodes.get(first));
+                    alternatives.add(Set.copyOf(together));
+                }
+            }
+            return new Part(alternatives);
         }
 
         boolean isProvidedBy(Set<String> nodes) {

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * @param judged those of them whose faults count
  * @param usable those of them that have a session, or would get one
  * @param excluded the nodes that are excluded so far
+ * @param due those of them whose paths to the servers have been good for long enough
  */
 record ServingSet(
         Nodes nodes,
@@ -28,7 +29,8 @@ record ServingSet(
         Set<String> present,
         Set<String> judged,
         Set<String> usable,
-        Set<String> excluded) {
+        Set<String> excluded,
+        Set<String> due) {
     /** Bounds the search. Only more than ten independent faults can reach this number. */
     private static final int MAX_CANDIDATES = 1_024;
 
@@ -88,6 +90,7 @@ record ServingSet(
                 node -> usable.contains(node) && !nodes.witnesses().contains(node);
         return Comparator.comparing((Set<String> set) -> nodes.isMajority(set::contains))
                 .thenComparingLong(set -> without(set, excluded).stream().filter(server).count())
+                .thenComparingLong(set -> set.stream().filter(server.and(due::contains)).count())
                 .thenComparingInt(set -> without(set, excluded).size())
                 .thenComparingInt(Set::size)
                 .thenComparing(this::isBeyondDoubt)

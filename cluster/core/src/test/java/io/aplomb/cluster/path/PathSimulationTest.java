@@ -157,6 +157,32 @@ final class PathSimulationTest {
     }
 
     @Test
+    void faultyLeader_keepsServingWhileTheOtherDaemonIsAbsent() {
+        SimulatedPaths cluster = new SimulatedPaths(new Random(1), "a", THREE);
+        cluster.run(11_000);
+        cluster.withoutDaemon.add("b");
+        cluster.around("a", Fault.LOSS);
+        for (int i = 0; i < 150; i++) {
+            cluster.run(100);
+            assertThat(cluster.online).contains("a");
+        }
+    }
+
+    @Test
+    void serverWithAFaultTowardsTheWitness_returnsInItsPlace() {
+        SimulatedPaths cluster = started(new Random(1), THREE);
+        cluster.around("b", Fault.LOSS);
+        cluster.run(10_000);
+        assertThat(cluster.excluded()).containsExactly("b");
+
+        cluster.between("a", "b", Fault.NONE);
+        cluster.run(20_000);
+
+        assertThat(cluster.excluded()).containsExactly("w");
+        assertUnchanged(cluster, 30_000);
+    }
+
+    @Test
     void exemptNode_returnsAtOnceAndIsNotJudged() {
         SimulatedPaths cluster = started(new Random(1), THREE);
         cluster.between("a", "b", Fault.LARGE);
@@ -224,7 +250,7 @@ final class PathSimulationTest {
     private static void assertUnchanged(SimulatedPaths cluster, long durationMs) {
         int before = cluster.changes;
         cluster.run(durationMs);
-        assertThat(cluster.changes).as("changes").isEqualTo(before);
+        assertThat(cluster.changes).as("changes of %s", cluster).isEqualTo(before);
     }
 
     private static void forSeeds(List<String> names, BiConsumer<SimulatedPaths, Random> scenario) {

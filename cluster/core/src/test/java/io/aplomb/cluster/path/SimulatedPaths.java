@@ -27,6 +27,7 @@ final class SimulatedPaths {
     final List<String> names;
     final Map<Link, Fault> faults = new HashMap<>();
     final Set<String> paused = new HashSet<>();
+    final Set<String> withoutDaemon = new HashSet<>();
     final Set<String> impaired = new HashSet<>();
     final Set<String> exempt = new HashSet<>();
     final Set<String> online = new TreeSet<>();
@@ -106,7 +107,7 @@ final class SimulatedPaths {
                     (name, node) -> {
                         if (!paused.contains(name)) {
                             probe(name, node);
-                            if (nowMs % PLANNING_MS == 0) {
+                            if (nowMs % PLANNING_MS == 0 && !withoutDaemon.contains(name)) {
                                 plan(name, node);
                             }
                         }

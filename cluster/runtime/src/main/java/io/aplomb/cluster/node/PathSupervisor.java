@@ -59,9 +59,6 @@ final class PathSupervisor implements AutoCloseable {
     /** The size of a jumbo frame. Only a loopback interface has a larger MTU. */
     private static final int MAX_MTU_BYTES = 9_000;
 
-    /** The smallest MTU of IPv6 (RFC 8200, section 5). */
-    private static final int MIN_MTU_BYTES = 1_280;
-
     private static final int UDP4_HEADER_BYTES = 28;
     private static final int UDP6_HEADER_BYTES = 48;
 
@@ -207,14 +204,19 @@ final class PathSupervisor implements AutoCloseable {
         return port.poll(timeoutMs);
     }
 
-    /** Returns the largest UDP payload that fits the MTU of this node's first network. */
+    /**
+     * Returns the largest UDP payload that fits the MTU of this node's first network. While the
+     * address is missing, that is the last known size, or 0.
+     */
     private int maxBytes(Member self) throws IOException {
         if (maxBytes == 0 || SystemClock.nowMs() - measuredMs >= MTU_INTERVAL_MS) {
             measuredMs = SystemClock.nowMs();
             InetAddress address = InetAddress.getByName(self.addresses().getFirst());
             NetworkInterface device = NetworkInterface.getByInetAddress(address);
-            int mtuBytes =
-                    device == null ? MIN_MTU_BYTES : Math.min(device.getMTU(), MAX_MTU_BYTES);
+            if (device == null) {
+                return maxBytes;
+            }
+            int mtuBytes = Math.min(device.getMTU(), MAX_MTU_BYTES);
             maxBytes =
                     mtuBytes
                             - (address instanceof Inet4Address

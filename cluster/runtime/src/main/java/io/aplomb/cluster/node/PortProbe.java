@@ -3,6 +3,7 @@ package io.aplomb.cluster.node;
 import io.aplomb.cluster.path.PortChecks;
 import io.aplomb.host.time.SystemClock;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
@@ -45,15 +46,19 @@ final class PortProbe {
      * The server therefore starts no session, and logs no aborted one.
      */
     static PortChecks.Outcome connect(InetSocketAddress address) {
+        boolean created = false;
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
             socket.setOption(ExtendedSocketOptions.TCP_QUICKACK, false);
             socket.setSoLinger(true, 0);
+            created = true;
             socket.connect(address, PortChecks.CONNECT_TIMEOUT_MS);
             return PortChecks.Outcome.CONNECTED;
         } catch (SocketTimeoutException _) {
             return PortChecks.Outcome.TIMED_OUT;
-        } catch (IOException _) {
-            return PortChecks.Outcome.REFUSED;
+        } catch (IOException failure) {
+            return created && !(failure instanceof BindException)
+                    ? PortChecks.Outcome.REFUSED
+                    : PortChecks.Outcome.NOT_SENT;
         }
     }
 }

@@ -4,6 +4,7 @@ import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.path.Requirements;
 import io.aplomb.cluster.path.Requirements.Part;
 import io.aplomb.cluster.schedule.ManagedResources;
+import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The machines that a platform needs in order to serve, from which the cluster chooses while the
@@ -30,7 +32,11 @@ public final class ServiceNeeds {
     /** The node attribute with which an administrator exempts a machine from exclusion. */
     private static final String IGNORE_PATHS = "ignore-paths";
 
-    private final List<Part> configured = new ArrayList<>();
+    /** The instances that should run, by application. */
+    private final Map<String, List<Instance>> applications = new HashMap<>();
+
+    private final Optional<Part> entry;
+    private final Set<String> standby = new HashSet<>();
     private final Set<String> applicationMachines = new HashSet<>();
     private final Set<String> exempt = new HashSet<>();
     private final List<Instance> instances;
@@ -38,24 +44,21 @@ public final class ServiceNeeds {
 
     /** Reads the applications, the entry address and the administrator's settings from a CIB. */
     public ServiceNeeds(Element cib, List<String> machines, OffsetDateTime now) {
-        Map<String, List<String>> places = new HashMap<>();
+        machines.stream()
+                .filter(machine -> Definition.isStandby(cib, machine))
+                .forEach(standby::add);
         instances = Instance.all(cib);
         for (Instance instance : instances) {
-            List<String> on = instance.definition().machines();
-            applicationMachines.addAll(on);
+            applicationMachines.addAll(instance.definition().machines());
             if (!instance.isFileServer() && !Definition.isHeld(cib, instance.id())) {
-                places.computeIfAbsent(instance.application(), _ -> new ArrayList<>()).addAll(on);
+                applications
+                        .computeIfAbsent(instance.application(), _ -> new ArrayList<>())
+                        .add(instance);
             }
         }
-        Definition.find(cib, Desired.ADDRESS)
-                .ifPresent(address -> places.put(address.id(), address.machines()));
-        for (List<String> on : places.values()) {
-            configured.add(
-                    Part.anyOf(
-                            on.stream()
-                                    .filter(machine -> !Definition.isStandby(cib, machine))
-                                    .toList()));
-        }
+        entry =
+                Definition.find(cib, Desired.ADDRESS)
+                        .map(address -> anyActive(address.machines().stream()));
         ManagedResources managed = ManagedResources.of(cib, "", now);
         databaseHeld = managed.unmanaged().contains(Database.SET);
         exempt.addAll(managed.nodesInMaintenance());
@@ -69,7 +72,8 @@ public final class ServiceNeeds {
      *
      * @param volumes the volumes, without the reports of machines that are offline
      * @param excluded the machines that are excluded so far
-     * @param working the resources that run, and are not known to fail
+     * @param working the resources that run, and are not known to fail; for an excluded machine,
+     *     those that did so before its exclusion
      */
     public Requirements with(
             Optional<ReplicaSet> database,
@@ -77,11 +81,14 @@ public final class ServiceNeeds {
             List<DrbdVolume> devices,
             Set<String> excluded,
             Set<String> working) {
-        List<Part> parts = new ArrayList<>(configured);
+        List<Part> parts = new ArrayList<>();
+        entry.ifPresent(parts::add);
+        applications.values().forEach(all -> parts.add(application(all, excluded, working)));
         Set<String> preferred = new HashSet<>();
         Optional<ReplicaSet> active = database.filter(set -> !set.isPassive());
         active.ifPresent(
                 set -> {
+                    commitQuorum(set).ifPresent(parts::add);
                     parts.add(completeCopies(set, excluded));
                     preferred.add(set.primary());
                 });
@@ -104,6 +111,47 @@ public final class ServiceNeeds {
         return new Requirements(parts, impaired, preferred, exempt, active.map(this::port));
     }
 
+    /** Returns the resources of the instances on some machines. */
+    public List<String> instancesOn(Set<String> machines) {
+        return instances.stream()
+                .filter(instance -> machines.contains(instance.machine()))
+                .map(Instance::id)
+                .toList();
+    }
+
+    /** While no instance serves, any may be about to start, so a restart changes no exclusion. */
+    private Part application(List<Instance> all, Set<String> excluded, Set<String> working) {
+        List<Instance> good =
+                all.stream().filter(instance -> working.contains(instance.id())).toList();
+        boolean serves = good.stream().anyMatch(instance -> !excluded.contains(instance.machine()));
+        return anyActive(
+                (serves ? good : all)
+                        .stream().flatMap(instance -> instance.definition().machines().stream()));
+    }
+
+    private Part anyActive(Stream<String> machines) {
+        return Part.anyOf(machines.filter(machine -> !standby.contains(machine)).toList());
+    }
+
+    /** Returns the machines that a commit needs, unless the primary can commit alone. */
+    private static Optional<Part> commitQuorum(ReplicaSet set) {
+        if (set.isGalera()) {
+            List<String> view = List.copyOf(set.component().view());
+            return Optional.of(Part.anyOf(view.size() / 2 + 1, view));
+        }
+        List<String> voters =
+                set.members().stream()
+                        .filter(
+                                member ->
+                                        member.tags().mayVote()
+                                                || member.node().equals(set.primary()))
+                        .map(Member::node)
+                        .toList();
+        return set.settings().blocksWithoutReplica()
+                ? Optional.of(Part.anyOf(2, voters))
+                : Optional.empty();
+    }
+
     private Part completeCopies(ReplicaSet set, Set<String> excluded) {
         List<Set<String>> copies = new ArrayList<>(List.of(Set.of(set.primary())));
         // A replica reports a problem once its primary is gone, which must not undo the exclusion.
@@ -112,7 +160,8 @@ public final class ServiceNeeds {
                 set.replicas().stream()
                         .filter(member -> set.isVoter(member.node()) && member.tags().promotable())
                         .forEach(member -> copies.add(Set.of(member.node())));
-            } else if (set.voters().allowFailover()) {
+            } else if (set.voters().allowFailover()
+                    && set.voters().nodes().stream().map(set::member).noneMatch(Member::isDown)) {
                 copies.add(set.voters().nodes());
             }
         }

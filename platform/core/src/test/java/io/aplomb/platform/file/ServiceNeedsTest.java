@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.base.Diagnostics;
 import io.aplomb.cluster.path.Requirements;
+import io.aplomb.databases.model.Component;
 import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Position;
@@ -63,7 +64,63 @@ final class ServiceNeedsTest {
                 .contains(new Requirements.Port("n1", 5432, Set.of("n1", "n2")));
     }
 
+    @Test
+    void application_needsItsOnlyWorkingInstance_butRecallsNoMachineForARestart() {
+        Set<String> first = Set.of("n1");
+        Set<String> working = Set.copyOf(needs.instancesOn(first));
+
+        assertThat(needs.with(Optional.empty(), List.of(), List.of(), Set.of(), working).parts())
+                .contains(anyOf("n1"));
+        assertThat(needs.with(Optional.empty(), List.of(), List.of(), first, working).parts())
+                .doesNotContain(anyOf("n1"));
+    }
+
+    @Test
+    void excludedPrimary_isNeededAgainIfItsReplicaStops() {
+        ReplicaSet set = set(true).withMember("n2", member -> member.with(Member.State.STOPPED));
+
+        assertThat(with(set, Set.of("n1")).parts().getLast()).isEqualTo(anyOf("n1"));
+    }
+
+    @Test
+    void writesThatBlockWithoutAReplica_needBothServers() {
+        ReplicaSet set =
+                set(true)
+                        .with(
+                                new Settings(
+                                        "database",
+                                        Engine.POSTGRESQL,
+                                        Map.of("on-last-replica-lost", "block")));
+
+        assertThat(with(set, Set.of()).parts())
+                .contains(new Requirements.Part(List.of(Set.of("n1", "n2"))));
+    }
+
+    @Test
+    void galera_needsAMajorityOfItsView() {
+        ReplicaSet set =
+                set(true)
+                        .with(new Settings("database", Engine.GALERA, Map.of()))
+                        .with(Component.NONE.withView(Set.of("n1", "n2", "n3")));
+
+        assertThat(with(set, Set.of()).parts())
+                .contains(
+                        new Requirements.Part(
+                                List.of(
+                                        Set.of("n1", "n2"),
+                                        Set.of("n1", "n3"),
+                                        Set.of("n2", "n3"))));
+    }
+
     private Requirements withDatabase(boolean synchronous) {
+        return with(set(synchronous), Set.of());
+    }
+
+    private Requirements with(ReplicaSet set, Set<String> excluded) {
+        return needs.with(Optional.of(set), List.of(), List.of(), excluded, Set.of());
+    }
+
+    private static ReplicaSet set(boolean synchronous) {
         List<Member> members =
                 Stream.of("n1", "n2")
                         .map(
@@ -74,13 +131,9 @@ final class ServiceNeedsTest {
                                                 new Member.Status(Member.State.STREAMING, 1, 1, ""),
                                                 Member.Request.NONE))
                         .toList();
-        ReplicaSet set =
-                ReplicaSet.create(
-                                new Settings("database", Engine.POSTGRESQL, Map.of()),
-                                "n1",
-                                members)
-                        .with(new Voters(Set.of("n2"), synchronous, Position.START));
-        return needs.with(Optional.of(set), List.of(), List.of(), Set.of(), Set.of());
+        return ReplicaSet.create(
+                        new Settings("database", Engine.POSTGRESQL, Map.of()), "n1", members)
+                .with(new Voters(Set.of("n2"), synchronous, Position.START));
     }
 
     private static Requirements.Part anyOf(String... machines) {

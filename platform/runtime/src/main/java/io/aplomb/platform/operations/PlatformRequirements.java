@@ -24,6 +24,7 @@ final class PlatformRequirements {
     private final ClusterNode node;
     private @Nullable Element configuration;
     private @Nullable ServiceNeeds needs;
+    private final Set<String> working = new HashSet<>();
 
     PlatformRequirements(ClusterNode node) {
         this.node = node;
@@ -42,6 +43,9 @@ final class PlatformRequirements {
                             OffsetDateTime.now(ZoneOffset.UTC));
             configuration = state.configuration();
         }
+        Set<String> excluded = node.excluded().keySet();
+        working.retainAll(needs.instancesOn(excluded));
+        working.addAll(workingResources(state));
         VolumeStore volumes = new VolumeStore(node);
         return Optional.of(
                 needs.with(
@@ -50,8 +54,8 @@ final class PlatformRequirements {
                                 : Optional.empty(),
                         volumes.all().stream().map(volumes::reachable).toList(),
                         new DrbdStore(node).all(),
-                        node.excluded().keySet(),
-                        workingResources(state)));
+                        excluded,
+                        working));
     }
 
     /** Returns the resources that run, and about which no alarm is open. */
