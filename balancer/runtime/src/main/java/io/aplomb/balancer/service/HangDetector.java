@@ -45,19 +45,27 @@ final class HangDetector {
     private @Nullable DescriptorConnection connection;
 
     private final Supplier<Optional<WorkerProcess>> serving;
+    private final Runnable onSuspicion;
     private final CountDownLatch ended;
 
-    private HangDetector(Supplier<Optional<WorkerProcess>> serving, CountDownLatch ended) {
+    private HangDetector(
+            Supplier<Optional<WorkerProcess>> serving, Runnable onSuspicion, CountDownLatch ended) {
         this.serving = serving;
+        this.onSuspicion = onSuspicion;
         this.ended = ended;
     }
 
-    /** Probes whichever process serves, until the latch opens. */
-    static void start(Supplier<Optional<WorkerProcess>> serving, CountDownLatch ended) {
+    /**
+     * Probes whichever process serves, until the latch opens.
+     *
+     * @param onSuspicion runs on a thread of its own when a process begins to show a hang
+     */
+    static void start(
+            Supplier<Optional<WorkerProcess>> serving, Runnable onSuspicion, CountDownLatch ended) {
         Thread.ofPlatform()
                 .daemon()
                 .name("data-plane-probe")
-                .start(new HangDetector(serving, ended)::run);
+                .start(new HangDetector(serving, onSuspicion, ended)::run);
     }
 
     private void run() {
@@ -114,9 +122,13 @@ final class HangDetector {
                 late = List.of();
             }
             long nowMs = SystemClock.nowMs();
+            boolean suspected = evidence.isSuspect();
             Optional<String> cause =
                     evidence.add(nowMs - sampledMs, late, ProcessTable.threads(pid));
             sampledMs = nowMs;
+            if (!suspected && evidence.isSuspect()) {
+                Thread.ofPlatform().daemon().start(onSuspicion);
+            }
             if (cause.isPresent() && serves(worker)) {
                 LOG.error(
                         "data plane {} has not responded for {} ms, and is killed: {}",

@@ -18,6 +18,8 @@ final class HangEvidence {
     /** Just above the pause of 2 s that must have no consequence. */
     private static final long HANG_MS = 2_200;
 
+    private static final long SUSPECT_MS = 600;
+
     /** The limit for any other cause, such as a heap that is exhausted. */
     private static final long UNRESPONSIVE_MS = 30_000;
 
@@ -64,6 +66,15 @@ final class HangEvidence {
         return unresponsiveMs >= UNRESPONSIVE_MS
                 ? Optional.of("the cause is unknown")
                 : Optional.empty();
+    }
+
+    /**
+     * Returns whether the process is stopped, or a loop has begun to stall. Overload causes
+     * neither.
+     */
+    boolean isSuspect() {
+        return stoppedMs > 0
+                || stalls.values().stream().anyMatch(stall -> stall.lengthMs() >= SUSPECT_MS);
     }
 
     /** Returns the time for which the process was observed not to respond. */

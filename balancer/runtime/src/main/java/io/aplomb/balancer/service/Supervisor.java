@@ -333,7 +333,10 @@ final class Supervisor {
 
     private void startWatching() {
         if (options.master().isEmpty()) {
-            HangDetector.start(() -> ending ? Optional.empty() : workers.serving(), ended);
+            HangDetector.start(
+                    () -> ending ? Optional.empty() : workers.serving(),
+                    this::prepareRestart,
+                    ended);
         }
         Thread.ofVirtual()
                 .name("data-plane-files")
@@ -361,6 +364,17 @@ final class Supervisor {
         renewed = renewed.with(current);
         if (workers.send(WorkerProtocol.FILES, accepted.files().with(renewed))) {
             watched = current;
+        }
+    }
+
+    /** Starts the JVM of a successor, which takes about as long as the confirmation of a hang. */
+    private synchronized void prepareRestart() {
+        try {
+            if (!ending && accepted != null) {
+                workers.prepare(accepted);
+            }
+        } catch (IOException failure) {
+            LOG.warn("cannot start a spare data plane: {}", failure.getMessage());
         }
     }
 

@@ -105,6 +105,7 @@ final class Worker {
                 .onMessage(WorkerProtocol.LOAD, this::load)
                 .onMessage(WorkerProtocol.LOGS, this::supplyLogs)
                 .onMessage(WorkerProtocol.SOCKETS, _ -> heldSockets())
+                .on(WorkerProtocol.PREPARE, this::prepare)
                 .on(WorkerProtocol.ROUTES, this::route)
                 .on(WorkerProtocol.FILES, files -> done(() -> StartupFiles.supply(files)))
                 .on(WorkerProtocol.ACCEPT, request -> done(() -> proxy().accept(request.enabled())))
@@ -148,6 +149,14 @@ final class Worker {
 
     private ProxyInstance proxy() {
         return started.resultNow();
+    }
+
+    private synchronized Empty prepare(Deployment deployment) {
+        if (deployment.startsAsRoot() && !started.isDone()) {
+            StartupFiles.supply(deployment.files());
+            var _ = Configuration.load(deployment.setup(), deployment.kind(), Map.of());
+        }
+        return EMPTY;
     }
 
     private synchronized Message<Applied> start(Message<WorkerProtocol.Start> message)

@@ -25,6 +25,12 @@ final class WorkerProtocol {
     /** Loads a configuration. Carries the listening sockets. */
     static final Operation<Load, Applied> LOAD = new Operation<>("load", Load.class, Applied.class);
 
+    /**
+     * Parses a configuration before {@link #START}, which then finds the parser's classes loaded.
+     */
+    static final Operation<Deployment, Empty> PREPARE =
+            new Operation<>("prepare", Deployment.class, Empty.class);
+
     /** Replaces supplied files that have changed, such as certificates. */
     static final Operation<PrivilegedFileSet, Empty> FILES =
             new Operation<>("files", PrivilegedFileSet.class, Empty.class);

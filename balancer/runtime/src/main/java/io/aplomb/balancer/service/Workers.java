@@ -19,6 +19,7 @@ import io.aplomb.linux.UnixSockets;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,12 +40,18 @@ final class Workers {
     /** Below the kernel's limit of 253 descriptors in one message. */
     private static final int LOGS_PER_MESSAGE = 200;
 
+    private static final Duration SPARE_LIFETIME = Duration.ofSeconds(10);
+
     private final Supervisor.Options options;
     private final SupervisorFiles files;
     private final Runnable onExit;
     private final List<WorkerProcess> all = new CopyOnWriteArrayList<>();
     private final AtomicReference<@Nullable WorkerProcess> serving = new AtomicReference<>();
     private final AtomicReference<RouteTable> routes;
+    private final AtomicReference<@Nullable Spawned> spare = new AtomicReference<>();
+
+    /** A process that does not serve yet, and the directory of its native libraries. */
+    private record Spawned(WorkerProcess worker, Confinement confinement, Path temporary) {}
 
     /**
      * @param onExit called on a thread of its own after any process has exited
@@ -114,6 +121,61 @@ final class Workers {
             Deployment deployment, ListeningSockets sockets, Message<WorkerProtocol.LogPaths> logs)
             throws IOException {
 
+        Spawned next = spare.get();
+        if (next == null
+                || !next.confinement().equals(deployment.confinement())
+                || !spare.compareAndSet(next, null)) {
+            next = spawn(deployment);
+        }
+        try {
+            if (options.master().isEmpty()) {
+                ProcessRegistry.register(
+                        options.setup().environment(),
+                        "proxy",
+                        next.worker().identity().pid(),
+                        options.setup().files());
+            }
+            return activate(next.worker(), deployment, sockets, logs);
+        } finally {
+            SupervisorFiles.delete(next.temporary());
+        }
+    }
+
+    /**
+     * Starts a process without any socket for the next {@link #start}, unless one is waiting. It is
+     * stopped if it is not needed soon.
+     */
+    void prepare(Deployment deployment) throws IOException {
+        if (spare.get() == null) {
+            Spawned next = spawn(deployment);
+            spare.set(next);
+            Thread.ofPlatform()
+                    .daemon()
+                    .name("data-plane-spare")
+                    .start(() -> keep(next, deployment));
+        }
+    }
+
+    private void keep(Spawned next, Deployment deployment) {
+        try {
+            next.worker().call(WorkerProtocol.PREPARE, deployment);
+            Thread.sleep(SPARE_LIFETIME);
+        } catch (IOException failure) {
+            LOG.debug("the spare data plane has failed: {}", failure.getMessage());
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+        discard(next);
+    }
+
+    private void discard(@Nullable Spawned unused) {
+        if (unused != null && spare.compareAndSet(unused, null)) {
+            WorkerProcess.stopAll(List.of(unused.worker()));
+            SupervisorFiles.delete(unused.temporary());
+        }
+    }
+
+    private Spawned spawn(Deployment deployment) throws IOException {
         Launch launch = options.master().isPresent() ? Launch.STAND_ALONE : Launch.HOSTED;
         Path temporary = TemporaryDirectory.create("aplomb-libraries-");
         try {
@@ -121,17 +183,11 @@ final class Workers {
                     WorkerProcess.spawn(deployment, launch, files.newSocket(), temporary);
             all.add(worker);
             save();
-            if (options.master().isEmpty()) {
-                ProcessRegistry.register(
-                        options.setup().environment(),
-                        "proxy",
-                        worker.identity().pid(),
-                        options.setup().files());
-            }
             worker.monitor(routes::get, this::exited);
-            return activate(worker, deployment, sockets, logs);
-        } finally {
+            return new Spawned(worker, deployment.confinement(), temporary);
+        } catch (IOException failure) {
             SupervisorFiles.delete(temporary);
+            throw failure;
         }
     }
 
@@ -264,10 +320,12 @@ final class Workers {
     }
 
     void stop() {
+        discard(spare.get());
         WorkerProcess.stopAll(List.copyOf(all));
     }
 
     void release() {
+        discard(spare.get());
         all.forEach(WorkerProcess::release);
         serving.set(null);
         files.saveRoutes(routes::get);
