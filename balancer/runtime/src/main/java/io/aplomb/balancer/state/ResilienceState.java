@@ -72,6 +72,16 @@ public record ResilienceState(
                         .excusesCheck(server.feedback(), relative.backend().nowMs() - waitedMs);
     }
 
+    /**
+     * Returns whether a backend with relative ejection has no clients, as on a standby balancer.
+     */
+    public boolean isIdle() {
+        return relative != null
+                && relative.comparison().isIdle(relative.backend().nowMs())
+                && relative.backend().servers().stream()
+                        .allMatch(server -> server.activeConnections() == 0);
+    }
+
     /** Restores the ejected servers that are due, at a monotonic time. */
     public void restoreExpired(long nowMs, BackendLog log) {
         if (ejections != null) {

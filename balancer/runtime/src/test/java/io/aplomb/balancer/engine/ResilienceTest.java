@@ -214,6 +214,32 @@ class ResilienceTest {
         }
     }
 
+    @Test
+    void relativeOutlier_idleBackend_repeatsACheckThatTimesOut() throws Exception {
+        AtomicInteger checks = new AtomicInteger();
+        int port =
+                port(
+                        wire -> {
+                            wire.readMessage();
+                            checks.incrementAndGet();
+                            wire.readHead();
+                        });
+        try (RunningProxy proxy =
+                        RunningProxy.start(
+                                config(
+                                        "option outlier-ejection relative",
+                                        "option httpchk /health",
+                                        "timeout check 100ms",
+                                        "server a 127.0.0.1:" + port + " check inter 3s fall 1"));
+                var _ =
+                        HealthChecksTest.start(
+                                proxy.proxies(), new HealthChecksTest.LogCollector(_ -> {}))) {
+            Polling.await("the repeated check", () -> checks.get() >= 2, () -> "");
+
+            assertThat(proxy.backend("f").servers().getFirst().isUp()).isTrue();
+        }
+    }
+
     private static Consumer<Wire> answer(int status) {
         return wire ->
                 wire.send(

@@ -44,11 +44,11 @@ record CheckPlan(
     record Setting(Supplier<CheckTls> tlsContext, int bufferBytes, String nodeName) {}
 
     /** Builds the plan from the server's configuration and its current check target. */
-    static CheckPlan of(ServerRuntime server, Setting setting) {
+    static CheckPlan of(ServerRuntime server, Setting setting, CheckTimeouts times) {
         ServerCheck settings = server.config().check();
         HealthCheck check = server.backendRuntime().part().check();
         CheckTarget at = server.checkTarget();
-        CheckTimeouts times = CheckTimeouts.of(server);
+
         return new CheckPlan(
                 endpointFor(server, at.address(), at.port()),
                 server.config().connect(),

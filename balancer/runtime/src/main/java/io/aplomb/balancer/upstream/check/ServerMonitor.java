@@ -11,7 +11,10 @@ import io.aplomb.balancer.upstream.health.CheckResult;
 import io.aplomb.balancer.upstream.health.CheckStatus;
 import io.aplomb.balancer.upstream.health.HealthEffect;
 import io.aplomb.balancer.upstream.health.ServerHealth;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -25,6 +28,11 @@ final class ServerMonitor implements TrafficObserver, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerMonitor.class);
 
+    /** The time for a response from a server that the clients of another balancer may overload. */
+    private static final long IDLE_ANSWER_MS = 20_000;
+
+    private static final long IDLE_POLL_MS = 100;
+
     private final HealthChecks checks;
     private final ServerRuntime server;
     private final BackendRuntime backend;
@@ -32,6 +40,9 @@ final class ServerMonitor implements TrafficObserver, AutoCloseable {
     private final Supplier<CheckTls> tlsContext;
     private final int spreadPercent;
     private final PeriodicTask task = new PeriodicTask(this::checkIfDue, this::delayMs);
+
+    /** Whether the previous check got no response. It belongs to the task. */
+    private boolean timedOut;
 
     ServerMonitor(
             HealthChecks checks,
@@ -70,7 +81,14 @@ final class ServerMonitor implements TrafficObserver, AutoCloseable {
                     health.checkStarted();
                     return health;
                 });
-        CheckResult result = excused(run());
+        CheckResult first = excused(run(CheckTimeouts.of(server)));
+        boolean repeats =
+                first.status() == CheckStatus.L7_TIMEOUT
+                        && !timedOut
+                        && server.isUp()
+                        && backend.safeguards().isIdle();
+        CheckResult result = repeats ? repeatWhileIdle().orElse(first) : first;
+        timedOut = result.status() == CheckStatus.L7_TIMEOUT;
         if (!task.isClosed()) {
             checks.change(server, health -> health.checkEnded(result, checks.nowMs()));
         }
@@ -94,18 +112,36 @@ final class ServerMonitor implements TrafficObserver, AutoCloseable {
                 : result;
     }
 
-    private CheckResult run() {
+    /** Repeats a check with a long timeout. Returns empty as soon as the backend has a client. */
+    private Optional<CheckResult> repeatWhileIdle() {
+        CheckTimeouts times =
+                new CheckTimeouts(CheckTimeouts.of(server).connectMs(), IDLE_ANSWER_MS);
+        FutureTask<CheckResult> check = new FutureTask<>(() -> run(times));
+        Thread thread = Thread.startVirtualThread(check);
+        try {
+            while (backend.safeguards().isIdle() && !task.isClosed()) {
+                if (thread.join(Duration.ofMillis(IDLE_POLL_MS))) {
+                    return Optional.of(check.resultNow());
+                }
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+        return Optional.empty();
+    }
+
+    private CheckResult run(CheckTimeouts times) {
         try {
             HealthCheck.Program program = backend.part().check().program();
             if (program != null) {
-                long timeoutMs = CheckTimeouts.of(server).connectMs();
+                long timeoutMs = times.connectMs();
                 ProcessLimits limits = checks.proxies().config().global().process().limits();
                 return new ProgramCheck(program, server, timeoutMs, limits.allowsSetuid()).run();
             }
             int bufferBytes = checks.proxies().config().global().tuning().bufferSizeBytes();
             CheckPlan.Setting setting =
                     new CheckPlan.Setting(tlsContext, bufferBytes, checks.process().nodeName());
-            CheckPlan plan = CheckPlan.of(server, setting);
+            CheckPlan plan = CheckPlan.of(server, setting, times);
             CheckContext context = new CheckContext(server, checks);
             return new CheckRun(plan, context, checks.dialer()).run();
         } catch (RuntimeException bug) {

@@ -54,6 +54,7 @@ public final class PeerComparison<K> {
     private static final long MIN_EJECTION_MS = 10_000;
     private static final long MAX_EJECTION_MS = 160_000;
     private static final long RELAPSE_MS = 60_000;
+    private static final long IDLE_MS = 300_000;
     private static final int KNOWN_PAGES = 1024;
     private static final long NEVER = Long.MIN_VALUE / 2;
 
@@ -200,6 +201,13 @@ public final class PeerComparison<K> {
                                 ? member.successMs
                                 : member.slowSuccessMs)
                         > sinceMs;
+    }
+
+    /** Returns whether no request has had a result for five minutes. */
+    public synchronized boolean isIdle(long nowMs) {
+        return members.values().stream()
+                .allMatch(
+                        member -> nowMs - Math.max(member.successMs, member.failureMs) >= IDLE_MS);
     }
 
     /** Returns the reason for which a server is ejected, or null. */
