@@ -138,6 +138,15 @@ public final class Safety {
      */
     public static boolean canServeWithout(
             Volume volume, Predicate<Brick> absent, Predicate<String> reporting) {
+        return hasQuorumWithout(volume, absent, reporting)
+                && volume.definition().bricks().stream()
+                        .filter(absent)
+                        .allMatch(brick -> brick.arbiter() || volume.report(brick).pending() == 0);
+    }
+
+    /** Like {@link #canServeWithout}, whatever changes the absent bricks report. */
+    public static boolean hasQuorumWithout(
+            Volume volume, Predicate<Brick> absent, Predicate<String> reporting) {
         Predicate<Brick> stays =
                 absent.negate()
                         .and(
@@ -145,7 +154,9 @@ public final class Safety {
                                         volume.report(brick).isOnline()
                                                 && reporting.test(volume.node(brick)));
         for (Brick brick : volume.definition().bricks().stream().filter(absent).toList()) {
-            if (objection(volume, brick, stays).isPresent()) {
+            List<Brick> set = volume.definition().setOf(brick);
+            if (!volume.definition().hasQuorum(set, stays)
+                    || set.stream().filter(stays).allMatch(Brick::arbiter)) {
                 return false;
             }
         }

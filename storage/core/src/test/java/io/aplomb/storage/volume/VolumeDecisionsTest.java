@@ -82,6 +82,8 @@ class VolumeDecisionsTest {
         assertThat(canServeWithout(readOnly(HEALTHY, A), A)).isTrue();
 
         assertThat(canServeWithout(with(HEALTHY, A, ONLINE, 2), A)).isFalse();
+        assertThat(Safety.hasQuorumWithout(with(HEALTHY, A, ONLINE, 2), A::equals, _ -> true))
+                .isTrue();
         assertThat(canServeWithout(with(HEALTHY, ARBITER, MISSING, 0), A)).isFalse();
         assertThat(canServeWithout(readOnly(HEALTHY, B), A)).isFalse();
         assertThat(canServeWithout(volume(Map.of("cluster.quorum-type", "auto"), A, B), A))

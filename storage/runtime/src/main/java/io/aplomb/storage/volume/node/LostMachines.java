@@ -116,13 +116,20 @@ final class LostMachines implements AutoCloseable {
         }
         for (Volume volume : new VolumeStore(node).all()) {
             if (volume.definition().started()) {
-                lost.removeIf(
-                        name ->
-                                !Safety.canServeWithout(
-                                        volume, volume.bricksOn(name)::contains, serves));
+                lost.removeIf(name -> !canServeWithout(volume, name, serves));
             }
         }
         return lost;
+    }
+
+    /**
+     * The disconnection interrupts the machine's own writes, which it then reports as pending
+     * heals. They were never acknowledged, and must not bring its faulty path back.
+     */
+    private boolean canServeWithout(Volume volume, String name, Predicate<String> serves) {
+        return disconnected.contains(name)
+                ? Safety.hasQuorumWithout(volume, volume.bricksOn(name)::contains, serves)
+                : Safety.canServeWithout(volume, volume.bricksOn(name)::contains, serves);
     }
 
     /** Unguarded resources outlive the session, and may be using a mount. */
