@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * glusterd also keeps clients from the bricks. The kernel removes the rules when this process ends.
  */
 public final class GlusterConnections implements AutoCloseable {
-    private static final String TABLE = "aplomb-volumes";
+
     private static final List<String> PROGRAMS =
             List.of("glusterfs", "glusterfsd", "glusterd", "glfsheal", "ganesha.nfsd");
     private static final short GLUSTERD_PORT = 24007;
@@ -38,7 +38,24 @@ public final class GlusterConnections implements AutoCloseable {
     private static final int SOURCE_6 = 8;
     private static final int DESTINATION_PORT = 2;
 
+    private final String table;
+    private final boolean outgoing;
     private @Nullable NfTables tables;
+
+    /** Creates the rules for lost machines, which apply in both directions. */
+    public GlusterConnections() {
+        this("aplomb-volumes", true);
+    }
+
+    private GlusterConnections(String table, boolean outgoing) {
+        this.table = table;
+        this.outgoing = outgoing;
+    }
+
+    /** Returns separate rules that apply only to the connections that other machines open. */
+    static GlusterConnections incoming() {
+        return new GlusterConnections("aplomb-glusterd", false);
+    }
 
     /** Returns the names of the volumes that this machine mounts, or that its pool has started. */
     public static Set<String> volumesInUse() throws IOException {
@@ -51,10 +68,19 @@ public final class GlusterConnections implements AutoCloseable {
      * Resets the connections to and from some addresses. The bricks release those clients' locks.
      */
     public static void reset(Set<InetAddress> peers) throws IOException {
+        reset(PROGRAMS, peers);
+    }
+
+    /** Like {@link #reset(Set)}, but this machine's bricks keep their clients. */
+    public static void resetClients(Set<InetAddress> peers) throws IOException {
+        reset(List.of("glusterfs"), peers);
+    }
+
+    private static void reset(List<String> programs, Set<InetAddress> peers) throws IOException {
         Set<Long> sockets = new HashSet<>();
         for (int pid : ProcessTable.pids()) {
             if (ProcessTable.status(pid)
-                            .filter(process -> PROGRAMS.contains(process.name()))
+                            .filter(process -> programs.contains(process.name()))
                             .isPresent()
                     && Program.isOwn(pid)) {
                 sockets.addAll(ProcessTable.sockets(pid));
@@ -75,26 +101,25 @@ public final class GlusterConnections implements AutoCloseable {
         for (InetAddress peer : peers) {
             Family family = peer instanceof Inet4Address ? Family.IP : Family.IP6;
             if (families.add(family)) {
-                batch.addOwnedTable(family, TABLE)
+                batch.addOwnedTable(family, table)
                         .addChain(
                                 family,
-                                TABLE,
+                                table,
                                 "input",
                                 new Hook(Hook.Type.FILTER, Hook.Point.INPUT, 0, true))
                         .addChain(
                                 family,
-                                TABLE,
+                                table,
                                 "output",
                                 new Hook(Hook.Type.FILTER, Hook.Point.OUTPUT, 0, true));
             }
             byte[] address = peer.getAddress();
             int source = family == Family.IP ? SOURCE_4 : SOURCE_6;
-            batch.addRule(family, TABLE, "input", rule(family, source, address))
-                    .addRule(
-                            family,
-                            TABLE,
-                            "output",
-                            rule(family, source + address.length, address));
+            batch.addRule(family, table, "input", rule(family, source, address));
+            if (outgoing) {
+                batch.addRule(
+                        family, table, "output", rule(family, source + address.length, address));
+            }
         }
         if (!peers.isEmpty()) {
             tables = NfTables.open();

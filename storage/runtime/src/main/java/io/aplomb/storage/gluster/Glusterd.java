@@ -8,22 +8,28 @@ import io.aplomb.linux.RunningProcess;
 import io.aplomb.storage.program.Program;
 import io.aplomb.storage.volume.Brick;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Gluster's management daemon on this machine. It starts the bricks, which outlive it. */
 public final class Glusterd {
     static final Path STATE = Path.of("/var/lib/glusterd");
+    private static final Logger LOG = LoggerFactory.getLogger(Glusterd.class);
     private static final Path PID_FILE = Path.of("/run/glusterd.pid");
     private static final Object START_LOCK = new Object();
     private static final long POLL_MS = 50;
@@ -43,12 +49,32 @@ public final class Glusterd {
             if (isRunning()) {
                 return false;
             }
-            if (hasSystemd()) {
-                Program.SYSTEMCTL.run("start", "glusterd");
-            } else {
-                Program.GLUSTERD.run("-p", PID_FILE.toString());
+            try (GlusterConnections incoming = GlusterConnections.incoming()) {
+                refusePeers(incoming);
+                if (hasSystemd()) {
+                    Program.SYSTEMCTL.run("start", "glusterd");
+                } else {
+                    Program.GLUSTERD.run("-p", PID_FILE.toString());
+                }
             }
             return true;
+        }
+    }
+
+    /**
+     * The daemon listens for seconds before it answers. Every Gluster process of the other servers
+     * would meanwhile poll its TLS handshake, and occupy a processor.
+     */
+    private static void refusePeers(GlusterConnections incoming) {
+        try {
+            Set<InetAddress> addresses = new HashSet<>();
+            for (String host : peers().values()) {
+                addresses.addAll(List.of(InetAddress.getAllByName(host)));
+            }
+            addresses.removeIf(InetAddress::isLoopbackAddress);
+            incoming.refuse(addresses);
+        } catch (IOException failed) {
+            LOG.debug("cannot refuse connections while glusterd starts: {}", failed.getMessage());
         }
     }
 

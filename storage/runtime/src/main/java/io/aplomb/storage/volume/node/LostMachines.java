@@ -31,7 +31,7 @@ final class LostMachines implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LostMachines.class);
 
     /** The lease and the exclusions can change without a commit. */
-    private static final long INTERVAL_MS = 1_000;
+    private static final long INTERVAL_MS = 250;
 
     /** A client that has just learned a brick's port can connect after the first reset. */
     private static final long RESET_PERIOD_MS = 2_500;
@@ -53,6 +53,7 @@ final class LostMachines implements AutoCloseable {
     private Set<String> disconnected = Set.of();
     private Set<InetAddress> addresses = Set.of();
     private long changedMs;
+    private boolean wasExcluded;
 
     LostMachines(Supplier<Optional<ClusterNode>> nodes) {
         this.nodes = nodes;
@@ -84,6 +85,7 @@ final class LostMachines implements AutoCloseable {
         if (loop.isStopped()) {
             return;
         }
+        releaseOwnMounts();
         // Without a lease, this node's state may be out of date.
         Optional<ClusterNode> node = nodes.get().filter(running -> running.leaseLeftMs() > 0);
         Set<String> wanted = node.map(this::dispensable).orElse(Set.of());
@@ -99,6 +101,24 @@ final class LostMachines implements AutoCloseable {
         if (!addresses.isEmpty() && SystemClock.nowMs() - changedMs < RESET_PERIOD_MS) {
             GlusterConnections.reset(addresses);
         }
+    }
+
+    /**
+     * A process that waits for a mount cannot be killed. If this node is excluded, that would delay
+     * the takeover until Gluster's own timeout.
+     */
+    private void releaseOwnMounts() throws IOException {
+        ClusterNode node =
+                nodes.get()
+                        .filter(running -> running.excluded().containsKey(running.self()))
+                        .orElse(null);
+        if (node != null && !wasExcluded && !keepsResources(node.state(), node.self())) {
+            Set<String> others = new HashSet<>();
+            node.state().membership().members().forEach(member -> others.add(member.name()));
+            others.remove(node.self());
+            GlusterConnections.resetClients(addresses(node, others));
+        }
+        wasExcluded = node != null;
     }
 
     /** Returns the lost nodes without which every volume can serve. */
