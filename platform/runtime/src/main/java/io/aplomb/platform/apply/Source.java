@@ -19,13 +19,16 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -113,7 +116,7 @@ public record Source(Path file, int author, PlatformFile contents, Map<String, P
         Map<String, SourceTree> trees = new TreeMap<>();
         trees.put(
                 BUNDLED_FILE,
-                new SourceTree(file.toRealPath(), String.valueOf(file.getFileName())));
+                new SourceTree(file.toRealPath(), String.valueOf(file.getFileName()), false));
         for (String name : paths.keySet()) {
             trees.put(key(name), tree(name));
         }
@@ -165,9 +168,29 @@ public record Source(Path file, int author, PlatformFile contents, Map<String, P
     SourceTree tree(String name) throws IOException {
         Path path = path(name);
         Path real = path.toRealPath();
+        // A bundle has exactly the files of its release, whichever version has written it.
+        boolean bundled = path.endsWith(key(name) + "/" + path.getFileName());
         return new SourceTree(
                 !real.equals(path) && isTrusted(path) ? real : path,
-                String.valueOf(path.getFileName()));
+                String.valueOf(path.getFileName()),
+                !bundled);
+    }
+
+    /**
+     * Returns the warnings about the local files. Those of a bundle were given where it was
+     * written.
+     *
+     * @throws IOException if the files cannot be copied
+     */
+    public List<String> warnings() throws IOException {
+        List<String> warnings = new ArrayList<>();
+        for (String name : new TreeSet<>(paths.keySet())) {
+            SourceTree tree = tree(name);
+            if (tree.filtered() && Files.isDirectory(tree.path())) {
+                warnings.addAll(tree.warnings());
+            }
+        }
+        return warnings;
     }
 
     private boolean isTrusted(Path path) throws IOException {

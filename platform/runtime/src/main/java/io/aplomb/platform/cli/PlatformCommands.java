@@ -100,12 +100,17 @@ public record PlatformCommands(
                 : Source.read(PlatformSpec.file(command));
     }
 
+    static void warn(Source source, PrintStream err) throws IOException {
+        source.warnings().forEach(warning -> err.println("Warning: " + warning));
+    }
+
     static Source bundle(Arguments command) throws IOException {
         return Source.readBundle(Path.of(command.value(PlatformSpec.BUNDLE, "")));
     }
 
     private int plan(Arguments command) throws IOException, InterruptedException {
         Source source = source(command);
+        warn(source, err);
         boolean offline = command.has(PlatformSpec.OFFLINE);
         int code = OK;
         for (Platform site :
@@ -169,6 +174,7 @@ public record PlatformCommands(
             throws IOException, InterruptedException {
         Source source = source(command);
         Platform site = requireOwnSite(source);
+        warn(source, err);
         requireDaemon(environment);
         DaemonCluster cluster = cluster();
         Desired desired = compile(source, site);

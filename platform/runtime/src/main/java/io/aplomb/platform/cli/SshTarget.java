@@ -35,6 +35,7 @@ public record SshTarget(Map<String, String> environment, PrintStream out, PrintS
         Arguments command = PlatformSpec.parse(invocation);
         Source source = Source.read(invocation.file());
         PlatformFile file = source.contents();
+        PlatformCommands.warn(source, err);
         transfer = transfer.withBundle(source);
         return switch (invocation.command()) {
             case "plan" -> plan(command, source, transfer);

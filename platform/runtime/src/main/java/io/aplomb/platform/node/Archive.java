@@ -101,7 +101,8 @@ public final class Archive {
         for (Map.Entry<String, SourceTree> each : directories.entrySet()) {
             writer.directory(Path.of(each.getKey()));
             SourceTree tree = each.getValue();
-            new SourceTree(tree.path(), each.getKey() + "/" + tree.name()).walk(writer);
+            new SourceTree(tree.path(), each.getKey() + "/" + tree.name(), tree.filtered())
+                    .walk(writer);
         }
     }
 

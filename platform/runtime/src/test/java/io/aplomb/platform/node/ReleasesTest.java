@@ -67,7 +67,7 @@ class ReleasesTest {
     }
 
     private static SourceTree tree(Path path) {
-        return new SourceTree(path, String.valueOf(path.getFileName()));
+        return new SourceTree(path, String.valueOf(path.getFileName()), true);
     }
 
     private static String digest(Path path) throws IOException {
