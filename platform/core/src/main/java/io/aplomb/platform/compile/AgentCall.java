@@ -22,13 +22,15 @@ import java.util.stream.Stream;
  * The agent and the parameters with which one instance of an application runs.
  *
  * @param machines those on which the instance can run
+ * @param fixed whether it belongs to its only machine, and therefore gets that address
  */
 record AgentCall(
         Platform platform,
         LocalFiles files,
         Application application,
         List<String> machines,
-        int port) {
+        int port,
+        boolean fixed) {
     /** The console's default port, to which browsers send tokens. */
     private static final int CONSOLE_PORT = 8404;
 
@@ -47,7 +49,7 @@ record AgentCall(
 
     /** Creates the call for a command that can run on any machine of the application. */
     AgentCall(Platform platform, LocalFiles files, Application application) {
-        this(platform, files, application, application.on(), application.port());
+        this(platform, files, application, application.on(), application.port(), false);
     }
 
     /** Returns the agent's name, followed by its parameters as {@code NAME=VALUE}. */
@@ -171,7 +173,7 @@ record AgentCall(
                         expanded(
                                 Map.of(
                                         FileServerText.VARIABLE,
-                                        FileServerText.of(served, endpoint, application.account())),
+                                        FileServerText.of(served, endpoint, application)),
                                 variables(command().files()))));
         return parameters;
     }
@@ -318,6 +320,9 @@ record AgentCall(
     /** Returns the variables that the platform defines. */
     private Map<String, String> variables(Optional<String> release) {
         Map<String, String> variables = new TreeMap<>(Map.of("PORT", Integer.toString(port)));
+        if (fixed) {
+            variables.put("MACHINE_ADDRESS", platform.address(machines.getFirst()).toString());
+        }
         release.ifPresent(path -> variables.put("RELEASE", releaseCopy(path).directory()));
         platform.files().ifPresent(shared -> variables.put("FILES", shared.directory(application)));
         application.database().ifPresent(name -> addDatabase(variables, name));

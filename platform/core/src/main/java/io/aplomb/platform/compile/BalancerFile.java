@@ -17,6 +17,17 @@ public record BalancerFile(String text) {
         return text.startsWith(Desired.MARKER) && text.contains("\nbackend " + application + "\n");
     }
 
+    /** Returns the host names of an application, which are {@code *} alone for all names. */
+    public List<String> hosts(String application) {
+        List<String> tests =
+                values(
+                        "acl %s-host %s (.+)"
+                                .formatted(application, Pattern.quote(RouteRules.HOST)));
+        return tests.isEmpty()
+                ? List.of("*")
+                : tests.stream().map(test -> test.replace("-m end ", "*")).toList();
+    }
+
     /** Returns the prefix of an application's paths, which is empty for all paths. */
     public String path(String application) {
         return values("acl " + application + "-path path (\\S+)").stream().findFirst().orElse("");

@@ -7,7 +7,6 @@ import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.Entry;
 import io.aplomb.platform.model.Platform;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -64,13 +63,17 @@ record BalancerText(Platform platform) {
                 stale-if-error 3600
             """;
 
+    private static final String FORWARDED_HOST =
+            "http-request set-header X-Forwarded-Host %[req.fhdr(host)] if { req.fhdr(host) -m found }";
+
+    /** The server timeout of {@link #DEFAULTS}. */
+    private static final int DEFAULT_TIMEOUT_S = 60;
+
     /**
-     * The first refused connection takes a server down. With tcp-ut, a request on an idle
-     * connection to a machine that has lost its power does not wait for the server timeout.
+     * The memory for about 250 responses that are being compressed. Further ones are sent as they
+     * are.
      */
-    private static final String CHECKS =
-            "default-server check inter 1s fastinter 200ms downinter 500ms fall 2 rise 1"
-                    + " observe layer4 error-limit 1 on-error mark-down tcp-ut 5s";
+    private static final String COMPRESSION_MEMORY = "maxzlibmem 64";
 
     private static final String EJECTION = "option outlier-ejection relative";
 
@@ -104,11 +107,11 @@ record BalancerText(Platform platform) {
     /** Returns the sections that serve the clients. */
     String entry() {
         Entry entry = platform.entry();
-        StringBuilder text = new StringBuilder();
+        List<String> global = new ArrayList<>(List.of(COMPRESSION_MEMORY));
         if (entry.tls().orElse(null) instanceof Entry.Acme acme && acme.caFile().isPresent()) {
-            text.append(
-                    section("global", List.of("httpclient.ssl.ca-file " + acme.caFile().get())));
+            global.add("httpclient.ssl.ca-file " + acme.caFile().get());
         }
+        StringBuilder text = new StringBuilder(section("global", global));
         text.append(DEFAULTS);
         text.append(ACCESS_RING);
         text.append(entry.cache() ? CACHE : "");
@@ -124,6 +127,8 @@ record BalancerText(Platform platform) {
                                                     String.join(",", acme.domains())))));
         }
         List<String> frontend = listeners();
+        frontend.add(FORWARDED_HOST);
+        frontend.addAll(new RouteRules(platform.applications()).redirects());
         frontend.addAll(entry.external() ? health() : List.of());
         frontend.addAll(ACCESS_LOG);
         frontend.addAll(entry.vcl().isPresent() ? List.of("default_backend cache") : routes());
@@ -181,13 +186,14 @@ record BalancerText(Platform platform) {
     }
 
     private String scheme() {
-        return "http-request set-header X-Forwarded-Proto "
-                + (platform.entry().tls().isPresent() ? "https" : "http");
+        return "http-request set-header X-Forwarded-Proto " + platform.entry().scheme();
     }
 
     /** Returns the section that leads a VCL program's requests to the applications. */
     String origin() {
         List<String> origin = new ArrayList<>(List.of("bind 127.0.0.1:" + Entry.ORIGIN_PORT));
+        // The field must agree with the name under which the program stores the response.
+        origin.add(FORWARDED_HOST);
         // The program may have removed the field.
         origin.add(scheme());
         origin.addAll(routes());
@@ -196,81 +202,32 @@ record BalancerText(Platform platform) {
 
     /** Requests go through the VCL program and back, or directly while it is down. */
     private String aroundVcl() {
+        int timeoutS =
+                platform.applications().stream()
+                        .flatMap(application -> application.routing().policy().timeoutS().stream())
+                        .reduce(DEFAULT_TIMEOUT_S, Math::max);
         return section(
                         "backend cache",
                         List.of(
-                                CHECKS,
+                                "timeout server %ds".formatted(timeoutS),
+                                checks(1),
                                 "server vcl 127.0.0.1:%d send-proxy-v2".formatted(Entry.VCL_PORT),
                                 "server direct 127.0.0.1:%d backup".formatted(Entry.ORIGIN_PORT)))
                 + origin();
     }
 
-    /**
-     * Returns the rules that route requests to the applications. An application with a host comes
-     * before one without, and a longer path before a shorter.
-     */
     private List<String> routes() {
-        List<Application> ordered =
-                platform.applications().stream()
-                        .sorted(
-                                Comparator.comparing(
-                                                (Application each) ->
-                                                        each.routing().host().isEmpty())
-                                        .thenComparingInt(each -> -each.routing().path().length()))
-                        .toList();
-        List<String> lines = new ArrayList<>();
-        ordered.forEach(each -> lines.addAll(acls(each)));
-        List<String> conditions = ordered.stream().map(BalancerText::condition).toList();
-        if (!conditions.contains("")) {
-            lines.add("http-request return status 404 unless " + String.join(" || ", conditions));
-        }
-        for (Application each : ordered) {
-            each.deployment()
-                    .staticFiles()
-                    .ifPresent(
-                            served ->
-                                    lines.add(
-                                            "use_backend %s.static if %s"
-                                                    .formatted(
-                                                            each.name(),
-                                                            "%s { path_beg %s/ }"
-                                                                    .formatted(
-                                                                            condition(each),
-                                                                            String.join(
-                                                                                    "/ ",
-                                                                                    served.directories()
-                                                                                            .keySet()))
-                                                                    .strip())));
-            lines.add(
-                    condition(each).isEmpty()
-                            ? "default_backend " + each.name()
-                            : "use_backend %s if %s".formatted(each.name(), condition(each)));
-        }
-        return lines;
+        return new RouteRules(platform.applications()).routes();
     }
 
-    private static List<String> acls(Application application) {
-        Application.Routing routing = application.routing();
-        List<String> lines = new ArrayList<>();
-        routing.host()
-                .ifPresent(
-                        host ->
-                                lines.add(
-                                        "acl %s-host req.hdr(host),field(1,:) -i %s"
-                                                .formatted(application.name(), host)));
-        if (!routing.path().isEmpty()) {
-            lines.add("acl %s-path path %s".formatted(application.name(), routing.path()));
-            lines.add(
-                    "acl %s-path path_beg %s/ %2$s;".formatted(application.name(), routing.path()));
+    /** A VCL program decides about compression itself. */
+    private List<String> requestRules(Application application) {
+        RequestRules rules = new RequestRules(application.routing().policy());
+        List<String> lines = new ArrayList<>(rules.lines());
+        if (platform.entry().vcl().isEmpty()) {
+            lines.addAll(rules.compression());
         }
         return lines;
-    }
-
-    private static String condition(Application application) {
-        Application.Routing routing = application.routing();
-        String host = routing.host().isEmpty() ? "" : application.name() + "-host";
-        String path = routing.path().isEmpty() ? "" : application.name() + "-path";
-        return (host + " " + path).strip();
     }
 
     private List<String> backend(Application application) {
@@ -279,6 +236,7 @@ record BalancerText(Platform platform) {
                 new ArrayList<>(List.of("balance roundrobin", "option hold 10s", EJECTION));
         routing.sessionCookie()
                 .ifPresent(name -> lines.add("cookie %s prefix nocache".formatted(name)));
+        lines.addAll(requestRules(application));
         if (platform.entry().cache()) {
             lines.add("http-request cache-use pages unless { req.hdr(cookie) -m found }");
             lines.add("http-response cache-store pages unless { res.hdr(set-cookie) -m found }");
@@ -286,10 +244,15 @@ record BalancerText(Platform platform) {
         lines.add("option httpchk");
         // Without linger, a check resets its connection, which many servers log as an error.
         lines.add("http-check connect default linger");
+        Application.HealthCheck health = routing.health();
+        StringBuilder request =
+                new StringBuilder(
+                        "http-check send meth GET uri %s ver HTTP/1.1".formatted(health.path()));
+        Instance.checkFields(routing.host().orElse("localhost"), platform.entry().scheme())
+                .forEach((name, value) -> request.append(" hdr %s %s".formatted(name, value)));
+        lines.add(request.toString());
         lines.add(
-                "http-check send meth GET uri %s ver HTTP/1.1 hdr Host %s"
-                        .formatted(routing.health(), routing.host().orElse("localhost")));
-        lines.add(CHECKS);
+                checks(health.intervalS()) + health.port().map(port -> " port " + port).orElse(""));
         for (String machine : application.on()) {
             application.ports().forEach(port -> lines.add(server(application, machine, port)));
         }
@@ -304,13 +267,24 @@ record BalancerText(Platform platform) {
                                 "option hold 10s",
                                 EJECTION,
                                 "option httpchk GET " + FileServerText.HEALTH,
-                                CHECKS));
+                                checks(1)));
+        lines.addAll(requestRules(application));
         for (String machine : application.on()) {
             lines.add(
                     "server %s-%d %s"
                             .formatted(machine, port, endpoint(platform.address(machine), port)));
         }
         return lines;
+    }
+
+    /**
+     * The first refused connection takes a server down. With tcp-ut, a request on an idle
+     * connection to a machine that has lost its power does not wait for the server timeout.
+     */
+    private static String checks(int intervalS) {
+        return ("default-server check inter %ds fastinter 200ms downinter 500ms fall 2 rise 1"
+                        + " observe layer4 error-limit 1 on-error mark-down tcp-ut 5s")
+                .formatted(intervalS);
     }
 
     private String server(Application application, String machine, int port) {

@@ -1,6 +1,7 @@
 package io.aplomb.platform.compile;
 
 import io.aplomb.platform.model.Account;
+import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Deployment;
 
 /**
@@ -37,19 +38,35 @@ final class FileServerText {
     private FileServerText() {}
 
     /** Returns the text on one line, with references to the platform's variables. */
-    static String of(Deployment.StaticFiles files, String endpoint, Account account) {
+    static String of(Deployment.StaticFiles files, String endpoint, Application application) {
         StringBuilder locations = new StringBuilder();
         files.directories()
                 .forEach(
                         (path, directory) ->
                                 locations.append(
-                                        " location %s/ { alias %s/; }"
-                                                .formatted(path, absolute(directory))));
-        return user(account)
+                                        " location %s/ { alias %s/; %s}"
+                                                .formatted(
+                                                        path,
+                                                        absolute(directory),
+                                                        expires(application))));
+        return user(application.account())
                 + ("error_log stderr; events { } http { access_log off; absolute_redirect off;"
                                 + " default_type application/octet-stream; types { %s } server { listen %s; add_header X-Content-Type-Options nosniff;"
                                 + " location / { return 404; } location = %s { return 204; } %s%s } }")
                         .formatted(TYPES, endpoint, HEALTH, DOT_FILES, locations);
+    }
+
+    /**
+     * Returns the directive that lets browsers keep an application's static files, or an empty
+     * text.
+     */
+    static String expires(Application application) {
+        return application
+                .routing()
+                .policy()
+                .staticMaxAgeS()
+                .map("expires %ds; "::formatted)
+                .orElse("");
     }
 
     /** Returns the directive without which a web server that root starts would change to nobody. */

@@ -6,13 +6,14 @@ import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * One process of an application. Its resource carries these values as meta attributes, so the
  * cluster's configuration is enough to drain, check or restore an earlier version.
  *
  * @param machine empty if it moves with the entry address
- * @param health the URL of its health check
+ * @param health the address at which it gets requests, with the path of its health check
  */
 public record Instance(
         Definition definition, String application, String machine, URI health, int startTimeoutS) {
@@ -21,6 +22,8 @@ public record Instance(
     static final String HOST = "platform-host";
     static final String MACHINE = "platform-machine";
     static final String HEALTH = "platform-health";
+    static final String HEALTH_PORT = "platform-health-port";
+    static final String SCHEME = "platform-scheme";
     static final String START_TIMEOUT = "platform-start-timeout";
 
     /** Returns the instances that a CIB has, in its order. */
@@ -75,12 +78,36 @@ public record Instance(
 
     /** Returns the Host header of its health check. */
     public String host() {
-        return routedHost().orElse("localhost");
+        return Definition.metaAttributes(definition.main()).getOrDefault(HOST, "localhost");
     }
 
-    /** Returns the name to whose requests its application is limited, if there is one. */
-    public Optional<String> routedHost() {
-        return Optional.ofNullable(Definition.metaAttributes(definition.main()).get(HOST));
+    /** Returns whether its clients use HTTPS. */
+    public boolean isBehindTls() {
+        return "https".equals(Definition.metaAttributes(definition.main()).get(SCHEME));
+    }
+
+    /** Returns the URL of its health check. */
+    public URI checkUrl() {
+        String port = Definition.metaAttributes(definition.main()).get(HEALTH_PORT);
+        return port == null
+                ? health
+                : URI.create("http://" + health.getHost() + ":" + port + health.getRawPath());
+    }
+
+    /**
+     * Returns the header fields of a health check, which are those that the entry gives a request.
+     */
+    public static Map<String, String> checkFields(String host, String scheme) {
+        return new TreeMap<>(
+                Map.of(
+                        "Host",
+                        host,
+                        "X-Forwarded-For",
+                        "127.0.0.1",
+                        "X-Forwarded-Host",
+                        host,
+                        "X-Forwarded-Proto",
+                        scheme));
     }
 
     /** Returns the port on which it listens. */

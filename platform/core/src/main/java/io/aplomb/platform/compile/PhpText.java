@@ -36,6 +36,8 @@ record PhpText(Platform platform, Application application, Program.Php php) {
      */
     private static final String CHILDREN = "16";
 
+    private static final int DEFAULT_BODY_MIB = 256;
+
     private static final String POOL =
             """
             [global]; error_log = /dev/null; [application]; listen = @PRIVATE@/socket; clear_env = no; \
@@ -106,7 +108,7 @@ record PhpText(Platform platform, Application application, Program.Php php) {
         return FileServerText.user(application.account())
                 + """
             error_log stderr; events { } http { access_log off; absolute_redirect off; server_tokens off; \
-            default_type application/octet-stream; types { %s } client_max_body_size 256m; \
+            default_type application/octet-stream; types { %s } client_max_body_size %dm; \
             map $http_x_forwarded_proto $public_scheme { https https; default http; } \
             map $http_x_forwarded_proto $public_https { https on; default ''; } \
             map $http_x_forwarded_proto $public_port { https 443; default 80; } \
@@ -115,10 +117,15 @@ record PhpText(Platform platform, Application application, Program.Php php) {
             %s \
             location ~ (?s)^(?<script>.+?[.]php)(/|$) { fastcgi_split_path_info ^(.+?[.]php)(/.*)$; set $info $fastcgi_path_info; \
             root %s$script; if (!-f $document_root) { return 404; } %s\
-            fastcgi_pass unix:@PRIVATE@/socket; %s} } }\
+            fastcgi_pass unix:@PRIVATE@/socket; %s%s} } }\
             """
                         .formatted(
                                 FileServerText.TYPES,
+                                application
+                                        .routing()
+                                        .policy()
+                                        .maxBodyMib()
+                                        .orElse(DEFAULT_BODY_MIB),
                                 platform.entry().address().v6() ? "[::]:${PORT}" : "${PORT}",
                                 root,
                                 clientAddress() + staticLocations(),
@@ -126,6 +133,7 @@ record PhpText(Platform platform, Application application, Program.Php php) {
                                 FileServerText.DOT_FILES,
                                 root,
                                 platform.files().isPresent() ? UPLOAD_CHECK : "",
+                                timeouts(),
                                 PARAMETERS
                                         .replace("@ROOT@", root)
                                         .lines()
@@ -144,6 +152,15 @@ record PhpText(Platform platform, Application application, Program.Php php) {
                                 ""));
     }
 
+    private String timeouts() {
+        return application
+                .routing()
+                .policy()
+                .timeoutS()
+                .map("fastcgi_read_timeout %ds; fastcgi_send_timeout %<ds; "::formatted)
+                .orElse("");
+    }
+
     /**
      * With {@code ^~}, no request below these paths reaches PHP, or the outer rule for dot files.
      */
@@ -155,7 +172,8 @@ record PhpText(Platform platform, Application application, Program.Php php) {
                                         .formatted(
                                                 each.getKey(),
                                                 FileServerText.absolute(each.getValue()),
-                                                FileServerText.DOT_FILES))
+                                                FileServerText.expires(application)
+                                                        + FileServerText.DOT_FILES))
                 .collect(Collectors.joining());
     }
 }

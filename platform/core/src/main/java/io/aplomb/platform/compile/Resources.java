@@ -168,7 +168,7 @@ record Resources(Platform platform, LocalFiles files) {
         String id = "%s.static-%s-%d".formatted(application.name(), machine, served.port());
         String endpoint = BalancerText.endpoint(platform.address(machine), served.port());
         Map<String, String> parameters =
-                call(application, List.of(machine)).fileServer(served, endpoint);
+                call(application, List.of(machine), true).fileServer(served, endpoint);
         List<String> create =
                 server(
                         id,
@@ -209,7 +209,8 @@ record Resources(Platform platform, LocalFiles files) {
         List<String> agent =
                 AgentCall.arguments(
                         "aplomb:Process",
-                        call(application, machines).shell(source, worker.command()));
+                        call(application, machines, !worker.single())
+                                .shell(source, worker.command()));
         // The agent kills a program after three quarters of the timeout.
         int stopS = Math.ceilDiv(worker.stopTimeoutS() * 4, 3);
         return background(
@@ -223,7 +224,7 @@ record Resources(Platform platform, LocalFiles files) {
     private Script job(Application application, Deployment.Job job) {
         String source = "job-" + job.name();
         Map<String, String> parameters =
-                call(application, application.on()).shell(source, job.command());
+                call(application, application.on(), false).shell(source, job.command());
         parameters.put("schedule", job.schedule());
         parameters.put("time_zone", job.timeZone());
         parameters.put("time_limit", Integer.toString(job.timeoutS()));
@@ -252,8 +253,8 @@ record Resources(Platform platform, LocalFiles files) {
         return placed(id, create, machines);
     }
 
-    private AgentCall call(Application application, List<String> machines) {
-        return new AgentCall(platform, files, application, machines, application.port());
+    private AgentCall call(Application application, List<String> machines, boolean fixed) {
+        return new AgentCall(platform, files, application, machines, application.port(), fixed);
     }
 
     private Script placed(String id, List<String> create, List<String> machines) {
@@ -311,11 +312,23 @@ record Resources(Platform platform, LocalFiles files) {
             List<String> machines,
             IpAddress address,
             int port) {
-        return server(
-                id,
-                application,
-                new AgentCall(platform, files, application, machines, port).arguments(id),
-                BalancerText.endpoint(address, port) + application.routing().health());
+        Application.HealthCheck health = application.routing().health();
+        List<String> command =
+                server(
+                        id,
+                        application,
+                        new AgentCall(
+                                        platform,
+                                        files,
+                                        application,
+                                        machines,
+                                        port,
+                                        platform.entry().balanced())
+                                .arguments(id),
+                        BalancerText.endpoint(address, port) + health.path());
+        health.port().ifPresent(other -> command.add(Instance.HEALTH_PORT + "=" + other));
+        platform.entry().tls().ifPresent(_ -> command.add(Instance.SCHEME + "=https"));
+        return command;
     }
 
     private static List<String> server(

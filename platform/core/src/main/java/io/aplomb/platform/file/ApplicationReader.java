@@ -57,7 +57,7 @@ record ApplicationReader(YamlReader yaml, String name, Value value) {
                 database(usualDatabase),
                 port,
                 instances,
-                routing(path),
+                new RoutingReader(yaml, value).read(path, port, instances),
                 value.count("start-timeout", 120),
                 new DeploymentReader(yaml, value).read(port));
     }
@@ -116,14 +116,6 @@ record ApplicationReader(YamlReader yaml, String name, Value value) {
                     "'%s' applies only to %s".formatted(key, String.join(", ", kinds)),
                     "remove it");
         }
-    }
-
-    private Application.Routing routing(String path) {
-        return new Application.Routing(
-                value.text("host"),
-                path,
-                value.text("health").orElse(path + "/"),
-                value.text("session-cookie").or(() -> value.get("tomcat").map(_ -> "JSESSIONID")));
     }
 
     private Program program(String path) {

@@ -17,6 +17,7 @@ record DeploymentReader(YamlReader yaml, Value application) {
     Deployment read(int port) {
         require(application.has("files"), "build", "'files'", "add 'files' with a directory");
         require(application.has("static"), "static-port", "'static'", "remove it");
+        require(application.has("static"), "static-max-age", "'static'", "remove it");
         require(
                 application.has("files") || application.text("php").orElse("/").startsWith("/"),
                 "php",

@@ -2,8 +2,10 @@ package io.aplomb.platform.file;
 
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.base.yaml.YamlReader;
+import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Entry;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** The reader of the key {@code entry}. Not thread-safe. */
@@ -15,8 +17,10 @@ record EntryReader(YamlReader yaml, Value value) {
      *
      * @param holder the section that has the site's {@code address}
      * @param on the machines that can hold it
+     * @param applications those whose names an automatic certificate has by default
      */
-    Entry read(SiteMachines machines, Value holder, List<String> on) {
+    Entry read(
+            SiteMachines machines, Value holder, List<String> on, List<Application> applications) {
         IpAddress address = IpAddress.LOOPBACK_V4;
         int prefixBits = 0;
         Optional<Value> written = holder.get("address");
@@ -50,7 +54,7 @@ record EntryReader(YamlReader yaml, Value value) {
                 value.text("vcl"),
                 // The user's file names the servers of the main site.
                 holder.text("haproxy"),
-                value.get("tls").flatMap(this::tls));
+                value.get("tls").flatMap(tls -> tls(tls, applications)));
     }
 
     /** Reports the keys that another key would leave without effect. */
@@ -89,7 +93,8 @@ record EntryReader(YamlReader yaml, Value value) {
         }
     }
 
-    private void exclude(String reason, String... keys) {
+    /** Reports those of some keys that the section has. */
+    void exclude(String reason, String... keys) {
         for (String key : keys) {
             if (value.has(key)) {
                 yaml.error(
@@ -100,26 +105,41 @@ record EntryReader(YamlReader yaml, Value value) {
         }
     }
 
-    private Optional<Entry.Tls> tls(Value tls) {
-        if (tls.has("certificate") == tls.has("acme") || tls.has("acme") != tls.has("domains")) {
+    private Optional<Entry.Tls> tls(Value tls, List<Application> applications) {
+        List<String> domains =
+                tls.has("domains")
+                        ? tls.texts("domains")
+                        : applications.stream()
+                                .flatMap(application -> application.routing().allHosts().stream())
+                                .map(name -> name.toLowerCase(Locale.ROOT))
+                                .distinct()
+                                .toList();
+        boolean named =
+                tls.has("domains")
+                        || applications.stream()
+                                .noneMatch(application -> application.routing().hosts().isEmpty());
+        if (tls.has("acme") && domains.stream().anyMatch(Application.Routing::isWildcard)) {
+            yaml.error(
+                    tls.at(),
+                    "'acme' cannot order a certificate for a wildcard",
+                    "list the names in 'domains', or use your own 'certificate'");
+        }
+        if (tls.has("certificate") == tls.has("acme") || (tls.has("acme") && !named)) {
             yaml.error(
                     tls.at(),
                     "'tls' needs either 'certificate', or 'acme' and 'domains'",
                     "write: tls: {acme: admin@example.org, domains: [www.example.org]}");
         }
         if (tls.has("certificate")) {
-            new EntryReader(yaml, tls).exclude("'certificate'", "directory", "ca-file");
+            new EntryReader(yaml, tls).exclude("'certificate'", "domains", "directory", "ca-file");
         }
         return tls.text("certificate")
                 .<Entry.Tls>map(Entry.Certificate::new)
-                .or(() -> tls.text("acme").map(contact -> acme(contact, tls)));
+                .or(() -> tls.text("acme").map(contact -> acme(contact, domains, tls)));
     }
 
-    private static Entry.Acme acme(String contact, Value tls) {
+    private static Entry.Acme acme(String contact, List<String> domains, Value tls) {
         return new Entry.Acme(
-                contact,
-                tls.texts("domains"),
-                tls.text("directory").orElse(LETS_ENCRYPT),
-                tls.text("ca-file"));
+                contact, domains, tls.text("directory").orElse(LETS_ENCRYPT), tls.text("ca-file"));
     }
 }

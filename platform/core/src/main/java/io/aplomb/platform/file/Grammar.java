@@ -180,6 +180,37 @@ final class Grammar {
                     "[a-z0-9][a-z0-9.:-]*/[A-Za-z0-9_.:/-]+@sha256:[0-9a-f]{64}|[^@]+\\.tar(\\.gz)?",
                     "REGISTRY/NAME@sha256:DIGEST, as 'podman images --digests' shows them, or an archive that ends with .tar or .tar.gz");
 
+    private static final Text HOST_PATTERN =
+            new Text(
+                    "(\\*\\.)?" + HOST.pattern(),
+                    "a domain name, such as www.example.org or \"*.example.org\"");
+    private static final Text PATH_PATTERN =
+            new Text(
+                    "/[\\w.~@/-]*|(/[\\w.~@/-]*)?\\*[\\w.~@/-]*",
+                    "a path with at most one '*', such as /config or \"*.yml\"");
+    private static final Text DURATION =
+            new Text(
+                    "[1-9][0-9]{0,7}s?|[1-9][0-9]{0,3}[mhd]", "a time, such as 90s, 10m, 2h or 7d");
+    private static final Text CLIENTS =
+            new Text(
+                    "([0-9]+(\\.[0-9]+){3}|[0-9A-Fa-f]*:[0-9A-Fa-f:.]+)(/[0-9]{1,3})?",
+                    "an address or a network, such as 198.51.100.0/24");
+    private static final Named REDIRECTS =
+            new Named(
+                    new Text(HOST.pattern() + "|" + PAGE.pattern(), "a domain name or a path"),
+                    new Text(
+                            HOST.pattern() + "|(/|https?://)[\\w.~:@/?&=+-]*",
+                            "a domain name, a path or a URL"));
+
+    private static final Section HEALTH =
+            new Section(
+                    optional("path", PAGE, "The page. Default: the application's first page."),
+                    optional("port", PORT, "The port of that page. Default: the application's."),
+                    optional(
+                            "interval",
+                            DURATION,
+                            "The time between two checks of a healthy instance, up to 30s. Default: 1s."));
+
     private static final Section APPLICATION =
             new Section(
                     required("on", MACHINES, "The machines that run it."),
@@ -258,14 +289,42 @@ final class Grammar {
                             DATABASE_NAME,
                             "Its database and that database's owner. Default: the platform's for a single application, and otherwise its own name."),
                     optional("port", PORT, "The port on which it listens. Default: 8080."),
-                    optional("host", HOST, "It receives only the requests for this name."),
+                    optional(
+                            "host",
+                            new Many(HOST_PATTERN),
+                            "It receives only the requests for these names."),
+                    optional(
+                            "redirects",
+                            REDIRECTS,
+                            "Permanent redirects: of a name to a name, or of a path to a path or a URL."),
+                    optional(
+                            "timeout",
+                            DURATION,
+                            "The time for which a request waits while the instance sends nothing, up to 1d. Default: 60s."),
+                    optional(
+                            "max-body",
+                            new Text("[1-9][0-9]{0,3}[MG]", "a size, such as 512M or 2G"),
+                            "The largest body of a request, below 4G. Default: no limit, but 256M for PHP."),
+                    optional("deny", new Many(PATH_PATTERN), "The paths that no client gets."),
+                    optional(
+                            "restrict",
+                            new Named(PATH_PATTERN, new Many(CLIENTS)),
+                            "The only client addresses that get a path, by path."),
+                    optional(
+                            "compress",
+                            new Flag(),
+                            "Whether the balancers compress text. Default: true."),
+                    optional(
+                            "static-max-age",
+                            DURATION,
+                            "The time for which browsers may keep the files of static. Default: the browser decides."),
                     optional(
                             "path",
                             PREFIX,
                             "It receives only the requests below this path. Default: /."),
                     optional(
                             "health",
-                            PAGE,
+                            new Shape.Abbreviated(HEALTH),
                             "The page that the balancers check. Default: the application's first page."),
                     optional(
                             "session-cookie",

@@ -19,6 +19,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -103,9 +104,10 @@ public final class PlatformReader {
                         link);
         checkPorts(platform, machines);
         checkSeparation(platform);
-        root.children("applications")
-                .values()
-                .forEach(each -> new DeploymentReader(yaml, each).check(platform));
+        for (Value application : root.children("applications").values()) {
+            new DeploymentReader(yaml, application).check(platform);
+            new RoutingReader(yaml, application).check(platform);
+        }
         return platform;
     }
 
@@ -121,15 +123,8 @@ public final class PlatformReader {
                             database.map(
                                     set -> alone ? set.name() : each.getKey().replace('-', '_')));
             reader.localPaths().forEach(this::requireFile);
-            Application.Routing routing = application.routing();
-            String earlier =
-                    routes.putIfAbsent(routing.host().orElse("") + routing.path(), each.getKey());
-            if (earlier != null && !entrySection().has("haproxy")) {
-                yaml.error(
-                        each.getValue().at("path"),
-                        "%s and %s would receive the same requests"
-                                .formatted(earlier, each.getKey()),
-                        "give one of them its own 'path' or 'host'");
+            if (!entrySection().has("haproxy")) {
+                addRoutes(each.getValue(), application, routes);
             }
             if (application.instances() > 1 && !entrySection().flag("balancer", true)) {
                 yaml.error(
@@ -141,6 +136,24 @@ public final class PlatformReader {
             applications.add(application);
         }
         return applications;
+    }
+
+    /** Records the application of each host name and path, and refuses a second one. */
+    private void addRoutes(Value value, Application application, Map<String, String> routes) {
+        Application.Routing routing = application.routing();
+        for (String host : routing.hosts().isEmpty() ? List.of("") : routing.hosts()) {
+            String earlier =
+                    routes.putIfAbsent(
+                            host.toLowerCase(Locale.ROOT) + routing.path(), application.name());
+            if (earlier != null && !earlier.equals(application.name())) {
+                yaml.error(
+                        value.at("path"),
+                        "%s and %s would receive the same requests"
+                                .formatted(earlier, application.name()),
+                        "give one of them its own 'path' or 'host'");
+                return;
+            }
+        }
     }
 
     /** Refuses a unit that two applications would start and stop independently. */
@@ -183,7 +196,7 @@ public final class PlatformReader {
                                 .flatMap(each -> each.on().stream())
                                 .distinct()
                                 .toList();
-        return reader.read(machines, value, on);
+        return reader.read(machines, value, on, applications);
     }
 
     private void requireFile(Value path) {
@@ -223,7 +236,8 @@ public final class PlatformReader {
                         machines.addresses(),
                         machines.witness(),
                         main.timing(),
-                        new EntryReader(yaml, entrySection()).read(machines, site, on),
+                        new EntryReader(yaml, entrySection())
+                                .read(machines, site, on, main.applications()),
                         main.applications().stream().map(each -> each.movedTo(on)).toList(),
                         main.database().map(each -> each.movedTo(databaseServers)),
                         main.files().map(each -> each.movedTo(fileServers)),

@@ -1,6 +1,8 @@
 package io.aplomb.platform.model;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -35,22 +37,68 @@ public record Application(
     /**
      * The requests that an application receives, and how its servers are checked.
      *
+     * @param hosts their host names, which can begin with {@code *.}; empty for all names
      * @param path the prefix of their paths, without a final slash; empty for all paths
-     * @param health the path that answers with a status from 200 to 399 on a healthy server
      * @param sessionCookie the cookie by which a client stays with one server
      */
     public record Routing(
-            Optional<String> host, String path, String health, Optional<String> sessionCookie) {}
+            List<String> hosts,
+            String path,
+            HealthCheck health,
+            Optional<String> sessionCookie,
+            RequestPolicy policy) {
+        /** Returns whether a host name stands for all names below a domain. */
+        public static boolean isWildcard(String host) {
+            return host.startsWith("*");
+        }
+
+        /**
+         * Returns the host name for Aplomb's own requests: the first that is not a wildcard, or
+         * else {@code www} in the first domain.
+         */
+        public Optional<String> host() {
+            return hosts.stream()
+                    .min(Comparator.comparing(Routing::isWildcard))
+                    .map(name -> name.replace("*", "www"));
+        }
+
+        /** Returns the host names that are served, followed by those that are redirected. */
+        public List<String> allHosts() {
+            return Stream.concat(hosts.stream(), policy.redirectedHosts().stream()).toList();
+        }
+
+        /** Returns whether a name, or every name of a wildcard, is served or redirected. */
+        public boolean answers(String host) {
+            String name = host.toLowerCase(Locale.ROOT);
+            return hosts.isEmpty()
+                    || allHosts().stream()
+                            .map(own -> own.toLowerCase(Locale.ROOT))
+                            .anyMatch(
+                                    own ->
+                                            isWildcard(own)
+                                                    ? name.endsWith(own.substring(1))
+                                                    : name.equals(own));
+        }
+    }
+
+    /**
+     * The health check of an application's servers.
+     *
+     * @param path the page that has a status from 200 to 399 on a healthy server
+     * @param port empty for the port of the requests
+     * @param intervalS the time between two checks of a healthy server
+     */
+    public record HealthCheck(String path, Optional<Integer> port, int intervalS) {}
 
     /** Returns the ports of the instances on one machine. */
     public List<Integer> ports() {
         return IntStream.range(port, port + instances).boxed().toList();
     }
 
-    /** Returns those ports, and that of its file server. */
+    /** Returns those ports, and those of its health check and its file server. */
     public List<Integer> allPorts() {
         return Stream.concat(
-                        ports().stream(),
+                        Stream.concat(ports().stream(), routing.health().port().stream()),
                         deployment.staticFiles().map(Deployment.StaticFiles::port).stream())
                 .toList();
     }

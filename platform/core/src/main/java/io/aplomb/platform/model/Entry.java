@@ -107,6 +107,11 @@ public record Entry(
                 tls);
     }
 
+    /** Returns the scheme of the site's URLs. */
+    public String scheme() {
+        return tls.isPresent() ? "https" : "http";
+    }
+
     /** Returns the machines that run a load balancer for clients. */
     public List<String> balancers() {
         return balanced ? on : List.of();

@@ -149,23 +149,21 @@ record ClientAccess(Draft draft) {
         } else if (entry().balanced() && entry().haproxy().isEmpty()) {
             installed().stream()
                     .filter(each -> each.routes(name))
-                    .forEach(each -> route(wanted.get(), instance.routedHost(), each.path(name)));
+                    .forEach(each -> route(wanted.get(), each.hosts(name), each.path(name)));
         }
     }
 
-    private void route(Application application, Optional<String> host, String path) {
+    private void route(Application application, List<String> hosts, String path) {
         Application.Routing next = application.routing();
-        boolean keepsHost =
-                next.host().isEmpty() || next.host().get().equalsIgnoreCase(host.orElse(""));
-        if (!keepsHost || !next.path().equals(path)) {
+        if (!hosts.stream().allMatch(next::answers) || !next.path().equals(path)) {
             draft.confirm(
                     "route:" + application.name(),
                     "%s moves from %s%s/ to %s%s/"
                             .formatted(
                                     application.name(),
-                                    host.orElse("*"),
+                                    String.join(",", hosts),
                                     path,
-                                    next.host().orElse("*"),
+                                    next.hosts().isEmpty() ? "*" : String.join(",", next.hosts()),
                                     next.path()));
         }
     }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** The part of a plan for the applications' instances. Not thread-safe. */
@@ -63,13 +64,15 @@ final class InstanceSteps {
                             .formatted(instance.id()));
         }
         for (Instance old : former) {
-            if (old.port() == instance.port()
+            Set<Integer> shared = new TreeSet<>(ports(instance));
+            shared.retainAll(ports(old));
+            if (!shared.isEmpty()
                     && (old.machine().equals(instance.machine())
                             || old.machine().isEmpty()
                             || instance.machine().isEmpty())) {
                 draft.obstacles.add(
                         "%s needs port %d, which %s uses until it is removed; choose another port"
-                                .formatted(instance.id(), instance.port(), old.id()));
+                                .formatted(instance.id(), shared.iterator().next(), old.id()));
             }
         }
         draft.changes.add(
@@ -77,6 +80,10 @@ final class InstanceSteps {
                         ? new Step.Start(instance)
                         : new Step.Define(
                                 instance.id(), Optional.empty(), instance.definition().disabled()));
+    }
+
+    private static List<Integer> ports(Instance instance) {
+        return List.of(instance.port(), instance.checkUrl().getPort());
     }
 
     private void replace(Instance instance) {

@@ -3,6 +3,7 @@ package io.aplomb.platform.plan;
 import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Backups;
 import io.aplomb.platform.model.Database;
+import io.aplomb.platform.model.Entry;
 import io.aplomb.platform.model.Platform;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,6 +65,15 @@ public final class SinglePoints {
                 && (platform.database().isPresent() || platform.files().isPresent())) {
             found.add(
                     "deleted data cannot be restored, because the replicas copy a deletion at once; add 'backups'");
+        }
+        if (platform.entry().tls().orElse(null) instanceof Entry.Acme acme) {
+            platform.applications().stream()
+                    .flatMap(application -> application.routing().allHosts().stream())
+                    .filter(host -> !Application.Routing.isWildcard(host))
+                    .filter(host -> acme.domains().stream().noneMatch(host::equalsIgnoreCase))
+                    .distinct()
+                    .map("the certificate is not valid for %s; add it to 'domains'"::formatted)
+                    .forEach(found::add);
         }
         return found;
     }

@@ -22,7 +22,7 @@ import java.util.function.Predicate;
  * until it is back, the journal names it, so that a later run finishes an interrupted change.
  */
 record Instances(Cluster cluster, Consumer<String> progress) {
-    /** The balancers' server timeout. Only a tunnel or a stream lasts longer. */
+    /** The balancers' default server timeout. */
     private static final Duration DRAIN_LIMIT = Duration.ofSeconds(60);
 
     private static final Duration RETURN_LIMIT = Duration.ofSeconds(60);
@@ -237,7 +237,7 @@ record Instances(Cluster cluster, Consumer<String> progress) {
             return Optional.of(instance.id() + " is not running");
         }
 
-        return cluster.machine(machine.get()).check(instance.health(), instance.host());
+        return cluster.machine(machine.get()).check(instance);
     }
 
     /**

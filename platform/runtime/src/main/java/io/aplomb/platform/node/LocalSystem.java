@@ -7,6 +7,7 @@ import io.aplomb.host.probe.HttpProbe;
 import io.aplomb.host.process.ProcessRunner;
 import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.linux.UserDatabase;
+import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.compile.Requirement;
 import java.io.IOException;
 import java.net.Socket;
@@ -145,10 +146,14 @@ final class LocalSystem {
     }
 
     /** Makes the same request as the balancers' health check. */
-    static Optional<String> check(URI page, String host) {
+    static Optional<String> check(MachineClient.Page check) {
+        URI page = check.address();
+        StringBuilder fields = new StringBuilder();
+        Instance.checkFields(check.host(), check.behindTls() ? "https" : "http")
+                .forEach((name, value) -> fields.append(name + ": " + value + "\r\n"));
         String request =
-                "GET %s HTTP/1.1\r\nHost: %s\r\nConnection: close\r\n\r\n"
-                        .formatted(page.getRawPath(), host);
+                "GET %s HTTP/1.1\r\n%sConnection: close\r\n\r\n"
+                        .formatted(page.getRawPath(), fields);
         try (Socket socket =
                 Endpoint.of(page.getHost(), page.getPort(), CHECK_TIMEOUT_MS).connect()) {
             int status = HttpProbe.fetchBody(socket, request).status();

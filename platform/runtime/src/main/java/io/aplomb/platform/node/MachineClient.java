@@ -9,6 +9,7 @@ import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.rpc.Operation.Empty;
 import io.aplomb.host.rpc.Transport;
 import io.aplomb.platform.alarm.Alarm;
+import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.compile.Requirement;
 import io.aplomb.platform.drill.Report;
 import io.aplomb.platform.model.Account;
@@ -118,7 +119,8 @@ public record MachineClient(Transport transport, String machine) {
 
     record SecretFile(Path file, String text, List<String> readers) {}
 
-    record Page(URI address, String host) {}
+    /** A health check. Version 1.0.0-rc1 neither sends nor reads {@code behindTls}. */
+    record Page(URI address, String host, boolean behindTls) {}
 
     record Problem(Optional<String> text) {}
 
@@ -245,9 +247,17 @@ public record MachineClient(Transport transport, String machine) {
         transport.run(machine, SECRET_FILE, new SecretFile(Path.of(path), text, readers));
     }
 
-    /** Requests a page from the machine, and returns the problem unless its status is below 400. */
-    public Optional<String> check(URI page, String host) throws IOException {
-        return transport.call(machine, CHECK, new Page(page, host)).text();
+    /**
+     * Requests an instance's health page from the machine, and returns the problem unless its
+     * status is below 400.
+     */
+    public Optional<String> check(Instance instance) throws IOException {
+        return transport
+                .call(
+                        machine,
+                        CHECK,
+                        new Page(instance.checkUrl(), instance.host(), instance.isBehindTls()))
+                .text();
     }
 
     /** Returns why the machine cannot take an address on its network, if there is a reason. */

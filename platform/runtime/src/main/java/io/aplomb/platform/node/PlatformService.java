@@ -44,11 +44,7 @@ public final class PlatformService implements DaemonService {
                         request -> LocalSystem.own(request.directory(), request.accounts()))
                 .onVoid(MachineClient.CREATE_FILE, LocalSystem::createFile)
                 .onVoid(MachineClient.SECRET_FILE, LocalSystem::createSecretFile)
-                .on(
-                        MachineClient.CHECK,
-                        page ->
-                                new MachineClient.Problem(
-                                        LocalSystem.check(page.address(), page.host())))
+                .on(MachineClient.CHECK, page -> new MachineClient.Problem(LocalSystem.check(page)))
                 .on(MachineClient.CHECK_ADDRESS, PlatformService::checkAddress)
                 .on(MachineClient.CONNECTIONS, TcpSockets::connections)
                 .on(MachineClient.SESSIONS, PlatformService::sessions);

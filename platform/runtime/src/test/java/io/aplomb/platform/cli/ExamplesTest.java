@@ -148,6 +148,35 @@ class ExamplesTest {
     }
 
     @Test
+    void requestKeys_compileAsRecorded() throws IOException {
+        check(
+                "requests",
+                """
+    name: requests
+    machines: {a: 192.0.2.1, b: 192.0.2.2}
+    entry: {address: 192.0.2.100, tls: {acme: a@example.org}}
+    applications:
+      login:
+        on: [a, b]
+        command: ./login
+        host: [login.example, id.example]
+        health: {path: /ready, port: 9000, interval: 10s}
+        restrict: {/admin: 198.51.100.0/24}
+        environment: {BIND: "${MACHINE_ADDRESS}"}
+      shop:
+        on: a
+        php: /srv/shop
+        port: 8081
+        host: shop.example
+        redirects: {www.shop.example: shop.example, /help: "https://help.example/?a=b"}
+        timeout: 10m
+        max-body: 2G
+        static: {/assets: /srv/assets}
+        static-max-age: 7d
+    """);
+    }
+
+    @Test
     void ownHaproxy_isKeptAndGetsTheRouteToTheDatabase() throws IOException {
         Platform site =
                 read(InitCommand.template("small").replace("100}", "100, haproxy: own.cfg}"))

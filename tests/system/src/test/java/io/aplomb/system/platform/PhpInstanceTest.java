@@ -69,7 +69,7 @@ class PhpInstanceTest {
         application =
                 new LocalApplication(
                         directory,
-                        "php: %s, user: root, static: {/media: '${FILES}'}, environment: {PATH: '%s:%s', JAVA_HOME: '%s'}"
+                        "php: %s, user: root, timeout: 10m, max-body: 1M, static-max-age: 1h, static: {/media: '${FILES}'}, environment: {PATH: '%s:%s', JAVA_HOME: '%s'}"
                                 .formatted(
                                         root,
                                         directory,
@@ -88,6 +88,9 @@ class PhpInstanceTest {
         checkRequests();
         checkUploads();
         checkDotFiles();
+        assertThat(application.get("/media/a.png")).contains("max-age=3600");
+        assertThat(application.get("/own.php")).doesNotContain("max-age");
+        assertThat(application.get("/own.php", "Content-Length: 1048577")).contains(" 413 ");
 
         assertThat(application.get("/fail.php")).contains(" 500 ");
         Polling.await(

@@ -1,0 +1,190 @@
+package io.aplomb.platform.file;
+
+import io.aplomb.base.net.IpNetwork;
+import io.aplomb.base.yaml.YamlReader;
+import io.aplomb.platform.model.Application;
+import io.aplomb.platform.model.Entry;
+import io.aplomb.platform.model.Platform;
+import io.aplomb.platform.model.RequestPolicy;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The reader of the keys that concern an application's requests. Not thread-safe. */
+record RoutingReader(YamlReader yaml, Value application) {
+    private static final int MAX_TIMEOUT_S = 86_400;
+
+    /** A rollout waits for twice this time until the balancers have checked an instance. */
+    private static final int MAX_INTERVAL_S = 30;
+
+    /** A size in haproxy.cfg has 32 bits. */
+    private static final int MAX_BODY_MIB = 4095;
+
+    Application.Routing read(String path, int port, int instances) {
+        application
+                .children("redirects")
+                .forEach((source, target) -> checkRedirect(source, target, path));
+        application.items("deny").forEach(pattern -> checkPattern(pattern.text(), pattern, path));
+        Map<String, List<IpNetwork>> restrict = new HashMap<>();
+        application
+                .children("restrict")
+                .forEach(
+                        (pattern, clients) -> {
+                            checkPattern(pattern, clients, path);
+                            restrict.put(pattern, networks(clients));
+                        });
+        return new Application.Routing(
+                application.texts("host"),
+                path,
+                application
+                        .get("health")
+                        .map(health -> health(health, path, port, instances))
+                        .orElse(new Application.HealthCheck(path + "/", Optional.empty(), 1)),
+                application
+                        .text("session-cookie")
+                        .or(() -> application.get("tomcat").map(_ -> "JSESSIONID")),
+                new RequestPolicy(
+                        application.get("timeout").map(time -> seconds(time, MAX_TIMEOUT_S)),
+                        application.get("max-body").map(this::mebibytes),
+                        application.texts("deny"),
+                        restrict,
+                        application.pairs("redirects"),
+                        application.flag("compress", true),
+                        application
+                                .get("static-max-age")
+                                .map(time -> seconds(time, Integer.MAX_VALUE))));
+    }
+
+    /** Reports the keys that the entry cannot honor, and redirects that conflict with others. */
+    void check(Platform platform) {
+        Entry entry = platform.entry();
+        if (!entry.balanced() || entry.haproxy().isPresent()) {
+            String reason = entry.balanced() ? "your own 'haproxy'" : "'balancer: false'";
+            exclude(application, reason, "redirects", "timeout", "deny", "restrict", "compress");
+            application.get("health").ifPresent(health -> exclude(health, reason, "interval"));
+            if (!application.has("php")) {
+                exclude(application, reason, "max-body");
+            }
+        } else if (entry.vcl().isPresent()) {
+            // The program could answer any client with a restricted page from its cache.
+            exclude(application, "your own 'vcl'", "restrict", "compress");
+        }
+        List<Application.Routing> all =
+                platform.applications().stream().map(Application::routing).toList();
+        application
+                .children("redirects")
+                .forEach((source, target) -> checkConflicts(source, target, all));
+    }
+
+    private void exclude(Value section, String reason, String... keys) {
+        new EntryReader(yaml, section).exclude(reason, keys);
+    }
+
+    private void checkConflicts(String source, Value target, List<Application.Routing> all) {
+        if (all.stream()
+                        .flatMap(routing -> routing.allHosts().stream())
+                        .filter(source::equalsIgnoreCase)
+                        .count()
+                > 1) {
+            yaml.error(
+                    target.at(),
+                    "%s is also in a 'host' or in another redirect".formatted(source),
+                    "remove one of them");
+        }
+        if (application.children("redirects").containsKey(target.text().replaceFirst("\\?.*", ""))
+                || all.stream()
+                        .flatMap(routing -> routing.policy().redirectedHosts().stream())
+                        .anyMatch(target.text()::equalsIgnoreCase)) {
+            yaml.error(
+                    target.at(),
+                    "%s is itself redirected".formatted(target.text()),
+                    "write the final target");
+        }
+    }
+
+    private void checkRedirect(String source, Value target, String path) {
+        boolean isPath = source.startsWith("/");
+        if (isPath != target.text().contains("/")) {
+            yaml.error(
+                    target.at(),
+                    "%s cannot be redirected to %s".formatted(source, target.text()),
+                    isPath ? "write a path or a URL" : "write only a domain name");
+        }
+        checkPattern(source, target, path);
+    }
+
+    /** Reports a path that no request of the application can have. */
+    private void checkPattern(String pattern, Value at, String path) {
+        if (pattern.startsWith("/") && !(pattern + "/").startsWith(path + "/")) {
+            yaml.error(
+                    at.at(),
+                    "%s is not below the application's path".formatted(pattern),
+                    "begin it with " + path + "/");
+        } else if (pattern.matches(".*(//|/\\.\\.?(/|$)).*")) {
+            yaml.error(
+                    at.at(),
+                    "%s is not a normalized path".formatted(pattern),
+                    "write it without '//', '.' and '..'");
+        }
+    }
+
+    private Application.HealthCheck health(Value health, String path, int port, int instances) {
+        if (health.written().isEmpty()) {
+            yaml.error(health.at(), "'health' is empty", "write a path, such as /health");
+        }
+        if (health.has("port") && (instances > 1 || application.has("php"))) {
+            yaml.error(
+                    health.at("port"),
+                    "PHP, and several instances on a machine, are checked on their own ports",
+                    "remove 'port'");
+        }
+        return new Application.HealthCheck(
+                health.text("path").orElse(path + "/"),
+                health.text("port").map(Integer::valueOf).filter(other -> other != port),
+                health.get("interval").map(time -> seconds(time, MAX_INTERVAL_S)).orElse(1));
+    }
+
+    private List<IpNetwork> networks(Value list) {
+        List<IpNetwork> networks = new ArrayList<>();
+        for (Value item : list.items()) {
+            IpNetwork network = IpNetwork.parse(item.text());
+            if (network == null) {
+                yaml.error(
+                        item.at(),
+                        "'%s' is not a network".formatted(item.text()),
+                        "write one such as 198.51.100.0/24");
+            } else {
+                networks.add(network);
+            }
+        }
+        return List.copyOf(networks);
+    }
+
+    private int seconds(Value time, int maxS) {
+        int unitS =
+                switch (time.text().charAt(time.text().length() - 1)) {
+                    case 'm' -> 60;
+                    case 'h' -> 3600;
+                    case 'd' -> 86_400;
+                    default -> 1;
+                };
+        return amount(time, unitS, maxS, "s");
+    }
+
+    private int mebibytes(Value size) {
+        return amount(size, size.text().endsWith("G") ? 1024 : 1, MAX_BODY_MIB, "M");
+    }
+
+    private int amount(Value value, int factor, int max, String unit) {
+        int amount = Integer.parseInt(value.text().replaceFirst("\\D$", "")) * factor;
+        if (amount > max) {
+            yaml.error(
+                    value.at(),
+                    "'%s' is too large".formatted(value.text()),
+                    "write at most " + max + unit);
+        }
+        return amount;
+    }
+}

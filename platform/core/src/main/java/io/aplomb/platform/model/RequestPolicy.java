@@ -1,0 +1,45 @@
+package io.aplomb.platform.model;
+
+import io.aplomb.base.net.IpNetwork;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The rules for the requests of one application. A pattern is a path in which one {@code *} can
+ * stand for any characters. Immutable.
+ *
+ * @param timeoutS the time for which an instance may send nothing; empty for the default
+ * @param deny the patterns of the paths that no client gets
+ * @param restrict the only networks whose clients get some paths, by pattern
+ * @param redirects the targets, by host name or by path
+ * @param compress whether the balancers compress text
+ * @param staticMaxAgeS the time for which a browser may keep a static file
+ */
+public record RequestPolicy(
+        Optional<Integer> timeoutS,
+        Optional<Integer> maxBodyMib,
+        List<String> deny,
+        Map<String, List<IpNetwork>> restrict,
+        Map<String, String> redirects,
+        boolean compress,
+        Optional<Integer> staticMaxAgeS) {
+    /** Copies the collections, and sorts the maps. */
+    public RequestPolicy {
+        deny = List.copyOf(deny);
+        restrict = Collections.unmodifiableMap(new TreeMap<>(restrict));
+        redirects = Collections.unmodifiableMap(new TreeMap<>(redirects));
+    }
+
+    /** Returns the host names that are redirected. */
+    public List<String> redirectedHosts() {
+        return redirects.keySet().stream().filter(source -> !source.startsWith("/")).toList();
+    }
+
+    /** Returns the paths that are redirected. */
+    public List<String> redirectedPaths() {
+        return redirects.keySet().stream().filter(source -> source.startsWith("/")).toList();
+    }
+}
