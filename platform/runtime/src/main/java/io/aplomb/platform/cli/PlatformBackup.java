@@ -181,7 +181,8 @@ public final class PlatformBackup implements AutoCloseable {
 
     /**
      * Writes the platform file, and beside it those of its local files that are missing there. The
-     * platform file comes last, so an interrupted call is repeated.
+     * platform file comes last, so an interrupted call is repeated. Only root can read what it
+     * writes.
      *
      * @return the local files that are left out, because their names lead out of that directory
      */
@@ -219,6 +220,9 @@ public final class PlatformBackup implements AutoCloseable {
                     ScratchDirectory.create(Files.createDirectories(parent), ".aplomb-partial")) {
                 Path copy = partial.path().resolve("copy");
                 SystemPrograms.run("cp", "-a", "-T", "--", from.toString(), copy.toString());
+                // A backup has no modes, and any file may hold a password. The operand is the
+                // directory, because chmod would follow an operand that is a link.
+                SystemPrograms.run("chmod", "-R", "go=", "--", partial.path().toString());
                 Files.move(copy, to);
             }
         }

@@ -132,11 +132,22 @@ public record Installation(RemoteMachine machine) {
                 .toList();
     }
 
+    /**
+     * Returns the command that writes the archive of an installation. The local modes depend on a
+     * user's umask. On a machine, every account must be able to read the files, and only root to
+     * change them.
+     */
+    static List<String> packCommand(Path prefix) {
+        List<String> command = new ArrayList<>(List.of("tar", "-C", prefix.toString()));
+        command.addAll(List.of("--mode=u=rwX,go=rX,a-st", "-I", "gzip -1", "-cf", "-"));
+        command.addAll(FILES);
+        return command;
+    }
+
     private void copyAplomb() throws IOException, InterruptedException {
-        List<String> command =
-                List.of("tar", "-C", prefix().toString(), "-I", "gzip -1", "-cf", "-");
+
         Process tar =
-                new ProcessBuilder(Stream.concat(command.stream(), FILES.stream()).toList())
+                new ProcessBuilder(packCommand(prefix()))
                         .redirectError(ProcessBuilder.Redirect.INHERIT)
                         .start();
         try {

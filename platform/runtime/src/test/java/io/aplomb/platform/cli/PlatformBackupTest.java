@@ -120,6 +120,11 @@ class PlatformBackupTest {
         Files.createSymbolicLink(directory.resolve("old/site/link"), Path.of("server"));
         write("old/site/notes", "old");
         write("old/api/server", "api");
+        write("old/site/config/passwords", "secret");
+        Path outside =
+                Files.setPosixFilePermissions(
+                        write("outside", ""), PosixFilePermissions.fromString("rw-r--r--"));
+        Files.createSymbolicLink(directory.resolve("old/site/absolute"), outside);
         Source original = Source.read(write("old/site/platform.yaml", FILE).toString());
         try (PlatformBackup backup = open(backUp(original))) {
             backup.copyTo(
@@ -142,5 +147,15 @@ class PlatformBackupTest {
         assertThat(file).hasContent(FILE);
         assertThat(file.resolveSibling("link")).isSymbolicLink().isExecutable().hasContent("old");
         assertThat(file.resolveSibling("notes")).hasContent("mine");
+        assertThat(mode(file)).isEqualTo("rw-------");
+        assertThat(mode(file.resolveSibling("server"))).isEqualTo("rwx------");
+        assertThat(mode(file.resolveSibling("config/passwords"))).isEqualTo("rw-------");
+        assertThat(mode(file.resolveSibling("absolute")))
+                .as("the target of a link")
+                .isEqualTo("rw-r--r--");
+    }
+
+    private static String mode(Path file) throws IOException {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
     }
 }
