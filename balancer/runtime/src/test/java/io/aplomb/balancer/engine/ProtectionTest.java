@@ -212,6 +212,45 @@ class ProtectionTest {
         }
     }
 
+    @Test
+    void hasBody_holdsForEachFraming_alsoWithoutAnyField() throws Exception {
+        int other = Ports.free();
+        String config =
+                """
+                frontend f
+                    bind 127.0.0.1:%d
+                    http-request deny deny_status 413 if { req.has_body }
+                    http-request deny deny_status 404
+                """;
+        try (var _ = ServerUnderTest.start(config.formatted(other))) {
+            Map.of(
+                            "Content-Length: 0",
+                            404,
+                            "Content-Length: 1",
+                            413,
+                            "Transfer-Encoding: chunked",
+                            413)
+                    .forEach(
+                            (field, status) -> {
+                                try (Wire client = ScriptedClient.connect(other)) {
+                                    client.send(POST + field + "\r\n\r\n")
+                                            .expect("HTTP/1.1 " + status);
+                                }
+                            });
+            Map.of(Frames.get(1, "/"), "404", Frames.post(1, "/"), "413")
+                    .forEach(
+                            (head, status) -> {
+                                try (Wire client = ScriptedClient.connect(other)) {
+                                    assertThat(
+                                                    Frames.await(
+                                                            client.send(Frames.PREFACE + head),
+                                                            Frames.DATA))
+                                            .contains(status);
+                                }
+                            });
+        }
+    }
+
     /** Runs the attacks concurrently, since each takes the configuration's five seconds. */
     @Test
     void slowAttacks_allAtOnce_areCutOff() throws Exception {

@@ -4,9 +4,15 @@ import static io.aplomb.balancer.expr.value.SampleType.BIN;
 import static io.aplomb.balancer.expr.value.SampleType.SINT;
 
 import io.aplomb.balancer.expr.CompiledFetch;
+import io.aplomb.balancer.expr.SampleContext;
 import io.aplomb.balancer.expr.facts.Payload;
+import io.aplomb.balancer.expr.value.SampleType;
 import io.aplomb.balancer.expr.value.Value;
+import io.aplomb.http.BodyKind;
+import io.aplomb.http.Framing;
+import io.aplomb.http.HttpHead;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Fetches for the buffered part of a message body (manual section 7.3.6). */
 final class BodyFetches {
@@ -16,6 +22,16 @@ final class BodyFetches {
     static void register(FetchTable table) {
         define(table, Direction.REQUEST, "req.body");
         define(table, Direction.RESPONSE, "res.body");
+        table.fetch("req.has_body")
+                .returns(SampleType.BOOL)
+                .reads(Direction.REQUEST.head)
+                .as(BodyFetches::hasBody);
+    }
+
+    /** In HTTP/2, a body need not be announced by any field. */
+    private static @Nullable Value hasBody(SampleContext context) {
+        HttpHead head = Direction.REQUEST.head(context);
+        return head == null ? null : Value.of(Framing.ofRequest(head) != BodyKind.NONE);
     }
 
     private static void define(FetchTable table, Direction direction, String name) {
