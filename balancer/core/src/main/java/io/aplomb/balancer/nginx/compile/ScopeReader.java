@@ -159,18 +159,21 @@ record ScopeReader(Level level, UnaryOperator<String> absolute, NginxDiagnostics
 
     private NginxScope.Upstream upstream(String prefix) throws InvalidLineException {
         boolean buffers = !prefix.equals("grpc_");
+        long directoryBytes = level.bytes("temp_path_max_size", Long.MAX_VALUE, findings);
 
         return new NginxScope.Upstream(
                 new NginxScope.Buffering(
                         buffers && level.isOn(prefix + "request_buffering", true),
                         memory(level.bytes("client_body_buffer_size", 4 * PAGE_BYTES, findings)),
                         Long.MAX_VALUE,
-                        directory("client_body_temp_path")),
+                        directory("client_body_temp_path"),
+                        directoryBytes),
                 new NginxScope.Buffering(
                         buffers && level.isOn(prefix + "buffering", true),
                         responseMemory(prefix),
                         level.bytes(prefix + "max_temp_file_size", 1 << 30, findings),
-                        directory(prefix + "temp_path")),
+                        directory(prefix + "temp_path"),
+                        directoryBytes),
                 !tokens(prefix + "ignore_headers").contains("x-accel-buffering"),
                 isHttp10("proxy_http_version", true),
                 level.timeMs(prefix + "send_timeout", TIMEOUT_MS, findings),

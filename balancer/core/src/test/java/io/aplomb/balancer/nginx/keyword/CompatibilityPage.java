@@ -121,6 +121,10 @@ final class CompatibilityPage {
             What exceeds the memory buffers goes to a temporary file. If that cannot be written, a request gets
             500, and a response continues at the pace of the client.
 
+            Unlike in nginx, these files have a bound. They leave a reserve of 5 percent of the file system, or 1 GiB if that
+            is less. Together they take at most half of the remaining free space, and at most `temp_path_max_size`. One client
+            address takes at most half of what the others leave of that bound. Beyond that, its request gets 413.
+
             ## Limitations
 
             The table of [refused directives](#refused) gives an alternative to each. The most common are `uwsgi_pass`,

@@ -24,6 +24,7 @@ final class ReadAhead {
                 new Spool(
                         connection.loop(),
                         limits,
+                        request.clientAddress(),
                         this::deliver,
                         failure ->
                                 request.error(

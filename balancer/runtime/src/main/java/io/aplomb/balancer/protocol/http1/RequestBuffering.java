@@ -50,6 +50,7 @@ final class RequestBuffering {
                 new Spool(
                         exchange.session().loop(),
                         limits,
+                        nginx.clientAddress(),
                         this::onProgress,
                         failure ->
                                 nginx.error(
@@ -76,7 +77,10 @@ final class RequestBuffering {
         }
         if (upload.isRefused() || spool.isUnwritable()) {
             collecting = null;
-            exchange.respondWithError(upload.isRefused() ? upload.failure() : ErrorKind.INTERNAL);
+            // With a 5xx status, a client could make a balancer eject this server.
+            ErrorKind unwritable =
+                    spool.isOverShare() ? ErrorKind.BODY_TOO_LARGE : ErrorKind.INTERNAL;
+            exchange.respondWithError(upload.isRefused() ? upload.failure() : unwritable);
         } else if (upload.isReceived()) {
             collecting = null;
             Framing.declare(stream.requestBuffer(), spool.size());

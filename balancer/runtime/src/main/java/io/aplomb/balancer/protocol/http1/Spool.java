@@ -3,6 +3,7 @@ package io.aplomb.balancer.protocol.http1;
 import io.aplomb.balancer.model.NginxScope;
 import io.aplomb.balancer.transport.Loop;
 import io.aplomb.base.Check;
+import io.aplomb.base.net.IpAddress;
 import io.netty.buffer.ByteBuf;
 import java.io.EOFException;
 import java.io.IOException;
@@ -38,12 +39,17 @@ final class Spool {
 
     private final Loop loop;
     private final NginxScope.Buffering limits;
+    private final IpAddress client;
     private final Runnable onProgress;
     private final Consumer<IOException> onError;
     private final ByteBuf memory;
     private ByteBuf pending;
     private @Nullable ByteBuf loaded;
     private @Nullable FileChannel file;
+
+    /** The greatest size that the file has had. Only disk tasks use it, one after the other. */
+    private long takenBytes;
+
     private long size;
     private long fileBytes;
     private long position;
@@ -51,22 +57,26 @@ final class Spool {
     private boolean writing;
     private boolean reading;
     private boolean unwritable;
+    private boolean overShare;
     private boolean unreadable;
     private boolean closed;
 
     /**
      * Creates an empty queue.
      *
+     * @param client the address whose share of the {@link SpoolSpace} the file takes
      * @param onProgress called when a read or write of the file has ended
      * @param onError called before that if it has failed
      */
     Spool(
             Loop loop,
             NginxScope.Buffering limits,
+            @Nullable IpAddress client,
             Runnable onProgress,
             Consumer<IOException> onError) {
         this.loop = loop;
         this.limits = limits;
+        this.client = SpoolSpace.client(client);
         this.onProgress = onProgress;
         this.onError = onError;
         this.memory = loop.allocator().ioBuffer(0);
@@ -93,6 +103,11 @@ final class Spool {
 
     boolean isUnwritable() {
         return unwritable;
+    }
+
+    /** Returns whether the file is unwritable because the client has used up its share. */
+    boolean isOverShare() {
+        return overShare;
     }
 
     /** Returns whether data is lost. */
@@ -209,6 +224,7 @@ final class Spool {
         submit(
                 () -> {
                     FileChannel target = file == null ? create() : file;
+                    growTo(offset + block.readableBytes());
                     while (block.isReadable()) {
                         block.readBytes(
                                 target, offset + block.readerIndex(), block.readableBytes());
@@ -249,9 +265,29 @@ final class Spool {
         return created;
     }
 
+    /** Runs on a disk thread. */
+    private void growTo(long sizeBytes) throws IOException {
+        if (sizeBytes > takenBytes) {
+            String directory = limits.directory();
+            SpoolSpace.of(directory)
+                    .take(
+                            client,
+                            sizeBytes - takenBytes,
+                            SpoolSpace.spareBytes(directory),
+                            limits.directoryBytes());
+            takenBytes = sizeBytes;
+        }
+    }
+
     private void closeFile() {
         if (!writing && !reading && file != null) {
-            submit(file::close, _ -> {});
+            FileChannel open = file;
+            submit(
+                    () -> {
+                        SpoolSpace.of(limits.directory()).release(client, takenBytes);
+                        open.close();
+                    },
+                    _ -> {});
             file = null;
         }
     }
@@ -291,6 +327,7 @@ final class Spool {
             return;
         }
         if (failure != null) {
+            overShare |= failure instanceof SpoolSpace.ShareExceededException;
             onError.accept(failure);
         }
         onProgress.run();
