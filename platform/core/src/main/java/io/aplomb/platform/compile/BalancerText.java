@@ -148,6 +148,10 @@ record BalancerText(Platform platform) {
         return text.toString();
     }
 
+    private ClientRules clients() {
+        return new ClientRules(platform.entry().clients());
+    }
+
     private static List<String> acme(Entry.Acme acme) {
         return List.of(
                 "directory " + acme.directory(),
@@ -176,12 +180,17 @@ record BalancerText(Platform platform) {
                     };
             lines.add(
                     "bind %s%d ssl crt %s alpn h2,http/1.1".formatted(any, Entry.HTTPS_PORT, file));
-            lines.add("http-request redirect scheme https code 308 unless { ssl_fc }");
+        }
+        lines.addAll(clients().lines());
+        if (tls.isPresent()) {
+            lines.add(
+                    "http-request redirect scheme https code 308 unless " + clients().usedHttps());
         }
         lines.add("http-request del-header %s -m reg".formatted(ForwardingFields.URL));
         lines.add("http-request del-header %s -m reg".formatted(ForwardingFields.CLIENT));
         lines.add("option forwardfor");
         lines.add(scheme());
+        lines.addAll(clients().proxiedScheme());
         return lines;
     }
 
@@ -195,7 +204,7 @@ record BalancerText(Platform platform) {
         // The field must agree with the name under which the program stores the response.
         origin.add(FORWARDED_HOST);
         // The program may have removed the field.
-        origin.add(scheme());
+        origin.add(scheme() + clients().unlessProxiedScheme());
         origin.addAll(routes());
         return section("frontend origin", origin);
     }

@@ -128,7 +128,7 @@ record PhpText(Platform platform, Application application, Program.Php php) {
                                         .orElse(DEFAULT_BODY_MIB),
                                 platform.entry().address().v6() ? "[::]:${PORT}" : "${PORT}",
                                 root,
-                                clientAddress() + staticLocations(),
+                                clientAddress() + uploadSpace() + staticLocations(),
                                 application.routing().path(),
                                 FileServerText.DOT_FILES,
                                 root,
@@ -139,6 +139,14 @@ record PhpText(Platform platform, Application application, Program.Php php) {
                                         .lines()
                                         .map("fastcgi_param %s; "::formatted)
                                         .collect(Collectors.joining()));
+    }
+
+    private String uploadSpace() {
+        return platform.entry()
+                .clients()
+                .uploadSpace()
+                .map("temp_path_max_size %s; "::formatted)
+                .orElse("");
     }
 
     /** A VCL program adds the loopback address to the field. */

@@ -1,8 +1,10 @@
 package io.aplomb.platform.file;
 
 import io.aplomb.base.net.IpAddress;
+import io.aplomb.base.net.IpNetwork;
 import io.aplomb.base.yaml.YamlReader;
 import io.aplomb.platform.model.Application;
+import io.aplomb.platform.model.ClientPolicy;
 import io.aplomb.platform.model.Entry;
 import java.util.List;
 import java.util.Locale;
@@ -54,16 +56,63 @@ record EntryReader(YamlReader yaml, Value value) {
                 value.text("vcl"),
                 // The user's file names the servers of the main site.
                 holder.text("haproxy"),
-                value.get("tls").flatMap(tls -> tls(tls, applications)));
+                value.get("tls").flatMap(tls -> tls(tls, applications)),
+                clients(external));
     }
 
-    /** Reports the keys that another key would leave without effect. */
+    private ClientPolicy clients(boolean external) {
+        List<IpNetwork> proxies =
+                value.texts("trusted-proxies").stream()
+                        .flatMap(text -> network(text).stream())
+                        .toList();
+        // An external balancer may give its own address to all clients.
+        int perAddress = external && proxies.isEmpty() ? 0 : ClientPolicy.DEFAULT_PER_ADDRESS;
+        return new ClientPolicy(
+                proxies,
+                limit("connections", perAddress),
+                limit("requests", perAddress),
+                limit("min-body-rate", ClientPolicy.DEFAULT_BODY_RATE),
+                value.get("limits").flatMap(limits -> limits.text("upload-space")));
+    }
+
+    private int limit(String key, int defaultValue) {
+        return value.get("limits")
+                .map(limits -> limits.count(key, defaultValue))
+                .orElse(defaultValue);
+    }
+
+    private static Optional<IpNetwork> network(String text) {
+        return Optional.ofNullable(IpNetwork.parse(text));
+    }
+
+    private void checkProxies() {
+        for (Value proxy : value.items("trusted-proxies")) {
+            if (network(proxy.text()).isEmpty()) {
+                yaml.error(
+                        proxy.at(),
+                        "'%s' is not a network".formatted(proxy.text()),
+                        "write one such as 198.51.100.0/24");
+            }
+        }
+    }
+
+    /** Reports invalid proxies, and the keys that another key would leave without effect. */
     void checkKeys(int applications) {
+        checkProxies();
         if (value.flag("external", false)) {
             exclude("'external'", "address", "move");
         }
         if (!value.flag("balancer", true)) {
-            exclude("'balancer: false'", "external", "on", "tls", "cache", "vcl", "haproxy");
+            exclude(
+                    "'balancer: false'",
+                    "external",
+                    "on",
+                    "tls",
+                    "cache",
+                    "vcl",
+                    "haproxy",
+                    "trusted-proxies",
+                    "limits");
             if (applications > 1) {
                 yaml.error(
                         value.at("balancer"),
@@ -71,7 +120,7 @@ record EntryReader(YamlReader yaml, Value value) {
                         "remove 'balancer: false'");
             }
         } else if (value.has("haproxy")) {
-            exclude("your own 'haproxy'", "tls", "cache");
+            exclude("your own 'haproxy'", "tls", "cache", "trusted-proxies", "limits");
         } else if (value.has("vcl")) {
             exclude("your own 'vcl'", "cache");
         }

@@ -69,6 +69,32 @@ final class Grammar {
                             PATH,
                             "A PEM file on each balancer, by which it verifies that directory."));
 
+    private static final Text SIZE = new Text("[1-9][0-9]{0,5}[MG]", "a size, such as 512M or 2G");
+    private static final Text PROXIES =
+            new Text(
+                    "([0-9]+(\\.[0-9]+){3}|[0-9A-Fa-f]*:[0-9A-Fa-f:.]+)(/[1-9][0-9]{0,2})?",
+                    "the address or network of a proxy, such as 198.51.100.0/24");
+    private static final Count CLIENT_LIMIT = new Count(0, 1_000_000);
+
+    private static final Section ENTRY_LIMITS =
+            new Section(
+                    optional(
+                            "connections",
+                            CLIENT_LIMIT,
+                            "The open connections of one client address; 0 for no limit. Default: 1000, but 0 for an external entry without trusted proxies."),
+                    optional(
+                            "requests",
+                            CLIENT_LIMIT,
+                            "The unfinished requests of one client address; 0 for no limit. The default is that of connections."),
+                    optional(
+                            "min-body-rate",
+                            CLIENT_LIMIT,
+                            "The bytes per second at which a request's body must arrive; 0 for no limit. Default: 2048."),
+                    optional(
+                            "upload-space",
+                            SIZE,
+                            "The temporary files of each PHP instance. Default and maximum: half of the free space."));
+
     private static final Section ENTRY =
             new Section(
                     optional(
@@ -88,6 +114,11 @@ final class Grammar {
                             MACHINES,
                             "The load balancers. Default: the machines that run an application."),
                     optional("tls", TLS, "Serves HTTPS, and redirects HTTP to it."),
+                    optional(
+                            "trusted-proxies",
+                            new Many(PROXIES),
+                            "The proxies or the CDN whose X-Forwarded-For and X-Forwarded-Proto are trusted."),
+                    optional("limits", ENTRY_LIMITS, "The limits that apply to clients."),
                     optional(
                             "cache",
                             new Flag(),
@@ -166,10 +197,7 @@ final class Grammar {
 
     private static final Section LIMITS =
             new Section(
-                    optional(
-                            "memory",
-                            new Text("[1-9][0-9]{0,5}[MG]", "a size, such as 512M or 2G"),
-                            "The memory, in MiB or GiB."),
+                    optional("memory", SIZE, "The memory, in MiB or GiB."),
                     optional(
                             "cpu",
                             new Text("[1-9][0-9]{0,4}%", "a percentage, such as 50% or 200%"),

@@ -31,7 +31,8 @@ public record Entry(
         boolean cache,
         Optional<String> vcl,
         Optional<String> haproxy,
-        Optional<Tls> tls) {
+        Optional<Tls> tls,
+        ClientPolicy clients) {
     /** The port for HTTP. */
     public static final int HTTP_PORT = 80;
 
@@ -104,7 +105,8 @@ public record Entry(
                 cache,
                 vcl,
                 haproxy,
-                tls);
+                tls,
+                clients);
     }
 
     /** Returns the scheme of the site's URLs. */

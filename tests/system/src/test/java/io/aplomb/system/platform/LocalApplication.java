@@ -5,6 +5,7 @@ import io.aplomb.cluster.agent.BatchProgram;
 import io.aplomb.platform.apply.Source;
 import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.compile.LogFiles;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import java.io.IOException;
@@ -34,19 +35,24 @@ final class LocalApplication {
 
     /** Compiles an application with some keys. It has a database and shared files. */
     LocalApplication(Path directory, String keys) throws IOException {
+        this(directory, "address: 127.0.0.100", keys);
+    }
+
+    /** Compiles an application behind an entry that has some keys. */
+    LocalApplication(Path directory, String entry, String keys) throws IOException {
         this.directory = directory;
         this.port = Ports.free();
         String yaml =
                 """
                 name: local
                 machines: {n1: 127.0.0.1, n2: 127.0.0.2, n3: 127.0.0.3}
-                entry: {address: 127.0.0.100}
+                entry: {%s}
                 applications:
                   web: {on: n1, port: %d, %s}
                 database: {engine: postgresql, on: [n1, n2]}
                 files: {on: [n1, n2, n3], disk: /disk, mount: %s/shared}
                 """
-                        .formatted(port, keys, directory);
+                        .formatted(entry, port, keys, directory);
         Source source =
                 Source.read(Files.writeString(directory.resolve("platform.yaml"), yaml).toString());
         this.desired = source.compile(source.contents().main());
@@ -95,6 +101,18 @@ final class LocalApplication {
             throw new AssertionError(log("server"));
         }
         return server;
+    }
+
+    /**
+     * Writes the generated haproxy.cfg with a port of the loopback address, and returns its path.
+     */
+    Path writeEntry(int entryPort) throws IOException {
+        String text =
+                desired.file("n1", Desired.HAPROXY)
+                        .replace(desired.databaseRoute(), "")
+                        .replace("bind :80", "bind 127.0.0.1:" + entryPort)
+                        .replace(LogFiles.ACCESS, directory + "/access");
+        return Files.writeString(directory.resolve("haproxy.cfg"), text);
     }
 
     boolean isListening() {

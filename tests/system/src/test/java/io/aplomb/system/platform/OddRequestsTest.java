@@ -2,9 +2,7 @@ package io.aplomb.system.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Instance;
-import io.aplomb.platform.compile.LogFiles;
 import io.aplomb.system.Launcher;
 import io.aplomb.system.RunsConcurrently;
 import io.aplomb.testkit.HostileRequests;
@@ -96,14 +94,8 @@ class OddRequestsTest {
     /** Starts the generated balancer on a free port, and returns that once a page is served. */
     private int startEntry(String page) throws Exception {
         int port = Ports.free();
-        Desired desired = application.desired();
-        String text =
-                desired.file("n1", Desired.HAPROXY)
-                        .replace(desired.databaseRoute(), "")
-                        .replace("bind :80", "bind 127.0.0.1:" + port)
-                        .replace("option hold 10s", "")
-                        .replace(LogFiles.ACCESS, directory + "/access");
-        Path file = Files.writeString(directory.resolve("haproxy.cfg"), text);
+        Path file = application.writeEntry(port);
+        Files.writeString(file, Files.readString(file).replace("option hold 10s", ""));
         start("entry", Map.of("command", "exec aplomb proxy -db -f " + file));
         Polling.await(
                 "the page",

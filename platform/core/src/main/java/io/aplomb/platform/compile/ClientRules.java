@@ -1,0 +1,91 @@
+package io.aplomb.platform.compile;
+
+import io.aplomb.platform.model.ClientPolicy;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The generator of the entry's rules that identify a client and apply its limits. */
+record ClientRules(ClientPolicy policy) {
+    /** The trusted proxies that a request can pass in a row. Each takes one rule. */
+    private static final int MAX_HOPS = 3;
+
+    /** One subscriber usually has a whole IPv6 network of this size. */
+    private static final String ADDRESS = "src,ipmask(32,64)";
+
+    /** The condition that a trusted proxy has received the request through HTTPS. */
+    private static final String PROXIED_HTTPS = "{ var(txn.proxied_https) -m found }";
+
+    /**
+     * Returns the rules. They must precede those that use {@code src} or remove forwarding fields.
+     */
+    List<String> lines() {
+        List<String> lines = new ArrayList<>();
+        policy.trustedProxies().forEach(network -> lines.add("acl trusted.proxy src " + network));
+        if (policy.connections() > 0 || policy.requests() > 0) {
+            // One table has both counts, because a second would need a backend, which the status
+            // would list.
+            lines.add("stick-table type string len 48 size 100k expire 1s store conn_cur");
+        }
+        String unlessProxy = hasProxies() ? " unless trusted.proxy" : "";
+        if (policy.connections() > 0) {
+            lines.add("tcp-request connection track-sc0 " + ADDRESS + unlessProxy);
+            lines.add(
+                    "tcp-request connection reject if { sc0_conn_cur gt %d }"
+                            .formatted(policy.connections()));
+        }
+        if (hasProxies()) {
+            lines.addAll(forwardedClient());
+        }
+        if (policy.requests() > 0) {
+            lines.add("http-request track-sc1 " + ADDRESS + ",concat(/requests)" + unlessProxy);
+            lines.add(
+                    "http-request deny deny_status 429 if { sc1_conn_cur gt %d }"
+                            .formatted(policy.requests()));
+        }
+        if (policy.minBodyRate() > 0) {
+            // The rate also applies to the response, so downloads and WebSockets are left out.
+            lines.add(
+                    "http-request set-min-rate %d grace 20s if { req.has_body }"
+                            .formatted(policy.minBodyRate()));
+        }
+        return lines;
+    }
+
+    /** Returns the condition that the client has used HTTPS, in an entry that has TLS. */
+    String usedHttps() {
+        return hasProxies() ? "{ ssl_fc } || " + PROXIED_HTTPS : "{ ssl_fc }";
+    }
+
+    /** Returns the rules that pass a trusted proxy's scheme on, after the entry has set its own. */
+    List<String> proxiedScheme() {
+        return hasProxies()
+                ? List.of("http-request set-header X-Forwarded-Proto https if " + PROXIED_HTTPS)
+                : List.of();
+    }
+
+    /** Returns the end of the rule that sets the scheme again behind a VCL program. */
+    String unlessProxiedScheme() {
+        return hasProxies() ? " unless { req.fhdr(x-forwarded-proto) -m str https }" : "";
+    }
+
+    private boolean hasProxies() {
+        return !policy.trustedProxies().isEmpty();
+    }
+
+    /**
+     * The list is read from its end, up to the first item that is not a trusted address. The client
+     * can have written all before that.
+     */
+    private static List<String> forwardedClient() {
+        List<String> lines = new ArrayList<>();
+        lines.add(
+                "http-request set-var(txn.proxied_https) int(1) if trusted.proxy { req.hdr(x-forwarded-proto,-1) -i https }");
+        StringBuilder condition = new StringBuilder("trusted.proxy");
+        for (int hop = 1; hop <= MAX_HOPS; hop++) {
+            String address = "req.fhdr_list(x-forwarded-for),ip_hop(%d)".formatted(hop);
+            lines.add("http-request set-src %s if %s".formatted(address, condition));
+            condition.append(" { %s -m found }".formatted(address));
+        }
+        return lines;
+    }
+}
