@@ -238,12 +238,16 @@ public final class RequestLoad implements AutoCloseable {
 
     /** Ends a request that has connected while another had its turn. It may have been slow. */
     private synchronized void withheld(Request request) {
-        if (isSlow(request, System.nanoTime())) {
+        long nowNs = System.nanoTime();
+        if (!isLate(request, nowNs)) {
+            // A connection alone must not end an outage: the balancer may have no instance.
+            unserved.discard(request.inUnserved());
+        }
+        if (isSlow(request, nowNs)) {
             ended(request, Optional.empty());
         } else {
             inProgress.remove(request);
             outages.discard(request.inOutages());
-            unserved.discard(request.inUnserved());
         }
     }
 
