@@ -127,6 +127,8 @@ record BalancerText(Platform platform) {
                                                     String.join(",", acme.domains())))));
         }
         List<String> frontend = listeners();
+        // The routes would read a list of names, of which an application may believe another.
+        frontend.add("http-request deny deny_status 400 if { req.fhdr(host) -m sub , }");
         frontend.add(FORWARDED_HOST);
         frontend.addAll(new RouteRules(platform.applications()).redirects());
         frontend.addAll(entry.external() ? health() : List.of());

@@ -31,7 +31,7 @@ record RequestRules(RequestPolicy policy) {
                     "http-request set-var(txn.path) path,url_dec,regsub(//+,/,g)",
                     "http-request set-var(txn.bare_path) 'var(txn.path),regsub(\";[^/]*\",,g),regsub(//+,/,g)'",
                     "acl ambiguous var(txn.bare_path) -m reg '/[.][.]?(/|$)'",
-                    "acl ambiguous path -i -m reg '%00|%5c|\\x5c|/[^/;]*;[^/]*%2f'",
+                    "acl ambiguous path -i -m reg '^//|%00|%5c|\\x5c|/[^/;]*;[^/]*%2f'",
                     "http-request deny deny_status 400 if ambiguous || !{ var(txn.bare_path) -m found }");
 
     /** Returns the limits, denials and redirects. They must precede the rules of the cache. */

@@ -69,7 +69,7 @@ record RoutingReader(YamlReader yaml, Value application) {
             }
         } else if (entry.vcl().isPresent()) {
             // The program could answer any client with a restricted page from its cache.
-            exclude(application, "your own 'vcl'", "restrict", "compress");
+            exclude(application, "your own 'vcl'", "deny", "restrict", "compress");
         }
         List<Application.Routing> all =
                 platform.applications().stream().map(Application::routing).toList();

@@ -66,6 +66,15 @@ public final class SinglePoints {
             found.add(
                     "deleted data cannot be restored, because the replicas copy a deletion at once; add 'backups'");
         }
+        if (platform.entry().external()
+                && platform.entry().clients().trustedProxies().isEmpty()
+                && platform.applications().stream()
+                        .anyMatch(
+                                application ->
+                                        !application.routing().policy().restrict().isEmpty())) {
+            found.add(
+                    "behind a proxy, 'restrict' sees the proxy's address for every client; add 'trusted-proxies'");
+        }
         if (platform.entry().tls().orElse(null) instanceof Entry.Acme acme) {
             platform.applications().stream()
                     .flatMap(application -> application.routing().allHosts().stream())

@@ -130,9 +130,9 @@ class RequestRulesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "403, /config /config/a /CONFIG?a //config /%63onfig /%2fconfig /config;a /;a/config /a;x/;y/b",
+        "403, /config /config/a /CONFIG?a /a//b /%63onfig /%2fconfig /config;a /;a/config /a;x/;y/b",
         "403, /d/a.yml /a%2eyml /a;b.yml /a.yml;b /a.yml/b /%0a%ff.yml /assets/a.yml http://shop.example/config",
-        "400, /./config /x/../config /x/%2e%2e/config /x/..;/config /a%5cb /a\\b /config%00 /a;x%2Fy/b /config/%zz",
+        "400, //x/config /./config /x/../config /x/%2e%2e/config /x/..;/config /a%5cb /a\\b /config%00 /a;x%2Fy/b /config/%zz",
         "200, / /configure /x/config /a /a.ymlx /?a=b.yml /a%2Fc /a..b /100%25 /%C3%A9;a=b /.well-known/a"
     })
     void deniedPath_isRefusedInEverySpelling(int status, String targets) {
@@ -183,6 +183,7 @@ class RequestRulesTest {
         assertThat(get(SHOP + ":81", "/", "X-Forwarded-Host: evil\r\n"))
                 .contains("[shop.example:81]")
                 .doesNotContain("evil");
+        assertThat(get("evil," + SHOP, "/", "")).startsWith("HTTP/1.1 400");
     }
 
     @Test
