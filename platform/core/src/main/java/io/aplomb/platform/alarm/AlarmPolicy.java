@@ -52,6 +52,8 @@ public final class AlarmPolicy {
     private final Map<Condition, Integer> presentRounds = new HashMap<>();
     private final Map<Condition, Integer> absentRounds = new HashMap<>();
     private int databaseRounds;
+    private boolean hasRun;
+    private boolean followsOutage;
 
     private record Condition(Alarm.Kind kind, String subject) {
         static Condition of(Alarm alarm) {
@@ -71,6 +73,14 @@ public final class AlarmPolicy {
                     && alarms.alarms().stream()
                             .noneMatch(alarm -> alarm.isOpen() && alarm.kind().isOutage());
         }
+    }
+
+    /**
+     * Records that the cluster has just regained its majority. A database or an application that is
+     * down in the first round has then been down for long, and needs no confirmation.
+     */
+    public void majorityRegained() {
+        followsOutage = !hasRun;
     }
 
     /**
@@ -100,6 +110,8 @@ public final class AlarmPolicy {
                 (condition, rounds) -> present.containsKey(condition) ? rounds : rounds - 1);
         presentRounds.values().removeIf(rounds -> rounds == 0);
         present.forEach(this::count);
+        hasRun = true;
+        followsOutage = false;
         List<PlatformProblem> all = new ArrayList<>(verdict.problems());
         verdict.problems().forEach(problem -> all.addAll(problem.related()));
         List<Alarm> alarms =
@@ -145,6 +157,11 @@ public final class AlarmPolicy {
 
     /** A measured fault has already lasted for some rounds when it appears in the verdict. */
     private void count(Condition condition, PlatformProblem problem) {
+        if (followsOutage
+                && Set.of(ProblemKind.DATABASE_DOWN, ProblemKind.APPLICATION_DOWN)
+                        .contains(problem.kind())) {
+            presentRounds.put(condition, RAISE_ROUNDS);
+        }
         boolean measured =
                 Set.of(
                                 ProblemKind.REQUESTS_FAIL,

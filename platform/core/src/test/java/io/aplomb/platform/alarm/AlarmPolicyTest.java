@@ -97,6 +97,17 @@ class AlarmPolicyTest {
     }
 
     @Test
+    void regainedMajority_raisesTheAlarmInTheFirstRoundOnly() {
+        platform.phase = DatabasePhase.ELECTING;
+        policy.majorityRegained();
+        assertThat(run(5, 0, 0)).isEmpty();
+
+        policy = new AlarmPolicy();
+        policy.majorityRegained();
+        assertThat(run(5, 0, 0)).containsExactly("database-down");
+    }
+
+    @Test
     void failovers_raiseNothing() {
         for (int i = 0; i < 5; i++) {
             platform.lost.add("b");

@@ -37,6 +37,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,6 +56,9 @@ public final class AlarmService implements DaemonService {
     /** Longer than the primary's own limit for the check, and shorter than a round. */
     private static final Duration DATABASE_TIMEOUT = Duration.ofSeconds(4);
 
+    /** A node that leads so soon after it has started or joined was needed for the majority. */
+    private static final long JUST_JOINED_MS = 15_000;
+
     private final Loop loop =
             new Loop("alarms", this::round, this::pauseMs)
                     .retryingAfter(Duration.ofMillis(AlarmPolicy.ROUND_MS))
@@ -62,6 +66,7 @@ public final class AlarmService implements DaemonService {
     private final HeartbeatSender heartbeat = new HeartbeatSender();
     private volatile @Nullable DaemonContext context;
     private volatile @Nullable Described described;
+    private volatile long joinedMs;
 
     // The following fields belong to the loop.
     private AlarmPolicy policy = new AlarmPolicy();
@@ -120,9 +125,14 @@ public final class AlarmService implements DaemonService {
     public void nodeStarted(ClusterNode node, DaemonContext daemon) {
         context = daemon;
         node.supervisePaths(new PlatformRequirements(node)::in);
+        AtomicBoolean online = new AtomicBoolean();
         var _ =
                 node.subscribeState(
                         state -> {
+                            boolean isUp = state.isUp(node.self());
+                            if (!online.getAndSet(isUp) || !isUp) {
+                                joinedMs = SystemClock.nowMs();
+                            }
                             if (leads(node, state)) {
                                 loop.start();
                                 loop.resume();
@@ -166,6 +176,9 @@ public final class AlarmService implements DaemonService {
             return;
         }
 
+        if (roundStartMs - joinedMs < JUST_JOINED_MS) {
+            policy.majorityRegained();
+        }
         Alarms known = read(node.state());
         AlarmPolicy.Decision decision =
                 policy.next(
