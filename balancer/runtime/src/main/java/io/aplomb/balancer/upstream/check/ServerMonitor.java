@@ -31,6 +31,9 @@ final class ServerMonitor implements TrafficObserver, AutoCloseable {
     /** The time for a response from a server that the clients of another balancer may overload. */
     private static final long IDLE_ANSWER_MS = 20_000;
 
+    /** The same time once the previous check has been slow too, and the queue may be growing. */
+    private static final long SLOW_ANSWER_MS = 60_000;
+
     private static final long IDLE_POLL_MS = 100;
 
     private final HealthChecks checks;
@@ -43,6 +46,9 @@ final class ServerMonitor implements TrafficObserver, AutoCloseable {
 
     /** Whether the previous check got no response. It belongs to the task. */
     private boolean timedOut;
+
+    /** Whether the previous check was repeated. It belongs to the task. */
+    private boolean repeated;
 
     ServerMonitor(
             HealthChecks checks,
@@ -84,10 +90,10 @@ final class ServerMonitor implements TrafficObserver, AutoCloseable {
         CheckResult first = excused(run(CheckTimeouts.of(server)));
         boolean repeats =
                 first.status() == CheckStatus.L7_TIMEOUT
-                        && !timedOut
-                        && server.isUp()
+                        && !(timedOut && server.isUp())
                         && backend.safeguards().isIdle();
         CheckResult result = repeats ? repeatWhileIdle().orElse(first) : first;
+        repeated = repeats;
         timedOut = result.status() == CheckStatus.L7_TIMEOUT;
         if (!task.isClosed()) {
             checks.change(server, health -> health.checkEnded(result, checks.nowMs()));
@@ -115,7 +121,9 @@ final class ServerMonitor implements TrafficObserver, AutoCloseable {
     /** Repeats a check with a long timeout. Returns empty as soon as the backend has a client. */
     private Optional<CheckResult> repeatWhileIdle() {
         CheckTimeouts times =
-                new CheckTimeouts(CheckTimeouts.of(server).connectMs(), IDLE_ANSWER_MS);
+                new CheckTimeouts(
+                        CheckTimeouts.of(server).connectMs(),
+                        repeated ? SLOW_ANSWER_MS : IDLE_ANSWER_MS);
         FutureTask<CheckResult> check = new FutureTask<>(() -> run(times));
         Thread thread = Thread.startVirtualThread(check);
         try {
