@@ -128,7 +128,9 @@ record BalancerText(Platform platform) {
         }
         List<String> frontend = listeners();
         // The routes would read a list of names, of which an application may believe another.
-        frontend.add("http-request deny deny_status 400 if { req.fhdr(host) -m sub , }");
+        // The copy of a name that is longer than DNS allows may not fit into the request.
+        frontend.add(
+                "http-request deny deny_status 400 if { req.fhdr(host) -m sub , } || { req.fhdr(host),length gt 260 }");
         frontend.add(FORWARDED_HOST);
         frontend.addAll(new RouteRules(platform.applications()).redirects());
         frontend.addAll(entry.external() ? health() : List.of());
