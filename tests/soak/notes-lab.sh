@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # The lab of platform/faults.yaml with the application platform/notes, for the scripts that source this file.
-# APLOMB can name another launcher.
+# APLOMB can name another launcher, and ENCRYPT=true turns WireGuard on.
 soak=$(realpath "$(dirname "${BASH_SOURCE[0]}")")
 launcher=$(realpath "${APLOMB:-$soak/../../aplomb}")
 
@@ -8,16 +8,22 @@ aplomb() { "$launcher" "$@"; }
 fail() { echo "FAILED: $*" >&2; exit 1; }
 usage() { sed -n '2,/^set /s/^# \?//p' "$0" >&2; exit 2; }
 
-# lab_up ENGINE: builds the lab in a new working directory, which stays with the machines' logs after a failure.
-lab_up() {
+# Enters a new directory for a lab, which stays with the machines' logs after a failure.
+enter_work_directory() {
   work=$(mktemp -d)
   chmod 755 "$work"
   cd "$work" || exit
   export APLOMB_LABS=$work/labs
   trap 'lab_down $?' EXIT
   trap 'exit 130' INT TERM HUP
+}
+
+# lab_up ENGINE: builds the lab.
+lab_up() {
+  enter_work_directory
   cp -r "$soak/platform/notes" web
   sed "s/postgresql/$1/" "$soak/platform/faults.yaml" >platform.yaml
+  [ -z "${ENCRYPT:-}" ] || echo "network: {encrypt: $ENCRYPT}" >>platform.yaml
   aplomb lab up platform.yaml --disks
 }
 

@@ -1,8 +1,8 @@
 """get.py URL STOP: requests a page until the file STOP exists, and never retries. Prints each failure, and the number of requests."""
-import os, sys, time, urllib.request
+import os, ssl, sys, time, urllib.request
 
 url, stop = sys.argv[1:]
-opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+opener = urllib.request.build_opener(urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=ssl._create_unverified_context()))
 count = 0
 while not os.path.exists(stop):
     count += 1

@@ -194,6 +194,7 @@ final class ClusterDaemon implements AutoCloseable {
                     PosixFilePermissions.asFileAttribute(
                             PosixFilePermissions.fromString("rwx------")));
         }
+        extensions.capabilities().forEach(each -> each.prepare(state.path()));
         ClusterDaemon daemon = new ClusterDaemon(settings, nodes, agents, extensions, clock);
         daemon.documents.start();
         try {

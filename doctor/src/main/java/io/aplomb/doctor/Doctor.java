@@ -84,8 +84,12 @@ public final class Doctor {
         found.addAll(HeartbeatChecks.of(heartbeats));
         found.addAll(DatabaseChecks.of(data.databases()));
         found.addAll(VolumeChecks.of(data.volumes()));
-        found.addAll(
-                VolumeChecks.firewall(facts.firewall(), data.volumes(), facts.card().machine()));
+        // In a platform, Gluster's ports are among the required ones.
+        if (facts.configurations().internalPorts().isEmpty()) {
+            found.addAll(
+                    VolumeChecks.firewall(
+                            facts.firewall(), data.volumes(), facts.card().machine()));
+        }
         found.addAll(BackupChecks.of(data.backups()));
         found.addAll(MirrorChecks.of(data.mirrors()));
         data.site().ifPresent(site -> found.addAll(SiteChecks.of(site)));

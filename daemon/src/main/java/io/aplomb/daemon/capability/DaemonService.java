@@ -9,6 +9,7 @@ import io.aplomb.doctor.facts.FileCheck;
 import io.aplomb.host.control.MachineStreams;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.host.rpc.Transport;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -80,6 +81,18 @@ public interface DaemonService extends AutoCloseable {
     default List<FileCheck> fileChecks() {
         return List.of();
     }
+
+    /** Returns its lasting problems on this machine, for {@code aplomb status}. Must not block. */
+    default List<String> problems() {
+        return List.of();
+    }
+
+    /**
+     * Prepares the machine before the daemon listens on any port.
+     *
+     * @param state the state directory
+     */
+    default void prepare(Path state) {}
 
     /** Starts the work that needs no node. Called once, before the first node starts. */
     default void start(DaemonContext daemon) {}

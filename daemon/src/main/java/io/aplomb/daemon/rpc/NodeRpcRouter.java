@@ -218,8 +218,10 @@ public final class NodeRpcRouter implements Transport, Peers, MachineStreams, Au
         Optional<ClusterNode> node = lifecycle.node();
         List<LinkStatus> links =
                 node.map(ClusterNode::view).map(ClusterStatusMapper::links).orElse(List.of());
+        List<String> problems = new ArrayList<>(daemonProblems());
+        capabilities.forEach(each -> problems.addAll(each.problems()));
         return new MachineReport(
-                machine.status().withProblems(daemonProblems()),
+                machine.status().withProblems(problems),
                 links,
                 withCluster ? node.map(this::cluster).orElse(null) : null,
                 node.map(this::localStatus).orElse(LocalStatus.NONE));

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Checks network settings, listening ports, the firewall and name resolution. */
@@ -329,6 +330,9 @@ public final class NetworkChecks {
 
     /** Returns the command that opens the port, which depends on the firewall manager. */
     public static String command(Firewall firewall, RequiredPort requiredPort) {
+        if (!requiredPort.senders().isEmpty()) {
+            return commandForSenders(firewall, requiredPort);
+        }
         String port = requiredPort.port() + "/" + requiredPort.protocol();
         return switch (firewall.manager()) {
             case "firewalld" ->
@@ -342,6 +346,33 @@ public final class NetworkChecks {
                             ? "ufw allow proto %s from any to any"
                                     .formatted(requiredPort.protocol())
                             : "ufw allow " + port;
+            default -> "aplomb system apply";
+        };
+    }
+
+    private static String commandForSenders(Firewall firewall, RequiredPort port) {
+        return switch (firewall.manager()) {
+            case "firewalld" ->
+                    port.senders().stream()
+                            .map(
+                                    sender ->
+                                            "--add-rich-rule='rule family=%s source address=%s port port=%s protocol=%s accept'"
+                                                    .formatted(
+                                                            sender.contains(":") ? "ipv6" : "ipv4",
+                                                            sender,
+                                                            port.range(),
+                                                            port.protocol()))
+                            .collect(
+                                    Collectors.joining(
+                                            " ",
+                                            "firewall-cmd --permanent ",
+                                            " && firewall-cmd --reload"));
+            case "ufw" ->
+                    "for host in %s; do ufw allow proto %s from $host to any port %s; done"
+                            .formatted(
+                                    String.join(" ", port.senders()),
+                                    port.protocol(),
+                                    port.range().replace('-', ':'));
             default -> "aplomb system apply";
         };
     }

@@ -21,6 +21,10 @@ public final class RequiredPorts {
     /** Returns the distinct required ports, sorted by protocol and port. */
     public static List<RequiredPort> of(Configurations configurations, String machine) {
         List<RequiredPort> all = new ArrayList<>();
+        // These come first, so that they replace the same ports without senders.
+        configurations
+                .internalPorts()
+                .forEach(port -> all.add(new RequiredPort(port, "the platform's machines")));
         for (RouterFile file : configurations.routers()) {
             if (file.config() != null && !file.config().instances().isEmpty()) {
                 all.add(new RequiredPort("vrrp", 0, "the other virtual routers"));

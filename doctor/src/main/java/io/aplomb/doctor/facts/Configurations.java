@@ -1,6 +1,7 @@
 package io.aplomb.doctor.facts;
 
 import io.aplomb.api.platform.DatabaseStatus;
+import io.aplomb.base.net.InternalPort;
 import io.aplomb.cluster.controller.Member;
 import java.util.List;
 
@@ -9,6 +10,7 @@ import java.util.List;
  *
  * @param members the members of its cluster; empty if it is not in one
  * @param databases the replicated databases of its cluster
+ * @param internalPorts the ports that its platform closes to other hosts
  */
 public record Configurations(
         List<ProxyFile> proxies,
@@ -16,7 +18,8 @@ public record Configurations(
         List<ClusterFile> clusters,
         List<Member> members,
         List<DatabaseStatus> databases,
-        List<AuxiliaryFile> auxiliary) {
+        List<AuxiliaryFile> auxiliary,
+        List<InternalPort> internalPorts) {
 
     public Configurations {
         proxies = List.copyOf(proxies);
@@ -25,6 +28,7 @@ public record Configurations(
         members = List.copyOf(members);
         databases = List.copyOf(databases);
         auxiliary = List.copyOf(auxiliary);
+        internalPorts = List.copyOf(internalPorts);
     }
 
     /** Creates configurations without auxiliary files. */
@@ -34,6 +38,6 @@ public record Configurations(
             List<ClusterFile> clusters,
             List<Member> members,
             List<DatabaseStatus> databases) {
-        this(proxies, routers, clusters, members, databases, List.of());
+        this(proxies, routers, clusters, members, databases, List.of(), List.of());
     }
 }

@@ -195,7 +195,8 @@ public final class ConfigurationReader {
             }
             AuxiliaryReader.misnamed(path).ifPresent(auxiliary::add);
         }
-        return new Configurations(proxies, routers, clusters, List.of(), List.of(), auxiliary);
+        return new Configurations(
+                proxies, routers, clusters, List.of(), List.of(), auxiliary, List.of());
     }
 
     private static UnknownFileException unknown(String name) {

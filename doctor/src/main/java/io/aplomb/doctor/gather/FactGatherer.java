@@ -7,6 +7,7 @@ import io.aplomb.balancer.model.Proxy;
 import io.aplomb.balancer.model.ProxyConfig;
 import io.aplomb.balancer.model.RouteName;
 import io.aplomb.balancer.tls.CertificateReview;
+import io.aplomb.base.net.InternalPort;
 import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.node.NodeFiles;
@@ -24,6 +25,8 @@ import io.aplomb.doctor.facts.ProxyFile;
 import io.aplomb.doctor.facts.ReceivedAdvert;
 import io.aplomb.doctor.facts.RouterFile;
 import io.aplomb.host.control.ProcessRegistry;
+import io.aplomb.host.process.StateDirectory;
+import io.aplomb.host.rpc.Json;
 import io.aplomb.linux.UserDatabase;
 import io.aplomb.vip.model.Instance;
 import io.aplomb.vip.model.VrrpConfig;
@@ -169,7 +172,16 @@ public final class FactGatherer {
                 clusters,
                 members,
                 databases,
-                AuxiliaryReader.ofMachine(Path.of("/"), running));
+                AuxiliaryReader.ofMachine(Path.of("/"), running),
+                orElse(this::internalPorts, List.of()));
+    }
+
+    private List<InternalPort> internalPorts() throws IOException {
+        record Saved(List<InternalPort> ports) {}
+        Path file = new StateDirectory(state).network();
+        return Files.exists(file)
+                ? Json.read(Files.readString(file), Saved.class).ports()
+                : List.of();
     }
 
     private List<Member> members() throws IOException {

@@ -4,19 +4,27 @@ import io.aplomb.doctor.facts.Firewall.Chain;
 import io.aplomb.doctor.facts.RequiredPort;
 import java.util.Collection;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 
 /**
  * An accept rule in a packet filter chain, written as {@code inet filter input tcp 80}.
  *
  * @param chain the family, table and chain
- * @param port the protocol and port
+ * @param port the protocol and port, optionally followed by {@code from} and a sender
  */
 record AcceptRule(String chain, String port) {
     private static final int CHAIN_TOKENS = 3;
 
-    static AcceptRule of(Chain chain, RequiredPort requiredPort) {
-        return new AcceptRule(chain.table() + " " + chain.name(), requiredPort.text());
+    /** Returns a rule for each sender of a port, or one for all senders. */
+    static List<AcceptRule> of(Chain chain, RequiredPort port) {
+        String name = chain.table() + " " + chain.name();
+        return port.senders().isEmpty()
+                ? List.of(new AcceptRule(name, port.text()))
+                : port.senders().stream()
+                        .filter(sender -> !(sender.contains(":") && name.startsWith("ip ")))
+                        .map(sender -> new AcceptRule(name, port.text() + " from " + sender))
+                        .toList();
     }
 
     static AcceptRule read(String line) {
@@ -35,6 +43,10 @@ record AcceptRule(String chain, String port) {
                 tokens.length > 1
                         ? "%s dport %s".formatted(tokens[0], tokens[1])
                         : "meta l4proto " + tokens[0];
+        if (tokens.length > 2) {
+            String sender = tokens[tokens.length - 1];
+            match = "%s saddr %s %s".formatted(sender.contains(":") ? "ip6" : "ip", sender, match);
+        }
         return "insert rule %s %s accept comment \"%s%s\""
                 .formatted(chain, match, DesiredHostState.RULE_COMMENT_PREFIX, port);
     }

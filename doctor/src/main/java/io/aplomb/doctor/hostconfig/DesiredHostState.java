@@ -345,7 +345,7 @@ final class DesiredHostState {
         for (RequiredPort requiredPort : requiredPorts) {
             for (Chain chain : PacketPath.blockingChains(others, requiredPort)) {
                 if (others.manager().equals("nftables")) {
-                    lines.add(AcceptRule.of(chain, requiredPort).text());
+                    AcceptRule.of(chain, requiredPort).forEach(rule -> lines.add(rule.text()));
                 } else {
                     manualSteps.add(NetworkChecks.command(others, requiredPort));
                 }

@@ -24,6 +24,7 @@ public record Settings(
         Map<String, String> remoteServers) {
     private static final int PATRONI_PORT = 8008;
     private static final int CLUSTERCHECK_PORT = 9200;
+    private static final int DRILL_PORT_OFFSET = 10_000;
     private static final String PARAMETER = "parameter.";
 
     /** Copies the maps. */
@@ -80,6 +81,13 @@ public record Settings(
                         ? IntStream.of(port(), group, group + 1, group + 2)
                         : IntStream.of(port());
         return IntStream.concat(server, rolePort().stream()).boxed().toList();
+    }
+
+    /** Returns the TCP port of the server that a site drill runs on a copy of the data. */
+    public int drillPort() {
+        return port() + DRILL_PORT_OFFSET <= 0xFFFF
+                ? port() + DRILL_PORT_OFFSET
+                : port() - DRILL_PORT_OFFSET;
     }
 
     /** Returns the application's user, which is empty if no database is to be created. */

@@ -26,9 +26,6 @@ import java.util.UUID;
  */
 public final class DrillServer {
 
-    /** The amount by which the server's port exceeds the set's. */
-    private static final int PORT_OFFSET = 10_000;
-
     private static final Duration START_LIMIT = Duration.ofHours(1);
 
     private final LocalDatabaseAdmin admin;
@@ -50,8 +47,7 @@ public final class DrillServer {
 
     /** Returns the server's TCP port. */
     public int port() {
-        int usual = original.set().settings().port();
-        return usual + PORT_OFFSET <= 0xFFFF ? usual + PORT_OFFSET : usual - PORT_OFFSET;
+        return original.set().settings().drillPort();
     }
 
     /** Copies a member's data, and returns the directory. */

@@ -60,4 +60,9 @@ public record StateDirectory(Path path) {
     public Path enabled() {
         return path.resolve("enabled");
     }
+
+    /** Returns the JSON file with a platform's firewall and tunnel on this machine. */
+    public Path network() {
+        return path.resolve("network.json");
+    }
 }

@@ -4,8 +4,10 @@ import io.aplomb.linux.Datagram;
 import io.aplomb.linux.RawSocket;
 import io.aplomb.linux.SocketAddresses;
 import io.aplomb.linux.SystemCallException;
+import io.aplomb.linux.netlink.NetlinkMessage;
 import io.aplomb.linux.netlink.NetlinkReply;
 import java.io.Closeable;
+import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
@@ -27,6 +29,10 @@ public final class NfTables implements Closeable {
 
     private static final int ERROR = 2;
 
+    // NFT_MSG_GETGEN in its subsystem, and NFTA_GEN_ID.
+    private static final int GET_GENERATION = 10 << 8 | 16;
+    private static final int GENERATION_ID = 1;
+
     private final RawSocket socket;
     private int sequence;
 
@@ -44,13 +50,41 @@ public final class NfTables implements Closeable {
                 RawSocket.open(SocketAddresses.AF_NETLINK, RawSocket.SOCK_RAW, NETLINK_NETFILTER);
         try {
             socket.bind(SocketAddresses.netlink(0));
-            socket.option(SOL_SOCKET, SO_SNDBUFFORCE, BUFFER_BYTES);
-            socket.option(SOL_SOCKET, SO_RCVBUFFORCE, BUFFER_BYTES);
-            return new NfTables(socket);
+            enlargeBuffers(socket);
+            NfTables tables = new NfTables(socket);
+            int _ = tables.generation(); // fails without the capability
+            return tables;
         } catch (SystemCallException e) {
             socket.close();
             throw e;
         }
+    }
+
+    /** Root in a user namespace keeps the usual buffers, which suffice for small batches. */
+    private static void enlargeBuffers(RawSocket socket) throws SystemCallException {
+        try {
+            socket.option(SOL_SOCKET, SO_SNDBUFFORCE, BUFFER_BYTES);
+            socket.option(SOL_SOCKET, SO_RCVBUFFORCE, BUFFER_BYTES);
+        } catch (SystemCallException refused) {
+            if (refused.errno() != SystemCallException.EPERM) {
+                throw refused;
+            }
+        }
+    }
+
+    /** Returns the generation of the ruleset, which each batch of any program increases by one. */
+    public int generation() throws SystemCallException {
+        sequence++;
+        socket.send(
+                new NetlinkMessage(GET_GENERATION, 0, Batch.header(0, 0)).encode(sequence),
+                SocketAddresses.netlink(0));
+        NetlinkReply reply = NetlinkReply.parse(socket.receive().orElseThrow().bytes()).getFirst();
+        if (reply.type() == ERROR) {
+            throw new SystemCallException("nftables", -reply.body().intAt(0));
+        }
+        return ByteBuffer.wrap(
+                        reply.body().attributes(Integer.BYTES).bytes(GENERATION_ID).orElseThrow())
+                .getInt();
     }
 
     /**

@@ -54,6 +54,15 @@ final class DrillFaults {
             }"
             """;
 
+    /** The bridge cannot see the ports of the traffic that a platform encrypts. */
+    private static final String CLOSE_IN_TUNNEL =
+            """
+            echo "nft delete table inet closed$1" >>"$0"
+            nft "table inet closed$1 {
+              chain input { type filter hook input priority 0; iifname aplomb0 tcp dport $1 drop; }
+            }"
+            """;
+
     private final Lab lab;
 
     /** The sockets of the {@link FailingServer}, each with its machine. */
@@ -72,6 +81,7 @@ final class DrillFaults {
                 for (LabMachine peer : peers(machine)) {
                     lab.dropMatching(peer, machine, "tcp dport " + port);
                 }
+                run(machine, CLOSE_IN_TUNNEL, port);
             }
             case LARGE_PACKETS -> {
                 for (LabMachine peer : peers(machine)) {

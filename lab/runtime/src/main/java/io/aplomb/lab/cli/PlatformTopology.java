@@ -11,12 +11,14 @@ import io.aplomb.lab.topology.MachinePlan.ServicePlan;
 import io.aplomb.lab.topology.Topologies;
 import io.aplomb.lab.topology.Topology;
 import io.aplomb.platform.apply.Source;
+import io.aplomb.platform.compile.NetworkPolicy;
 import io.aplomb.platform.model.Alerts;
 import io.aplomb.platform.model.Deployment;
 import io.aplomb.platform.model.Entry;
 import io.aplomb.platform.model.LabPart;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.PlatformFile;
+import io.aplomb.platform.network.NetworkService;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -116,6 +118,13 @@ public final class PlatformTopology {
         files.add(
                 new PlacedFile(
                         "/etc/aplomb/token", new FileSource.Text("a secret of this lab alone\n")));
+        if (site.network().firewall()) {
+            files.add(
+                    new PlacedFile(
+                            NetworkService.ADMITTED,
+                            new FileSource.Text(
+                                    String.join("\n", NetworkPolicy.of(site).senders()))));
+        }
         // Each of Gluster's many lookups would otherwise wait for the computer's name server.
         files.add(
                 new PlacedFile("/etc/resolv.conf", new FileSource.Text("nameserver 127.0.0.1\n")));

@@ -72,6 +72,11 @@ public record Requirement(
         if (platform.link().filter(each -> each.options().containsKey("dns-name")).isPresent()) {
             all.install(platform.nodes(), "bind9-dnsutils", "nsupdate");
         }
+        if (platform.network().encrypted()) {
+            List<String> machines = List.copyOf(platform.machines().keySet());
+            all.install(machines, "wireguard-tools", "wg");
+            all.install(machines, "iproute2", "ip");
+        }
         return List.copyOf(all.found());
     }
 

@@ -85,20 +85,9 @@ record EntryReader(YamlReader yaml, Value value) {
         return Optional.ofNullable(IpNetwork.parse(text));
     }
 
-    private void checkProxies() {
-        for (Value proxy : value.items("trusted-proxies")) {
-            if (network(proxy.text()).isEmpty()) {
-                yaml.error(
-                        proxy.at(),
-                        "'%s' is not a network".formatted(proxy.text()),
-                        "write one such as 198.51.100.0/24");
-            }
-        }
-    }
-
     /** Reports invalid proxies, and the keys that another key would leave without effect. */
     void checkKeys(int applications) {
-        checkProxies();
+        var _ = NetworkReader.networks(yaml, value.items("trusted-proxies"));
         if (value.flag("external", false)) {
             exclude("'external'", "address", "move");
         }

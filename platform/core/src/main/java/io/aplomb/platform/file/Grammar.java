@@ -481,6 +481,30 @@ final class Grammar {
                             "Options of aplomb site set, for both sites."));
 
     /** The whole file. */
+    private static final Section ALLOWED =
+            new Section(
+                    optional(
+                            "database",
+                            new Many(PROXIES),
+                            "The hosts that may reach the database servers."),
+                    optional("metrics", new Many(PROXIES), "The hosts that may read the metrics."),
+                    optional(
+                            "all",
+                            new Many(PROXIES),
+                            "The hosts that may reach all internal ports."));
+
+    private static final Section PROTECTION =
+            new Section(
+                    optional(
+                            "firewall",
+                            new Flag(),
+                            "Whether the internal ports are closed to other hosts."),
+                    optional("allow", ALLOWED, "The other hosts that the firewall admits."),
+                    optional(
+                            "encrypt",
+                            new Flag(),
+                            "Whether WireGuard encrypts the traffic between the machines; by default if an address is public."));
+
     static final Section FILE =
             new Section(
                     required("name", NAME, "The name of the platform and of its cluster."),
@@ -490,6 +514,10 @@ final class Grammar {
                             "timing",
                             new Choice(List.of("default", "fast", "relaxed")),
                             "The cluster's timing profile."),
+                    optional(
+                            "network",
+                            PROTECTION,
+                            "The protection of the internal ports and traffic."),
                     required("entry", ENTRY, "The address that clients use."),
                     required(
                             "applications",

@@ -9,6 +9,7 @@ import io.aplomb.platform.model.Alerts;
 import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.Entry;
+import io.aplomb.platform.model.NetworkAccess;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.PlatformFile;
 import io.aplomb.platform.model.Program;
@@ -69,7 +70,12 @@ public final class PlatformReader {
         SiteMachines machines = new SiteMachines(yaml, root, owners);
         Optional<SiteMachines> others =
                 root.get("recovery-site").map(site -> new SiteMachines(yaml, site, owners));
-        Platform main = main(machines, others.flatMap(each -> link(true, each)));
+        NetworkReader network = new NetworkReader(yaml, root);
+        Platform main =
+                main(
+                        machines,
+                        network.read(machines, others),
+                        others.flatMap(each -> link(true, each)));
         Optional<Platform> recovery =
                 others.map(
                         each ->
@@ -77,11 +83,12 @@ public final class PlatformReader {
                                         main,
                                         root.get("recovery-site").orElseThrow(),
                                         each,
+                                        network.read(each, Optional.of(machines)),
                                         link(false, machines)));
         return new PlatformFile(main, recovery);
     }
 
-    private Platform main(SiteMachines machines, Optional<SiteLink> link) {
+    private Platform main(SiteMachines machines, NetworkAccess network, Optional<SiteLink> link) {
         String name = root.text("name").orElse("");
 
         DataReader data = new DataReader(yaml, machines);
@@ -101,6 +108,7 @@ public final class PlatformReader {
                         root.get("files").map(data::files),
                         root.get("backups").map(data::backups),
                         root.get("alerts").map(PlatformReader::alerts).orElse(Alerts.NONE),
+                        network,
                         link);
         checkPorts(platform, machines);
         checkSeparation(platform);
@@ -225,7 +233,11 @@ public final class PlatformReader {
     }
 
     private Platform recovery(
-            Platform main, Value site, SiteMachines machines, Optional<SiteLink> link) {
+            Platform main,
+            Value site,
+            SiteMachines machines,
+            NetworkAccess network,
+            Optional<SiteLink> link) {
         checkRecovery(main, site);
         List<String> on = machines.nodes(site, "applications");
         List<String> databaseServers = machines.nodes(site, "database");
@@ -243,6 +255,7 @@ public final class PlatformReader {
                         main.files().map(each -> each.movedTo(fileServers)),
                         Optional.empty(),
                         main.alerts(),
+                        network,
                         link);
         checkPorts(platform, machines);
         return platform;

@@ -2,6 +2,7 @@ package io.aplomb.platform.file;
 
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.base.yaml.YamlReader;
+import io.aplomb.platform.compile.NetworkPolicy;
 import io.aplomb.platform.model.Platform;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -16,7 +17,11 @@ import java.util.Set;
  */
 final class SiteMachines {
     private static final List<Integer> DAEMON_PORTS =
-            List.of(2224, 5405, 5406, Platform.METRICS_PORT);
+            List.of(
+                    NetworkPolicy.DAEMON_PORT,
+                    NetworkPolicy.LINK_PORT,
+                    NetworkPolicy.STORE_PORT,
+                    Platform.METRICS_PORT);
     private static final int MAX_MACHINES = 32;
 
     private final YamlReader yaml;

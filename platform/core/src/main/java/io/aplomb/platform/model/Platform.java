@@ -29,6 +29,7 @@ public record Platform(
         Optional<SharedFiles> files,
         Optional<Backups> backups,
         Alerts alerts,
+        NetworkAccess network,
         Optional<SiteLink> link) {
     /** The port on which each node serves the metrics of the whole site. */
     public static final int METRICS_PORT = 8405;
@@ -89,6 +90,7 @@ public record Platform(
                 files.map(SharedFiles::onRootDisk),
                 kept.contains(LabPart.BACKUPS) ? backups.map(Backups::inLab) : Optional.empty(),
                 kept.contains(LabPart.ALERTS) ? alerts.inLab() : Alerts.NONE,
+                network,
                 link.map(
                         each ->
                                 new SiteLink(

@@ -7,6 +7,7 @@ import io.aplomb.cluster.model.Element;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Instance;
+import io.aplomb.platform.compile.NetworkPolicy;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ import java.util.Set;
  * @param databaseData the directories, as {@code NODE:DIRECTORY}, in which the machines of a
  *     database that is yet to be set up have data
  * @param addressProblems the reasons for which the machines cannot take a new entry address
+ * @param network empty until a platform has been applied by a release that has a firewall
  */
 public record Observed(
         PlatformSnapshot snapshot,
@@ -30,7 +32,8 @@ public record Observed(
         Journal journal,
         Map<String, Machine> machines,
         List<String> databaseData,
-        List<String> addressProblems) {
+        List<String> addressProblems,
+        Optional<NetworkPolicy> network) {
 
     /**
      * The state of one machine.
@@ -50,7 +53,8 @@ public record Observed(
                 Journal.EMPTY,
                 Map.of(),
                 List.of(),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     /** Returns the state without the instances, files and journal entries of some machines. */
@@ -70,7 +74,8 @@ public record Observed(
                 journal.withoutMachines(lost),
                 left,
                 databaseData,
-                addressProblems);
+                addressProblems,
+                network);
     }
 
     Optional<ClusterOverview> cluster() {

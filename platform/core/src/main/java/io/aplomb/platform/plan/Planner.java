@@ -19,7 +19,7 @@ import java.util.TreeSet;
  * <p>Everything is added before it is used, and removed after its last use:
  *
  * <pre>
- *  former site -> lost machines -> new machines, secrets, accounts, copies of files
+ *  former site -> lost machines -> new machines, firewall, secrets, accounts, copies of files
  *    -> database, volume -> routes to the database -> builds, release commands
  *    -> new instances -> changed instances
  *    -> balancers -> address -> former balancers -> workers, jobs
@@ -62,8 +62,11 @@ final class Planner {
                     true);
         }
         List<Step> membership = new ArrayList<>(removals.ofLostMachines());
+        NetworkSteps network = new NetworkSteps(draft);
+        network.admission().ifPresent(step -> membership.addFirst(step));
         membership.addAll(machines.membership());
         removals.rotation().ifPresent(membership::add);
+        network.begin();
         timing();
         new ClientAccess(draft).check();
         boolean partial = platform.isRecoverySite() && !observed.isLinked();
@@ -76,6 +79,7 @@ final class Planner {
             changes(backups);
         }
         removals.ofLiveMachines();
+        network.end();
         boolean _ = performAll(last);
         new RebuildSteps(draft).refuseOnceComplete(last);
         machines.check(!membership.isEmpty() || !draft.changes.isEmpty());

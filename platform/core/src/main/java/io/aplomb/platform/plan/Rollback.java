@@ -30,9 +30,23 @@ public record Rollback(Desired desired, Observed before, List<Step> begun) {
     }
 
     private Optional<Step> inverse(Step step) {
+        // The servers of a new database or volume stay, so their ports must stay closed.
+        if (step instanceof Step.ConfigureNetwork it
+                && it.previous()
+                        .filter(known -> known.encryption() == it.policy().encryption())
+                        .isPresent()
+                && begun.stream().anyMatch(Rollback::startsServer)) {
+            return Optional.empty();
+        }
         return step instanceof Step.Perform(Operation operation)
                 ? step.inverse().or(() -> formerSetting(operation).map(Step.Perform::new))
                 : step.inverse();
+    }
+
+    private static boolean startsServer(Step step) {
+        return step instanceof Step.Perform(Operation operation)
+                && !(operation instanceof Operation.RunRelease)
+                && matters(step);
     }
 
     /** Returns the operation that restores what an operation has replaced, if it is a setting. */
@@ -101,6 +115,7 @@ public record Rollback(Desired desired, Observed before, List<Step> begun) {
                     true;
             case Step.GenerateSecret _,
                     Step.CreateAccount _,
+                    Step.ConfigureNetwork _,
                     Step.Upload _,
                     Step.RunBuild _,
                     Step.AwaitDatabase _,

@@ -6,6 +6,7 @@ import io.aplomb.platform.compile.Background;
 import io.aplomb.platform.compile.Build;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Instance;
+import io.aplomb.platform.compile.NetworkPolicy;
 import io.aplomb.platform.compile.Operation;
 import io.aplomb.platform.model.Account;
 import io.aplomb.storage.backup.DestinationSpec;
@@ -64,6 +65,30 @@ public sealed interface Step {
                                     "undo: " + description,
                                     new ClusterChange.SetTiming(profile, previous)))
                     : Optional.empty();
+        }
+    }
+
+    /**
+     * Commits the settings of the firewall and the tunnel, and waits until the machines have them.
+     */
+    record ConfigureNetwork(
+            String description, Optional<NetworkPolicy> previous, NetworkPolicy policy)
+            implements Step {
+        /** Returns whether the traffic begins to pass through the tunnel. */
+        public boolean startsEncryption() {
+            return policy.encryption() == NetworkPolicy.Encryption.ON
+                    && previous.filter(
+                                    known ->
+                                            known.encryption() == NetworkPolicy.Encryption.PREPARED)
+                            .isPresent();
+        }
+
+        @Override
+        public Optional<Step> inverse() {
+            return previous.map(
+                    known ->
+                            new ConfigureNetwork(
+                                    "undo: " + description, Optional.of(policy), known));
         }
     }
 

@@ -18,6 +18,7 @@ import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.LocalFiles;
+import io.aplomb.platform.compile.NetworkPolicy;
 import io.aplomb.platform.model.Account;
 import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Database;
@@ -131,7 +132,15 @@ final class RunningSite {
                         });
         Set<String> secrets = new HashSet<>(desired.secrets());
         secrets.addAll(desired.siteSecrets());
-        return new Observed(snapshot(hasData), cib, secrets, known, machines, List.of(), List.of());
+        return new Observed(
+                snapshot(hasData),
+                cib,
+                secrets,
+                known,
+                machines,
+                List.of(),
+                List.of(),
+                Optional.of(NetworkPolicy.of(site)));
     }
 
     private PlatformSnapshot snapshot(boolean hasData) {

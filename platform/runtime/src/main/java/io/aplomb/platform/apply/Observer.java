@@ -64,7 +64,8 @@ public record Observer(Cluster cluster) {
                 state.journal(),
                 machines,
                 isNew ? databaseData(desired.platform()) : List.of(),
-                addressProblems(desired.platform().entry(), cib, machines.keySet()));
+                addressProblems(desired.platform().entry(), cib, machines.keySet()),
+                cluster.local().network().policy());
     }
 
     /** A provider's address belongs to none of the machines' networks, and cannot be examined. */

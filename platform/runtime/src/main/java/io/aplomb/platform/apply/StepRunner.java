@@ -49,6 +49,7 @@ record StepRunner(
                     CommandFailure.requireNoConflict(
                             cluster.sites().ensureLink(it.address().toString()));
             case Step.Unlink it -> unlink(it);
+            case Step.ConfigureNetwork it -> new NetworkChange(cluster, it).run();
             case Step.Perform it -> operations.perform(it.operation());
             case Step.Forget it -> operations.forget(it.operation());
             case Step.GenerateSecret it ->

@@ -123,6 +123,7 @@ public record SshTarget(Map<String, String> environment, PrintStream out, PrintS
             throw new IOException(
                     "nothing was installed\n  to accept that, add: --confirm " + INSTALL);
         }
+        site.closeNewMachines();
         List<String> created = new ArrayList<>();
         for (Installation each : site.installations()) {
             created.addAll(each.run(out::println));

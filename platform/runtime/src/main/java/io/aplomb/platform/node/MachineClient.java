@@ -14,6 +14,7 @@ import io.aplomb.platform.compile.Requirement;
 import io.aplomb.platform.drill.Report;
 import io.aplomb.platform.model.Account;
 import io.aplomb.platform.model.SharedFiles;
+import io.aplomb.platform.network.NetworkClient;
 import io.aplomb.platform.plan.Journal;
 import io.aplomb.platform.plan.JournalCodec;
 import java.io.BufferedOutputStream;
@@ -139,6 +140,11 @@ public record MachineClient(Transport transport, String machine) {
     /** Returns the client for the tasks and logs of the machine's applications. */
     public ApplicationClient applications() {
         return new ApplicationClient(transport, machine);
+    }
+
+    /** Returns the client for the machine's firewall and tunnel. */
+    public NetworkClient network() {
+        return new NetworkClient(transport, machine);
     }
 
     /** Returns the client for {@code aplomb maintain}. */

@@ -1,7 +1,9 @@
 package io.aplomb.platform.remote;
 
+import io.aplomb.platform.compile.NetworkPolicy;
 import io.aplomb.platform.compile.Requirement;
 import io.aplomb.platform.model.Platform;
+import io.aplomb.platform.network.NetworkService;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -16,6 +18,9 @@ import java.util.function.Consumer;
  * @param machines in the order of the platform file
  */
 public record RemoteSite(Platform platform, List<RemoteMachine> machines) {
+    private static final String WRITE_LINES =
+            "umask 022; mkdir -p /etc/aplomb; for each; do echo $each; done >%1$s.new; mv %1$s.new %1$s";
+
     /**
      * Examines the machines in turn, since ssh may ask a question for each. Once there is a
      * cluster, one of its nodes is enough.
@@ -98,6 +103,21 @@ public record RemoteSite(Platform platform, List<RemoteMachine> machines) {
                 .map(Installation::new)
                 .filter(each -> !each.steps().isEmpty())
                 .toList();
+    }
+
+    /**
+     * Closes the daemon's port of each new machine to other hosts, from the daemon's first start.
+     */
+    public void closeNewMachines() throws IOException, InterruptedException {
+        NetworkPolicy policy = NetworkPolicy.of(platform);
+        String script =
+                (policy.firewall() ? WRITE_LINES : "rm -f %s").formatted(NetworkService.ADMITTED);
+        for (RemoteMachine machine : machines) {
+            if (!machine.isMember()) {
+                machine.ssh()
+                        .output(Ssh.script(script, List.copyOf(policy.senders())), Ssh.Input.NONE);
+            }
+        }
     }
 
     /** Gives the coordinator a token of each machine that it will have to add to the cluster. */

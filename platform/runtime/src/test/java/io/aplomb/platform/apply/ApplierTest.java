@@ -3,8 +3,10 @@ package io.aplomb.platform.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aplomb.base.net.InternalPort;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.compile.NetworkPolicy;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.plan.Plan;
 import io.aplomb.platform.plan.Step;
@@ -21,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -95,6 +99,40 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
     }
 
     @Test
+    void publicAddresses_areEncrypted_onlyOnceAllMachinesAnswerAHandshake() throws Exception {
+        String rented = SMALL.replace("192.0.2.", "192.88.99.");
+        cluster.network.silent.add("n2");
+        assertThatThrownBy(() -> apply(rented)).hasMessageContaining("allow UDP port 5407");
+        assertThat(cluster.network.history)
+                .map(NetworkPolicy::encryption)
+                .doesNotContain(NetworkPolicy.Encryption.ON);
+        cluster.network.silent.clear();
+        assertThat(apply(rented))
+                .startsWith(
+                        "connect the machines with WireGuard",
+                        "encrypt the traffic between the machines");
+        assertConverged(rented);
+    }
+
+    @Test
+    void movedInstance_hasAClosedPortOnBothMachines_untilItHasStopped() throws Exception {
+        apply(SMALL);
+        assertThat(apply(SMALL.replace("web: {on: [n1, n2]", "web: {on: [n1, n3]")))
+                .startsWith("update the firewall")
+                .endsWith("remove the former ports and hosts from the firewall");
+        assertThat(cluster.network.history)
+                .map(
+                        policy ->
+                                Stream.of("n1", "n2", "n3", "w")
+                                        .filter(
+                                                name ->
+                                                        policy.portsOf(name)
+                                                                .contains(InternalPort.tcp(8080)))
+                                        .collect(Collectors.joining(" ")))
+                .containsExactly("n1 n2", "n1 n2 n3", "n1 n3");
+    }
+
+    @Test
     void movingSessions_isSwitchedOffAndOn() throws Exception {
         apply(SMALL);
         for (String yaml :
@@ -133,8 +171,7 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
     void emptyMachines_getThePlatform_andASecondRunChangesNothing() throws Exception {
         assertThat(apply(SMALL))
                 .containsExactly(
-                        "form the cluster portal of n1, n2, n3, with w as the witness",
-                        "generate the secret database-password",
+                        "form the cluster portal of n1, n2, n3, with w as the witness", "close the internal ports to other hosts", "generate the secret database-password",
                         "create the account app-web (63388) on n1",
                         "create the account app-web (63388) on n2",
                         "give n1:/srv/aplomb/access-log to the account aplomb",
@@ -481,7 +518,7 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
 
         assertThat(apply(moved))
                 .containsExactly(
-                        "create the account app-web (63388) on n3",
+                        "update the firewall", "create the account app-web (63388) on n3",
                         "give n3:/srv/aplomb/access-log to the account aplomb",
                         "copy web to n3",
                         "install haproxy.cfg on n3",
@@ -509,8 +546,7 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
         String changed = SMALL.replace("files: web", "files: web, port: 9000");
 
         assertThat(apply(changed))
-                .startsWith("start web-n1-9000")
-                .endsWith("stop and remove web-n2-8080");
+                .startsWith("update the firewall", "start web-n1-9000").endsWith("stop and remove web-n2-8080", "remove the former ports and hosts from the firewall");
         assertConverged(changed);
     }
 
@@ -530,7 +566,7 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
     void witness_canBeAddedLater() throws Exception {
         apply(SMALL.replace(", w: 192.0.2.14", "").replace("witness: w\n", ""));
 
-        assertThat(apply(SMALL)).containsExactly("add w as the witness");
+        assertThat(apply(SMALL)).containsExactly("admit 192.0.2.14 to the internal ports", "add w as the witness");
         assertConverged(SMALL);
     }
 
@@ -543,7 +579,7 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
 
         assertThat(apply(grown))
                 .containsExactly(
-                        "add n4 to the cluster",
+                        "admit 192.0.2.15 to the internal ports", "add n4 to the cluster",
                         "add a replica on n4",
                         "wait for the database's replicas");
         assertConverged(grown);
@@ -581,7 +617,7 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
         assertThat(cluster.log).isEmpty();
 
         confirmed.add("db:database");
-        assertThat(apply(without)).endsWith("remove the database from the cluster");
+        assertThat(apply(without)).endsWith("remove the database from the cluster", "remove the former ports and hosts from the firewall");
         assertConverged(without);
     }
 
@@ -719,7 +755,7 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
         cluster = new FakeCluster("r1");
         cluster.active = false;
         assertThat(apply(TWO_SITES))
-                .containsExactly("form the cluster far of r1", "link this site to n1");
+                .containsExactly("form the cluster far of r1", "close the internal ports to other hosts", "link this site to n1");
         Source source = Source.read(directory.resolve("platform.yaml").toString());
         Plan plan =
                 Plan.of(

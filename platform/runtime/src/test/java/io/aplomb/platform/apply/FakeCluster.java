@@ -29,6 +29,7 @@ import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.maintenance.Maintenance;
+import io.aplomb.platform.network.FakeNetwork;
 import io.aplomb.platform.node.FakeApplications;
 import io.aplomb.platform.node.FakeMachine;
 import io.aplomb.platform.node.MachineClient;
@@ -76,6 +77,7 @@ final class FakeCluster implements Cluster {
 
     final FakeData data = new FakeData(this);
     final FakeApplications applications = new FakeApplications();
+    final FakeNetwork network = new FakeNetwork();
     Journal journal = Journal.EMPTY;
     final Map<String, Map<String, String>> files = new HashMap<>();
     final Set<String> lacking = new HashSet<>();
@@ -413,6 +415,11 @@ final class FakeCluster implements Cluster {
         }
 
         @Override
+        public FakeNetwork network() {
+            return network;
+        }
+
+        @Override
         public FakeApplications applications() {
             return applications;
         }
@@ -584,6 +591,11 @@ final class FakeCluster implements Cluster {
     }
 
     private void join(ClusterChange.Machine machine) {
+        network.policy()
+                .ifPresent(
+                        policy ->
+                                assertThat(policy.senders())
+                                        .contains(machine.address().toString()));
         addresses.put(machine.name(), machine.address().toString());
     }
 

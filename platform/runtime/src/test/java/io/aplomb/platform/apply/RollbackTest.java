@@ -119,6 +119,7 @@ class RollbackTest {
                 .hasMessageEndingWith(
 """
 whatever they have done stays:
+  admit 192.0.2.15 to the internal ports
   add n4 to the cluster
   add a replica on n4
   remove the database server on n2\

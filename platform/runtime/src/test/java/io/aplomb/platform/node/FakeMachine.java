@@ -2,6 +2,7 @@ package io.aplomb.platform.node;
 
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.platform.maintenance.Maintenance;
+import io.aplomb.platform.network.FakeNetwork;
 import io.aplomb.platform.plan.Journal;
 import java.io.IOException;
 import java.net.URI;
@@ -37,6 +38,8 @@ public interface FakeMachine {
     void createAccount(String name, int id) throws IOException;
 
     FakeApplications applications();
+
+    FakeNetwork network();
 
     /** Returns the haproxy.cfg of each machine of the cluster. */
     Map<String, String> balancerFiles();
@@ -91,6 +94,6 @@ public interface FakeMachine {
                                 MachineClient.CHECK_ADDRESS,
                                 address -> new MachineClient.Problem(addressProblem(address)))
                         .on(MachineClient.CONNECTIONS, _ -> 0);
-        return new MachineClient(operations.local(), "");
+        return new MachineClient(network().addHandlers(operations, this).local(), "");
     }
 }

@@ -73,7 +73,8 @@ public record SiteStore(ClusterNode node) {
         return new IOException("the cluster is not linked to another site; see: aplomb site link");
     }
 
-    static Optional<Pairing> decode(ClusterState state) {
+    /** Returns the pairing in a state, if its site is linked. */
+    public static Optional<Pairing> decode(ClusterState state) {
         return TYPE.read(state, NAME);
     }
 

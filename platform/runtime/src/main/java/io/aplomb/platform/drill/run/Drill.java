@@ -85,7 +85,7 @@ public record Drill(
             }
         }
         cleanup.cancel();
-        work.data().forEach(this::remove);
+        end(work);
         return new Report(
                 desired.platform().name(), startedAt, RequestLoad.SLOW_MS, trials, notTried);
     }
@@ -100,11 +100,19 @@ public record Drill(
     /** Waits for a healthy platform, and prepares its storage for the clients. */
     Clients.Work begin(List<String> paths) throws IOException, InterruptedException {
         requireReady(site().pages(paths));
+        admitClient(true);
         Clients.Work work = new Clients.Work(paths, table(), files());
         for (DrillData each : work.data()) {
             each.create(site());
         }
         return work;
+    }
+
+    private void admitClient(boolean admitted) throws IOException {
+        site().admitClient(admitted);
+        if (recoverySite().isPresent()) {
+            recoverySite().get().admitClient(admitted);
+        }
     }
 
     DrillSite site() {
@@ -250,6 +258,18 @@ public record Drill(
                         .flatMap(each -> each.platform().applicationMachines().stream())
                         .toList();
         return desired.platform().files().map(_ -> new DrillFiles(writers, new WriteLedger()));
+    }
+
+    /** Undoes what {@link #begin} has prepared. */
+    void end(Clients.Work work) {
+        work.data().forEach(this::remove);
+        try {
+            admitClient(false);
+        } catch (IOException failed) {
+            out.accept(
+                    "Warning: the lab's client can still reach the database: "
+                            + failed.getMessage());
+        }
     }
 
     void remove(DrillData data) {

@@ -51,6 +51,23 @@ record DrillSite(Desired desired, Cluster cluster, Optional<Power> power) {
         return power.map(lab -> lab.cluster(name).local()).orElseGet(() -> cluster.machine(name));
     }
 
+    /**
+     * Opens the database servers to a lab's client, or closes them again. A real drill runs on a
+     * node.
+     */
+    void admitClient(boolean admitted) throws IOException {
+        Database database = platform().database().orElse(null);
+        if (power.isPresent() && database != null) {
+            for (String server : database.on()) {
+                machine(server)
+                        .network()
+                        .admitDrill(
+                                platform().address(server),
+                                admitted ? List.of(database.port()) : List.of());
+            }
+        }
+    }
+
     String primary() throws IOException {
         return Health.database(cluster.snapshot())
                 .filter(DatabaseStatus::hasPrimary)

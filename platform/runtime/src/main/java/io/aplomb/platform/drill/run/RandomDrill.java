@@ -97,7 +97,7 @@ public final class RandomDrill {
         }
         cleanup.cancel();
         if (trials.getLast().passed()) {
-            work.data().forEach(drill::remove);
+            drill.end(work);
             drill.remove(commits);
         }
         return new Report(

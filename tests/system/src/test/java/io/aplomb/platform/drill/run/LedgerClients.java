@@ -100,8 +100,17 @@ public record LedgerClients(Path directory) implements Power {
 
     private DrillSite site(String machine) throws IOException {
         Source source = Source.read(directory.resolve("platform.yaml").toString());
-        return new DrillSite(
-                source.compile(source.contents().main()), cluster(machine), Optional.of(this));
+        DrillSite site =
+                new DrillSite(
+                        source.compile(source.contents().main()),
+                        cluster(machine),
+                        Optional.of(this));
+        try {
+            site.admitClient(true);
+        } catch (IOException unreachable) {
+            System.err.println("a server keeps its earlier setting: " + unreachable.getMessage());
+        }
+        return site;
     }
 
     @Override

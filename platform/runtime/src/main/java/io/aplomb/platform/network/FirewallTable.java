@@ -1,0 +1,165 @@
+package io.aplomb.platform.network;
+
+import io.aplomb.base.Bytes;
+import io.aplomb.base.net.InternalPort;
+import io.aplomb.base.net.IpAddress;
+import io.aplomb.base.net.IpNetwork;
+import io.aplomb.linux.nftables.Batch;
+import io.aplomb.linux.nftables.Expression;
+import io.aplomb.linux.nftables.Expression.Base;
+import io.aplomb.linux.nftables.Expression.Decide;
+import io.aplomb.linux.nftables.Expression.Meta;
+import io.aplomb.linux.nftables.Expression.MetaKey;
+import io.aplomb.linux.nftables.Expression.Payload;
+import io.aplomb.linux.nftables.Expression.Relation;
+import io.aplomb.linux.nftables.Family;
+import io.aplomb.linux.nftables.Hook;
+import io.aplomb.linux.nftables.NfTables;
+import io.aplomb.linux.nftables.Register;
+import io.aplomb.linux.nftables.Verdict;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * The nftables table that closes the internal ports. It outlives the daemon. Not thread-safe.
+ *
+ * <p>Of TCP, it drops only the first packet of a connection. It thus needs no connection tracking,
+ * and ignores an outgoing connection whose local port has the number of an internal one. A packet
+ * that it accepts must still pass the machine's other tables.
+ */
+final class FirewallTable {
+    private static final String TABLE = "aplomb-platform";
+    private static final String INPUT = "input";
+    private static final Register VALUE = new Register(0);
+    private static final Expression ACCEPT = new Decide(new Verdict.Accept());
+    private static final int LOOPBACK_INDEX = 1;
+    private static final byte IPV4 = 2;
+    private static final byte IPV6 = 10;
+    private static final byte TCP = 6;
+    private static final byte UDP = 17;
+    private static final byte SYN = 0x02;
+    private static final byte SYN_AND_ACK = 0x12;
+
+    // Offsets in the headers of IPv4, IPv6 and TCP.
+    private static final int SOURCE_4 = 12;
+    private static final int SOURCE_6 = 8;
+    private static final int DESTINATION_PORT = 2;
+    private static final int FLAGS = 13;
+
+    private List<InternalPort> installed = List.of();
+    private int generation;
+
+    /**
+     * Replaces the table if the ports have changed, or if any program has changed the ruleset.
+     * Without ports, it removes the table.
+     */
+    void enforce(List<InternalPort> ports) throws IOException {
+        if (ports.isEmpty() && installed.isEmpty()) {
+            return;
+        }
+        try (NfTables tables = NfTables.open()) {
+            int before = tables.generation();
+            if (before != generation || !ports.equals(installed)) {
+                tables.apply(
+                        ports.isEmpty()
+                                ? new Batch().removeTable(Family.INET, TABLE)
+                                : table(ports));
+                installed = ports;
+                generation = before + 1;
+            }
+        }
+    }
+
+    private static Batch table(List<InternalPort> ports) {
+        Batch batch =
+                new Batch()
+                        .clearTable(Family.INET, TABLE)
+                        .addChain(
+                                Family.INET,
+                                TABLE,
+                                INPUT,
+                                new Hook(Hook.Type.FILTER, Hook.Point.INPUT, 0, true));
+        add(
+                batch,
+                INPUT,
+                new Meta(MetaKey.TRANSPORT_PROTOCOL, VALUE),
+                compare(Relation.EQUAL, TCP),
+                new Payload(Base.TRANSPORT, FLAGS, 1, VALUE),
+                mask(SYN_AND_ACK),
+                compare(Relation.NOT_EQUAL, SYN),
+                ACCEPT);
+        byte[] loopback =
+                ByteBuffer.allocate(Integer.BYTES)
+                        .order(ByteOrder.nativeOrder())
+                        .putInt(LOOPBACK_INDEX)
+                        .array();
+        add(
+                batch,
+                INPUT,
+                new Meta(MetaKey.INPUT_INTERFACE, VALUE),
+                compare(Relation.EQUAL, loopback),
+                ACCEPT);
+        Map<List<String>, String> chains = new HashMap<>();
+        for (InternalPort port : ports) {
+            String chain =
+                    chains.computeIfAbsent(
+                            port.senders(),
+                            senders -> addSenders(batch, "senders" + chains.size(), senders));
+            add(
+                    batch,
+                    INPUT,
+                    new Meta(MetaKey.TRANSPORT_PROTOCOL, VALUE),
+                    compare(Relation.EQUAL, port.protocol().equals("tcp") ? TCP : UDP),
+                    new Payload(Base.TRANSPORT, DESTINATION_PORT, Short.BYTES, VALUE),
+                    comparePort(Relation.AT_LEAST, port.first()),
+                    comparePort(Relation.AT_MOST, port.last()),
+                    new Decide(new Verdict.Goto(chain)));
+        }
+        return batch;
+    }
+
+    /** Adds a chain that drops the packets of all other senders, and returns its name. */
+    private static String addSenders(Batch batch, String chain, List<String> senders) {
+        batch.addChain(Family.INET, TABLE, chain, null);
+        for (String sender : senders) {
+            IpNetwork network = Objects.requireNonNull(IpNetwork.parse(sender), sender);
+            boolean v6 = network.address().v6();
+            byte[] mask =
+                    (v6 ? IpAddress.v6(-1, -1) : IpAddress.v4(-1))
+                            .masked(network.prefixBits())
+                            .toBytes();
+            add(
+                    batch,
+                    chain,
+                    new Meta(MetaKey.NETWORK_PROTOCOL, VALUE),
+                    compare(Relation.EQUAL, v6 ? IPV6 : IPV4),
+                    new Payload(Base.NETWORK, v6 ? SOURCE_6 : SOURCE_4, mask.length, VALUE),
+                    mask(mask),
+                    compare(Relation.EQUAL, network.address().toBytes()),
+                    ACCEPT);
+        }
+        add(batch, chain, new Expression.Counter(), new Decide(new Verdict.Drop()));
+        return chain;
+    }
+
+    private static void add(Batch batch, String chain, Expression... rule) {
+        batch.addRule(Family.INET, TABLE, chain, List.of(rule));
+    }
+
+    private static Expression mask(byte... bits) {
+        return new Expression.Mask(VALUE, VALUE, Bytes.of(bits));
+    }
+
+    private static Expression compare(Relation relation, byte... value) {
+        return new Expression.Compare(VALUE, relation, Bytes.of(value));
+    }
+
+    private static Expression comparePort(Relation relation, int port) {
+        return compare(relation, (byte) (port >> Byte.SIZE), (byte) port);
+    }
+}
