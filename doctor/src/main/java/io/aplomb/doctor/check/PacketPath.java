@@ -5,7 +5,6 @@ import io.aplomb.doctor.facts.Firewall.Chain;
 import io.aplomb.doctor.facts.Firewall.Condition;
 import io.aplomb.doctor.facts.Firewall.Rule;
 import io.aplomb.doctor.facts.RequiredPort;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,11 +21,13 @@ public final class PacketPath {
 
     private final Firewall firewall;
     private final RequiredPort packet;
+    private final Optional<String> sender;
 
     /** Whether a rule that might match would accept the packet. */
     private boolean possiblyAccepted;
 
-    private PacketPath(Firewall firewall, RequiredPort packet) {
+    private PacketPath(Firewall firewall, RequiredPort packet, Optional<String> sender) {
+        this.sender = sender;
         this.firewall = firewall;
         this.packet = packet;
     }
@@ -43,21 +44,34 @@ public final class PacketPath {
      * does.
      */
     public static List<Chain> blockingChains(Firewall firewall, RequiredPort requiredPort) {
-        List<Chain> blockingChains = new ArrayList<>();
-        for (Chain chain : firewall.chains()) {
-            if (chain.input()) {
-                PacketPath path = new PacketPath(firewall, requiredPort);
-                ChainResult result = path.traverse(chain, 0);
-                boolean dropped =
-                        result == ChainResult.DROPPED
-                                || (result == ChainResult.UNDECIDED
-                                        && chain.policy() == Firewall.Verdict.DROP);
-                if (dropped && !path.possiblyAccepted) {
-                    blockingChains.add(chain);
-                }
-            }
+        List<Optional<String>> senders =
+                requiredPort.senders().isEmpty()
+                        ? List.of(Optional.empty())
+                        : requiredPort.senders().stream().map(Optional::of).toList();
+        return firewall.chains().stream()
+                .filter(Chain::input)
+                .filter(
+                        chain ->
+                                senders.stream()
+                                        .anyMatch(
+                                                sender ->
+                                                        new PacketPath(
+                                                                        firewall,
+                                                                        requiredPort,
+                                                                        sender)
+                                                                .isDroppedBy(chain)))
+                .toList();
+    }
+
+    private boolean isDroppedBy(Chain chain) {
+        if (chain.table().startsWith("ip ") && sender.orElse("").contains(":")) {
+            return false;
         }
-        return blockingChains;
+        ChainResult result = traverse(chain, 0);
+        return !possiblyAccepted
+                && (result == ChainResult.DROPPED
+                        || (result == ChainResult.UNDECIDED
+                                && chain.policy() == Firewall.Verdict.DROP));
     }
 
     private ChainResult traverse(Chain chain, int depth) {
@@ -142,6 +156,7 @@ public final class PacketPath {
             // is unknown.
             case Condition.Interface(var names, var negated) ->
                     names.equals(List.of(LOOPBACK)) ? Optional.of(negated) : Optional.empty();
+            case Condition.Source(var addresses) -> sender.map(addresses::contains);
             case Condition.Other() -> Optional.empty();
         };
     }

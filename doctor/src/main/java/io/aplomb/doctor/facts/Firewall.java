@@ -114,6 +114,9 @@ public record Firewall(String manager, List<Chain> chains) {
             }
         }
 
+        /** Matches some single source addresses. */
+        record Source(List<String> addresses) implements Condition {}
+
         /** An uninterpreted condition, which may or may not match. */
         record Other() implements Condition {}
     }

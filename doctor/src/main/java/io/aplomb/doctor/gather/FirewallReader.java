@@ -5,6 +5,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
+import io.aplomb.base.net.IpAddress;
 import io.aplomb.doctor.facts.Firewall.Chain;
 import io.aplomb.doctor.facts.Firewall.Condition;
 import io.aplomb.doctor.facts.Firewall.Range;
@@ -188,6 +189,13 @@ final class FirewallReader {
                                 attribute.equals("th") ? "" : attribute, ranges, negated)
                         : new Condition.Other();
             }
+            case "source" ->
+                    !negated
+                                    && !names.isEmpty()
+                                    && names.stream()
+                                            .allMatch(name -> IpAddress.parse(name) != null)
+                            ? new Condition.Source(names)
+                            : new Condition.Other();
             case "state" -> new Condition.State(names, negated);
             case "interface" -> new Condition.Interface(names, negated);
             default -> new Condition.Other();
@@ -220,6 +228,7 @@ final class FirewallReader {
         return switch (text(payload, "field")) {
             case "protocol", "nexthdr" -> "protocol";
             case "dport" -> protocol;
+            case "saddr" -> "source";
             default -> "";
         };
     }

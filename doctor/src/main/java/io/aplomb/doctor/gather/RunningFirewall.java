@@ -7,6 +7,9 @@ import java.util.List;
 
 /** Reads the active packet filter rules. */
 public final class RunningFirewall {
+    /** The daemon keeps this table itself, and would discard a rule that is added to it. */
+    private static final String PLATFORM_TABLE = "inet aplomb-platform";
+
     private RunningFirewall() {}
 
     /**
@@ -18,7 +21,10 @@ public final class RunningFirewall {
         List<Chain> chains =
                 CommandOutput.of("nft", "-j", "list", "ruleset")
                         .map(FirewallReader::read)
-                        .orElse(List.of());
+                        .orElse(List.of())
+                        .stream()
+                        .filter(chain -> !chain.table().equals(PLATFORM_TABLE))
+                        .toList();
         return new Firewall(manager(chains), chains);
     }
 

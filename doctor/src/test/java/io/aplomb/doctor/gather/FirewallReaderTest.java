@@ -2,9 +2,11 @@ package io.aplomb.doctor.gather;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.base.net.InternalPort;
 import io.aplomb.doctor.check.PacketPath;
 import io.aplomb.doctor.facts.Firewall;
 import io.aplomb.doctor.facts.RequiredPort;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests rulesets as nft 1.0.6 prints them, and which packets they block. */
@@ -126,5 +128,25 @@ final class FirewallReaderTest {
     void otherText_givesNoChains() {
         assertThat(FirewallReader.read("Operation not permitted")).isEmpty();
         assertThat(FirewallReader.read("[]")).isEmpty();
+    }
+
+    @Test
+    void ruleForOneMachine_doesNotAdmitItsSuccessor() {
+        Firewall firewall =
+                new Firewall(
+                        "nftables",
+                        FirewallReader.read(
+"""
+{"nftables": [{"chain": {"family": "inet", "table": "t", "name": "in", "hook": "input", "policy": "drop"}},
+ {"rule": {"family": "inet", "table": "t", "chain": "in", "expr": [
+  {"match": {"op": "==", "left": {"payload": {"protocol": "ip", "field": "saddr"}}, "right": "192.0.2.11"}}, {"accept": null}]}}]}
+"""));
+        InternalPort port = InternalPort.tcp(2224).admitting(List.of("192.0.2.11"));
+        assertThat(PacketPath.blockingChains(firewall, new RequiredPort(port, ""))).isEmpty();
+        assertThat(
+                        PacketPath.blockingChains(
+                                firewall,
+                                new RequiredPort(port.admitting(List.of("192.0.2.12")), "")))
+                .hasSize(1);
     }
 }

@@ -295,7 +295,7 @@ record AgentCall(
      * free, as in a restart, the application could listen there for requests and passwords.
      */
     private String deniedPorts() {
-        Set<Integer> ports = new TreeSet<>(Set.of(CONSOLE_PORT));
+        Set<Integer> ports = new TreeSet<>(Set.of(CONSOLE_PORT, NetworkPolicy.TUNNEL_PORT));
         if (runsOnAny(platform.entry().balancers())) {
             ports.addAll(platform.entry().ports());
         }

@@ -6,6 +6,7 @@ import io.aplomb.cluster.cib.CibWriter;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.compile.NetworkPolicy;
 import io.aplomb.platform.compile.Operation;
 import io.aplomb.platform.maintenance.Maintenance;
 import io.aplomb.platform.plan.ClusterChange;
@@ -111,6 +112,16 @@ public final class Applier {
             observed = observe();
             plan = plan(observed);
             confirm(plan);
+        }
+        NetworkPolicy wanted = NetworkPolicy.of(desired.platform());
+        if (!plan.changes().isEmpty()
+                && observed.network()
+                        .filter(
+                                known ->
+                                        known.firewall() == wanted.firewall()
+                                                && known.encryption() == wanted.encryption())
+                        .isPresent()) {
+            new NetworkChange(cluster).verify(wanted, !membership.isEmpty());
         }
         change(observed, plan.changes());
         Element cib = new Observer(cluster).cib();

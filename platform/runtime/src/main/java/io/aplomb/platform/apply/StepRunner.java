@@ -49,7 +49,7 @@ record StepRunner(
                     CommandFailure.requireNoConflict(
                             cluster.sites().ensureLink(it.address().toString()));
             case Step.Unlink it -> unlink(it);
-            case Step.ConfigureNetwork it -> new NetworkChange(cluster, it).run();
+            case Step.ConfigureNetwork it -> new NetworkChange(cluster).run(it);
             case Step.Perform it -> operations.perform(it.operation());
             case Step.Forget it -> operations.forget(it.operation());
             case Step.GenerateSecret it ->

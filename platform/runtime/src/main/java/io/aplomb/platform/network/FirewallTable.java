@@ -48,6 +48,7 @@ final class FirewallTable {
     // Offsets in the headers of IPv4, IPv6 and TCP.
     private static final int SOURCE_4 = 12;
     private static final int SOURCE_6 = 8;
+    private static final int SOURCE_PORT = 0;
     private static final int DESTINATION_PORT = 2;
     private static final int FLAGS = 13;
 
@@ -126,6 +127,18 @@ final class FirewallTable {
     /** Adds a chain that drops the packets of all other senders, and returns its name. */
     private static String addSenders(Batch batch, String chain, List<String> senders) {
         batch.addChain(Family.INET, TABLE, chain, null);
+        // The answer to these source ports would bypass the tunnel, and could reach a forged
+        // address.
+        for (int port : TunnelRoutes.DIRECT_TCP_PORTS) {
+            add(
+                    batch,
+                    chain,
+                    new Meta(MetaKey.TRANSPORT_PROTOCOL, VALUE),
+                    compare(Relation.EQUAL, TCP),
+                    new Payload(Base.TRANSPORT, SOURCE_PORT, Short.BYTES, VALUE),
+                    comparePort(Relation.EQUAL, port),
+                    new Decide(new Verdict.Drop()));
+        }
         for (String sender : senders) {
             IpNetwork network = Objects.requireNonNull(IpNetwork.parse(sender), sender);
             boolean v6 = network.address().v6();

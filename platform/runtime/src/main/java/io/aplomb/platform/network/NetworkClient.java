@@ -23,8 +23,8 @@ public record NetworkClient(Transport transport, String machine) {
     static final Operation<NetworkPolicy, Empty> COMMIT =
             Operation.of("network.commit", NetworkPolicy.class);
     static final Operation<Empty, Empty> ENFORCE = Operation.of("network.enforce", Empty.class);
-    static final Operation<Empty, String[]> SILENT_PEERS =
-            new Operation<>("network.silent-peers", Empty.class, String[].class);
+    static final Operation<Empty, String[]> TUNNEL_PROBLEMS =
+            new Operation<>("network.tunnel-problems", Empty.class, String[].class);
     static final Operation<DrillAccess, Empty> ADMIT_DRILL =
             Operation.of("network.admit-drill", DrillAccess.class);
 
@@ -55,14 +55,9 @@ public record NetworkClient(Transport transport, String machine) {
 
     /** Returns why the machine cannot use its tunnel, if there is a reason. */
     public Optional<String> tunnelProblem() throws IOException {
-        return Stream.of(transport.call(machine, SILENT_PEERS, Operation.EMPTY))
+        return Stream.of(transport.call(machine, TUNNEL_PROBLEMS, Operation.EMPTY))
                 .findFirst()
-                .map(peer -> machine + ": " + noHandshake(peer));
-    }
-
-    static String noHandshake(String peer) {
-        return "WireGuard gets no handshake from %s; each firewall between the machines must allow UDP port %d"
-                .formatted(peer, NetworkPolicy.TUNNEL_PORT);
+                .map(problem -> machine + ": " + problem);
     }
 
     /**

@@ -15,6 +15,7 @@ import io.aplomb.host.rpc.Operations;
 import io.aplomb.host.time.Loop;
 import io.aplomb.host.time.SystemClock;
 import io.aplomb.platform.compile.NetworkPolicy;
+import io.aplomb.platform.model.Platform;
 import io.aplomb.storage.gluster.GlusterPorts;
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -94,8 +96,8 @@ public final class NetworkService implements DaemonService {
                                                 ReplicatedValue.Option.READ_LATEST))
                 .onVoid(NetworkClient.ENFORCE, _ -> enforceLatest())
                 .on(
-                        NetworkClient.SILENT_PEERS,
-                        _ -> silentPeers(view(node())).toArray(String[]::new))
+                        NetworkClient.TUNNEL_PROBLEMS,
+                        _ -> tunnelProblems(view(node())).toArray(String[]::new))
                 .onVoid(
                         NetworkClient.ADMIT_DRILL,
                         access -> {
@@ -161,9 +163,14 @@ public final class NetworkService implements DaemonService {
         return new ReplicatedValue<>(node(), NetworkState.POLICY, NetworkState.POLICY_NAME);
     }
 
-    /** A machine with several addresses may send from one that the file does not name. */
     private void check(NetworkPolicy policy) throws IOException {
         NetworkState view = view(node());
+        Predicate<NetworkPolicy> closesBricks =
+                any -> any.firewall() && any.fileServers().contains(view.self());
+        if (closesBricks.test(policy) && view.policy().filter(closesBricks).isEmpty()) {
+            checkBrickPorts(view);
+        }
+        // A machine with several addresses may send from one that the file does not name.
         for (Member peer : policy.firewall() ? view.peers() : List.<Member>of()) {
             IpAddress source = sourceTowards(peer.addresses().getFirst());
             if (view.senders(policy).stream()
@@ -285,7 +292,7 @@ public final class NetworkService implements DaemonService {
                         ? silentPeers(view.get())
                         : List.of();
         tunnelProblems =
-                silent.stream().filter(before::contains).map(NetworkClient::noHandshake).toList();
+                silent.stream().filter(before::contains).map(NetworkService::noHandshake).toList();
     }
 
     /**
@@ -301,6 +308,48 @@ public final class NetworkService implements DaemonService {
                 .map(Member::name)
                 .filter(name -> view.state().isUp(name) || excluded.contains(name))
                 .toList();
+    }
+
+    private static String noHandshake(String peer) {
+        return "WireGuard gets no handshake from %s; each firewall between the machines must allow UDP port %d"
+                .formatted(peer, NetworkPolicy.TUNNEL_PORT);
+    }
+
+    /**
+     * Once the traffic is routed, a connection must pass too. Another firewall may refuse the
+     * device.
+     */
+    private List<String> tunnelProblems(NetworkState view)
+            throws IOException, InterruptedException {
+        List<String> peers = silentPeers(view);
+        if (!peers.isEmpty()
+                || view.policy()
+                        .filter(policy -> policy.encryption() == NetworkPolicy.Encryption.ON)
+                        .isEmpty()) {
+            return peers.stream().map(NetworkService::noHandshake).toList();
+        }
+        return view.peers().stream()
+                .filter(peer -> view.state().isUp(peer.name()))
+                .filter(
+                        peer ->
+                                PortState.of(peer.addresses().getFirst(), Platform.METRICS_PORT)
+                                        == PortState.UNREACHABLE)
+                .map(
+                        peer ->
+                                "port %d of %s cannot be reached through WireGuard; your own firewall must allow the interface %s"
+                                        .formatted(Platform.METRICS_PORT, peer.name(), DEVICE))
+                .toList();
+    }
+
+    /** Refuses to close the port of another program, which could be the administrator's sshd. */
+    private static void checkBrickPorts(NetworkState view) throws IOException {
+        for (int port : GlusterPorts.unused()) {
+            if (PortState.of(view.member().addresses().getFirst(), port) == PortState.LISTENING) {
+                throw new IOException(
+                        "a program on %s listens on port %d, which the firewall would close for GlusterFS; give it another port"
+                                .formatted(view.self(), port));
+            }
+        }
     }
 
     @Override

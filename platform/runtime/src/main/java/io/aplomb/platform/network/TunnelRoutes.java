@@ -22,6 +22,17 @@ import java.util.Map;
  * @param peers the addresses of the other machines
  */
 record TunnelRoutes(IpAddress self, List<IpAddress> peers) {
+    /**
+     * The ports of ssh and the cluster, which protect themselves, and must work while the tunnel
+     * does not.
+     */
+    static final List<Integer> DIRECT_TCP_PORTS =
+            List.of(
+                    22,
+                    NetworkPolicy.DAEMON_PORT,
+                    NetworkPolicy.LINK_PORT,
+                    NetworkPolicy.STORE_PORT);
+
     private static final long TABLE = NetworkPolicy.TUNNEL_PORT;
 
     /** RTPROT_KERNEL. systemd-networkd removes the rules and routes of any other origin. */
@@ -36,7 +47,7 @@ record TunnelRoutes(IpAddress self, List<IpAddress> peers) {
 
     private static final long TCP = 6;
     private static final long UDP = 17;
-    private static final long SSH_PORT = 22;
+
     private static final int UNICAST = 1;
     private static final int UNREACHABLE = 7;
 
@@ -92,11 +103,9 @@ record TunnelRoutes(IpAddress self, List<IpAddress> peers) {
     private List<Rule> rules() {
         IpNetwork any = new IpNetwork(self, 0);
         List<Rule> rules = new ArrayList<>(List.of(rule(END, any, Rule.Action.NOP, Map.of())));
-        // The cluster and ssh protect themselves, and must work while the tunnel does not.
+
         for (Attribute side : List.of(Attribute.SPORT, Attribute.DPORT)) {
-            rules.add(exempt(TCP, side, SSH_PORT, SSH_PORT));
-            rules.add(exempt(TCP, side, NetworkPolicy.DAEMON_PORT, NetworkPolicy.DAEMON_PORT));
-            rules.add(exempt(TCP, side, NetworkPolicy.LINK_PORT, NetworkPolicy.STORE_PORT));
+            DIRECT_TCP_PORTS.forEach(port -> rules.add(exempt(TCP, side, port, port)));
             rules.add(exempt(UDP, side, NetworkPolicy.LINK_PORT, NetworkPolicy.TUNNEL_PORT));
         }
         // A peer accepts only this machine's own address from the tunnel, and not the entry's.
@@ -109,18 +118,11 @@ record TunnelRoutes(IpAddress self, List<IpAddress> peers) {
                         OTHER_SOURCES,
                         new IpNetwork(self.v6() ? IpAddress.v6(-1, 0) : IpAddress.v4(-1), 1),
                         END));
-        // ARP and neighbor discovery must find the direct route.
-        for (long protocol : List.of(TCP, UDP)) {
-            rules.add(
-                    rule(
-                            LOOKUP,
-                            any,
-                            Rule.Action.LOOKUP,
-                            Map.of(
-                                    Attribute.IP_PROTO,
-                                    List.of(protocol),
-                                    Attribute.TABLE,
-                                    List.of(TABLE))));
+        // A lookup without ports must find the direct route: ARP and the reverse path filter of
+        // nftables make such lookups. A range cannot include port 65535, so either side may match.
+        for (Attribute side : List.of(Attribute.SPORT, Attribute.DPORT)) {
+            rules.add(lookup(TCP, side));
+            rules.add(lookup(UDP, side));
         }
         return rules;
     }
@@ -137,6 +139,20 @@ record TunnelRoutes(IpAddress self, List<IpAddress> peers) {
                         List.of(first, last),
                         Attribute.GOTO,
                         List.of(END)));
+    }
+
+    private Rule lookup(long protocol, Attribute side) {
+        return rule(
+                LOOKUP,
+                new IpNetwork(self, 0),
+                Rule.Action.LOOKUP,
+                Map.of(
+                        Attribute.IP_PROTO,
+                        List.of(protocol),
+                        side,
+                        List.of(1L, 65_534L),
+                        Attribute.TABLE,
+                        List.of(TABLE)));
     }
 
     private Rule jump(long priority, IpNetwork from, long target) {

@@ -101,12 +101,12 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
     @Test
     void publicAddresses_areEncrypted_onlyOnceAllMachinesAnswerAHandshake() throws Exception {
         String rented = SMALL.replace("192.0.2.", "192.88.99.");
-        cluster.network.silent.add("n2");
-        assertThatThrownBy(() -> apply(rented)).hasMessageContaining("allow UDP port 5407");
+        cluster.network.problems.add("no handshake");
+        assertThatThrownBy(() -> apply(rented)).hasMessageContaining("n1: no handshake");
         assertThat(cluster.network.history)
                 .map(NetworkPolicy::encryption)
                 .doesNotContain(NetworkPolicy.Encryption.ON);
-        cluster.network.silent.clear();
+        cluster.network.problems.clear();
         assertThat(apply(rented))
                 .startsWith(
                         "connect the machines with WireGuard",
@@ -171,7 +171,9 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
     void emptyMachines_getThePlatform_andASecondRunChangesNothing() throws Exception {
         assertThat(apply(SMALL))
                 .containsExactly(
-                        "form the cluster portal of n1, n2, n3, with w as the witness", "close the internal ports to other hosts", "generate the secret database-password",
+                        "form the cluster portal of n1, n2, n3, with w as the witness",
+                        "close the internal ports to other hosts",
+                        "generate the secret database-password",
                         "create the account app-web (63388) on n1",
                         "create the account app-web (63388) on n2",
                         "give n1:/srv/aplomb/access-log to the account aplomb",
@@ -518,7 +520,8 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
 
         assertThat(apply(moved))
                 .containsExactly(
-                        "update the firewall", "create the account app-web (63388) on n3",
+                        "update the firewall",
+                        "create the account app-web (63388) on n3",
                         "give n3:/srv/aplomb/access-log to the account aplomb",
                         "copy web to n3",
                         "install haproxy.cfg on n3",
@@ -528,7 +531,8 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
                         "change the address 192.0.2.100",
                         "update haproxy.cfg on n1",
                         "stop and remove web-n1-8080",
-                        "remove haproxy.cfg on n1");
+                        "remove haproxy.cfg on n1",
+                        "remove the former ports and hosts from the firewall");
         assertConverged(moved);
     }
 
@@ -546,7 +550,10 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
         String changed = SMALL.replace("files: web", "files: web, port: 9000");
 
         assertThat(apply(changed))
-                .startsWith("update the firewall", "start web-n1-9000").endsWith("stop and remove web-n2-8080", "remove the former ports and hosts from the firewall");
+                .startsWith("update the firewall", "start web-n1-9000")
+                .endsWith(
+                        "stop and remove web-n2-8080",
+                        "remove the former ports and hosts from the firewall");
         assertConverged(changed);
     }
 
@@ -566,7 +573,8 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
     void witness_canBeAddedLater() throws Exception {
         apply(SMALL.replace(", w: 192.0.2.14", "").replace("witness: w\n", ""));
 
-        assertThat(apply(SMALL)).containsExactly("admit 192.0.2.14 to the internal ports", "add w as the witness");
+        assertThat(apply(SMALL))
+                .containsExactly("admit 192.0.2.14 to the internal ports", "add w as the witness");
         assertConverged(SMALL);
     }
 
@@ -579,7 +587,8 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
 
         assertThat(apply(grown))
                 .containsExactly(
-                        "admit 192.0.2.15 to the internal ports", "add n4 to the cluster",
+                        "admit 192.0.2.15 to the internal ports",
+                        "add n4 to the cluster",
                         "add a replica on n4",
                         "wait for the database's replicas");
         assertConverged(grown);
@@ -617,7 +626,10 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
         assertThat(cluster.log).isEmpty();
 
         confirmed.add("db:database");
-        assertThat(apply(without)).endsWith("remove the database from the cluster", "remove the former ports and hosts from the firewall");
+        assertThat(apply(without))
+                .endsWith(
+                        "remove the database from the cluster",
+                        "remove the former ports and hosts from the firewall");
         assertConverged(without);
     }
 
@@ -755,7 +767,10 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
         cluster = new FakeCluster("r1");
         cluster.active = false;
         assertThat(apply(TWO_SITES))
-                .containsExactly("form the cluster far of r1", "close the internal ports to other hosts", "link this site to n1");
+                .containsExactly(
+                        "form the cluster far of r1",
+                        "close the internal ports to other hosts",
+                        "link this site to n1");
         Source source = Source.read(directory.resolve("platform.yaml").toString());
         Plan plan =
                 Plan.of(

@@ -12,8 +12,8 @@ public final class FakeNetwork {
     /** The policies that have been committed, in order. */
     public final List<NetworkPolicy> history = new ArrayList<>();
 
-    /** The machines that answer no handshake. */
-    public final List<String> silent = new ArrayList<>();
+    /** The problems that each machine reports about its tunnel. */
+    public final List<String> problems = new ArrayList<>();
 
     /** Returns the current policy. */
     public Optional<NetworkPolicy> policy() {
@@ -26,7 +26,7 @@ public final class FakeNetwork {
                 .on(NetworkClient.POLICY, _ -> new NetworkClient.Known(policy()))
                 .onVoid(NetworkClient.CHECK, _ -> {})
                 .onVoid(NetworkClient.ENFORCE, _ -> {})
-                .on(NetworkClient.SILENT_PEERS, _ -> silent.toArray(String[]::new))
+                .on(NetworkClient.TUNNEL_PROBLEMS, _ -> problems.toArray(String[]::new))
                 .onVoid(
                         NetworkClient.COMMIT,
                         next -> {

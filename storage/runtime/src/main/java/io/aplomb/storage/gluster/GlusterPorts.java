@@ -2,7 +2,6 @@ package io.aplomb.storage.gluster;
 
 import io.aplomb.base.net.InternalPort;
 import io.aplomb.host.file.AtomicFile;
-import io.aplomb.linux.RunningProcess;
 import io.aplomb.storage.program.Program;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** The TCP ports of Gluster's servers on this machine. Thread-safe. */
 public final class GlusterPorts {
@@ -51,15 +51,30 @@ public final class GlusterPorts {
                         List.of(
                                 InternalPort.tcp(GLUSTERD),
                                 new InternalPort("tcp", FIRST_BRICK, LAST_BRICK, List.of())));
-        for (RunningProcess brick : Program.processes("glusterfsd")) {
-            brick.commandLine().stream()
-                    .dropWhile(argument -> !argument.equals("--brick-port"))
-                    .skip(1)
-                    .limit(1)
-                    .map(Integer::parseInt)
-                    .filter(port -> port < FIRST_BRICK || port > LAST_BRICK)
-                    .forEach(port -> ports.add(InternalPort.tcp(port)));
-        }
+        running().stream()
+                .filter(port -> port < FIRST_BRICK || port > LAST_BRICK)
+                .forEach(port -> ports.add(InternalPort.tcp(port)));
         return ports;
+    }
+
+    /** Returns the ports of the limited range that no brick has. */
+    public static List<Integer> unused() throws IOException {
+        List<Integer> used = running();
+        return IntStream.rangeClosed(FIRST_BRICK, LAST_BRICK)
+                .boxed()
+                .filter(port -> !used.contains(port))
+                .toList();
+    }
+
+    private static List<Integer> running() throws IOException {
+        return Program.processes("glusterfsd").stream()
+                .flatMap(
+                        brick ->
+                                brick.commandLine().stream()
+                                        .dropWhile(argument -> !argument.equals("--brick-port"))
+                                        .skip(1)
+                                        .limit(1))
+                .map(Integer::valueOf)
+                .toList();
     }
 }

@@ -81,6 +81,9 @@ class MachineNetworkTest {
         assertThat(first.connects(server, server, PORT, ANSWER_MS)).isTrue();
         assertThat(second.connects(stranger, server, PORT + 1, ANSWER_MS)).isTrue();
         assertThat(second.connects(stranger, server, PORT, REFUSAL_MS)).isFalse();
+        assertThat(second.connects(new InetSocketAddress(member, 22), server, PORT, REFUSAL_MS))
+                .as("a source port that bypasses the tunnel")
+                .isFalse();
         String rules = first.shell("nft --handle list ruleset");
         first.enforce(first.network.saved());
         assertThat(first.shell("nft --handle list ruleset"))
@@ -109,6 +112,8 @@ class MachineNetworkTest {
         String before = second.shell(routing);
         first.shell(
                 "nft 'table inet watch { chain in { type filter hook input priority 0; iifname eth0 tcp dport 8080 counter; }; chain out { type filter hook output priority 0; oifname eth0 tcp sport 8080 counter; }; }'");
+        first.shell(
+                "nft 'table inet strict { chain in { type filter hook prerouting priority 0; iifname eth0 meta l4proto { tcp, udp } fib saddr . iif oif missing drop; }; }'");
         first.enforce(tunnel(server, client, second));
         second.enforce(tunnel(client, server, first));
 
@@ -120,7 +125,9 @@ class MachineNetworkTest {
         second.shell("ip link set %s down".formatted(second.device));
         assertThat(second.connects("::", server, PORT, REFUSAL_MS)).isFalse();
         assertThat(second.connects("::", server, NetworkPolicy.STORE_PORT, ANSWER_MS)).isTrue();
-        second.shell("ip %s rule del priority 57".formatted(prefix.contains(":") ? "-6" : "-4"));
+        second.shell(
+                "for rule in 1 2 3 4; do ip %s rule del priority 57; done"
+                        .formatted(prefix.contains(":") ? "-6" : "-4"));
         second.enforce(second.network.saved());
         assertThat(second.connects(client, server, PORT, ANSWER_MS)).isTrue();
         assertThat(first.shell("nft list ruleset")).doesNotContainPattern("packets [1-9]");
@@ -188,10 +195,15 @@ class MachineNetworkTest {
         }
 
         boolean connects(String from, String to, int port, int timeoutMs) throws IOException {
+            return connects(new InetSocketAddress(from, 0), to, port, timeoutMs);
+        }
+
+        boolean connects(InetSocketAddress from, String to, int port, int timeoutMs)
+                throws IOException {
             return namespace.run(
                     () -> {
                         try (Socket socket = new Socket()) {
-                            socket.bind(new InetSocketAddress(from, 0));
+                            socket.bind(from);
                             socket.connect(new InetSocketAddress(to, port), timeoutMs);
                             return true;
                         } catch (SocketTimeoutException | NoRouteToHostException _) {
