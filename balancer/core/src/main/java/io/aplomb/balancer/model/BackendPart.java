@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param hold {@code option hold}, or null if a request fails immediately when no server is
  *     available
  * @param pgsqlSessions {@code option pgsql-sessions}
+ * @param pgsqlSecure whether that option has the argument {@code secure}
  */
 public record BackendPart(
         Balance balance,
@@ -47,7 +48,8 @@ public record BackendPart(
         @Nullable ServersFile serversFile,
         @Nullable FastCgiApp fastCgi,
         @Nullable HoldLimits hold,
-        boolean pgsqlSessions) {
+        boolean pgsqlSessions,
+        boolean pgsqlSecure) {
 
     public BackendPart {
         servers = List.copyOf(servers);

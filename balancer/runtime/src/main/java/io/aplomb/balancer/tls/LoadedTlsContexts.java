@@ -111,6 +111,10 @@ public final class LoadedTlsContexts implements TlsContexts {
                         config.global().tls().search(),
                         config.global().tls().tuning());
         readOcspSources(config).forEach(contexts::addSource);
+        if (config.proxies().stream()
+                .anyMatch(proxy -> proxy.backend() != null && proxy.backend().pgsqlSecure())) {
+            RelayTls.prepare();
+        }
         return contexts;
     }
 

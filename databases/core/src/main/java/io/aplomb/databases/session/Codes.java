@@ -40,6 +40,7 @@ final class Codes {
         static final char DATA_ROW = 'D';
         static final char EMPTY_QUERY_RESPONSE = 'I';
         static final char ERROR_RESPONSE = 'E';
+        static final char NEGOTIATE_PROTOCOL_VERSION = 'v';
         static final char NO_DATA = 'n';
         static final char NOTICE_RESPONSE = 'N';
         static final char NOTIFICATION_RESPONSE = 'A';

@@ -34,15 +34,14 @@ final class Login {
     /** The server's own limit. */
     static final int MAX_STARTUP_BYTES = 10_004;
 
-    private static final int NONCE_BYTES = 18;
-
     /** The three messages of a SCRAM exchange, each followed by a line feed. */
     private static final Pattern EXCHANGE =
             Pattern.compile("(?s:.{18})[ny],,(.*)\n(.*)\n(.*),p=([A-Za-z0-9+/]{43}=)\n");
 
     private final RelayEffects effects;
     private final Map<String, String> cancelKeys;
-    private final Set<Integer> declined = new HashSet<>();
+    private final @Nullable BoundLogin bound;
+    private final Set<Integer> negotiated = new HashSet<>();
     private String startup = "";
     private String exchange = "";
     private String cancelKey = "";
@@ -52,18 +51,22 @@ final class Login {
     private byte @Nullable [] keys;
     private @Nullable ServerIdentity server;
 
-    Login(RelayEffects effects, Map<String, String> cancelKeys) {
+    /** Without a {@link BoundLogin}, it declines TLS and forwards the client's own exchange. */
+    Login(RelayEffects effects, Map<String, String> cancelKeys, @Nullable BoundLogin bound) {
+        this.bound = bound;
         this.effects = effects;
         this.cancelKeys = cancelKeys;
     }
 
-    /** Declines encryption, and returns true once it has read the packet for the server. */
+    /**
+     * Answers requests for encryption, and returns true once it has read the packet for the server.
+     */
     boolean readStartup(ByteBuffer input) {
         while (input.remaining() >= 8) {
             int start = input.position();
             int length = input.getInt(start);
             int code = input.getInt(start + 4);
-            if (length < 8 || length > MAX_STARTUP_BYTES || declined.contains(code)) {
+            if (length < 8 || length > MAX_STARTUP_BYTES || negotiated.contains(code)) {
                 throw new ProtocolViolation("the startup packet is invalid");
             }
             if (input.remaining() < length) {
@@ -77,8 +80,16 @@ final class Login {
                 startup = Message.int32(body.length() + 8) + Message.int32(code) + body;
                 return true;
             }
-            declined.add(code);
-            effects.toClient(Message.encode(String.valueOf(Encryption.DECLINED)));
+            negotiated.add(code);
+            if (code != TLS_REQUEST || bound == null) {
+                effects.toClient(Message.encode(String.valueOf(Encryption.DECLINED)));
+            } else if (input.hasRemaining()) {
+                // These bytes would pass for encrypted ones (CVE-2021-23214).
+                throw new ProtocolViolation("unencrypted data follows the request for TLS");
+            } else {
+                effects.toClient(Message.encode(String.valueOf(Encryption.TLS_ACCEPTED)));
+                effects.acceptTls();
+            }
         }
         return false;
     }
@@ -96,8 +107,16 @@ final class Login {
         return answered;
     }
 
+    /** Returns whether the server has yet to prove that its certificate is its own. */
+    boolean awaitsProof() {
+        return bound != null && keys == null;
+    }
+
     /** Forwards the answer to a challenge. Returns false if the message must wait. */
     boolean fromClient(Message message) {
+        if (bound != null) {
+            return bound.fromClient(message);
+        }
         if (!challenged) {
             return false;
         }
@@ -113,6 +132,10 @@ final class Login {
     /** Forwards a message that precedes the first ReadyForQuery. */
     void fromServer(Message message, SessionState state) {
         answered = true;
+        if (bound != null && awaitsProof()) {
+            keys = bound.fromServer(message);
+            return;
+        }
         Message forwarded = message;
         if (message.type() == Backend.AUTHENTICATION) {
             int code = message.readInt32();
@@ -150,7 +173,12 @@ final class Login {
                     server = reply.error() == null ? ServerIdentity.of(reply) : null;
                     boolean primary = server != null && server.timeline() > 0;
                     Matcher scram = EXCHANGE.matcher(exchange);
-                    if (primary && confidential && server().hasKeyFunction() && scram.matches()) {
+                    if (bound != null) {
+                        conclude(calls, primary && server().hasKeyFunction(), then);
+                    } else if (primary
+                            && confidential
+                            && server().hasKeyFunction()
+                            && scram.matches()) {
                         fetchKeys(calls, scram, then);
                     } else {
                         conclude(calls, primary && exchange.isEmpty(), then);
@@ -185,7 +213,12 @@ final class Login {
 
     /** Returns a new exchange, or null if the server admitted the client without a password. */
     @Nullable Scram newExchange() {
-        return keys == null ? null : new Scram(keys, effects.randomBytes(NONCE_BYTES));
+        return keys == null ? null : new Scram(effects, bound != null);
+    }
+
+    /** Returns ClientKey followed by ServerKey, for a {@link #newExchange}. */
+    byte[] keys() {
+        return Check.present(keys, "keys of a login with SCRAM");
     }
 
     ServerIdentity server() {

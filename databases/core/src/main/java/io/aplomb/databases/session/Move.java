@@ -83,7 +83,7 @@ final class Move {
         if (scram != null && code == Scram.START) {
             effects.toServer(scram.first().bytes());
         } else if (scram != null && code == Scram.CONTINUE) {
-            effects.toServer(scram.proof(request.readRest()).bytes());
+            effects.toServer(scram.proof(request.readRest(), login.keys()).bytes());
         } else if (scram != null && code == Scram.FINAL) {
             scram.verify(request.readRest());
         } else if (code != Scram.OK) {

@@ -13,9 +13,12 @@ public final class PostgresqlProtocol implements RelayProtocol {
     /** The current cancel key of each moved session, by the key that its client knows. */
     private final Map<String, String> cancelKeys = new ConcurrentHashMap<>();
 
+    private final PasswordKeys passwordKeys = new PasswordKeys();
+
     @Override
-    public Relay open(RelayEffects effects) {
-        return new RelayedSession(effects, cancelKeys);
+    public Relay open(RelayEffects effects, boolean secure) {
+        BoundLogin bound = secure ? new BoundLogin(effects, passwordKeys) : null;
+        return new RelayedSession(effects, new Login(effects, cancelKeys, bound));
     }
 
     @Override

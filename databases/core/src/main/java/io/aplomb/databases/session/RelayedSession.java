@@ -10,7 +10,6 @@ import io.aplomb.databases.session.Codes.Status;
 import io.aplomb.databases.session.Conversation.Handling;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -85,9 +84,9 @@ final class RelayedSession implements Relay, Move.Listener {
 
     private boolean forwardsReply;
 
-    RelayedSession(RelayEffects effects, Map<String, String> cancelKeys) {
+    RelayedSession(RelayEffects effects, Login login) {
         this.effects = effects;
-        this.login = new Login(effects, cancelKeys);
+        this.login = login;
         this.calls = new ServerCalls(effects);
         this.conversation = new Conversation(effects, calls, requests);
     }
@@ -200,7 +199,7 @@ final class RelayedSession implements Relay, Move.Listener {
         } else if (phase == Phase.SERVING) {
             conversation.fromServer(message);
             forwardsReply = true;
-        } else if (type == Backend.READY_FOR_QUERY) {
+        } else if (type == Backend.READY_FOR_QUERY && !login.awaitsProof()) {
             login.complete(calls, confidential, this::loggedIn);
         } else {
             login.fromServer(message, state);

@@ -1,5 +1,6 @@
 package io.aplomb.databases.session;
 
+import io.aplomb.api.relay.RelayEffects;
 import io.aplomb.databases.session.Codes.Frontend;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -16,27 +17,30 @@ import org.jspecify.annotations.Nullable;
  */
 final class Scram {
     static final String MECHANISM = "SCRAM-SHA-256";
+    static final String BOUND_MECHANISM = MECHANISM + "-PLUS";
 
     /** The codes of PostgreSQL's Authentication messages. */
     static final int OK = 0;
 
+    static final int PASSWORD = 3;
     static final int START = 10;
     static final int CONTINUE = 11;
     static final int FINAL = 12;
 
     private static final int KEY_BYTES = 32;
+    private static final int NONCE_BYTES = 18;
 
-    private final byte[] clientKey;
-    private final byte[] serverKey;
+    private final RelayEffects effects;
+    private final boolean bound;
     private final String nonce;
     private byte @Nullable [] expectedFinal;
     private boolean verified;
 
-    /** Takes ClientKey followed by ServerKey, and random bytes for the nonce. */
-    Scram(byte[] keys, byte[] random) {
-        this.clientKey = Arrays.copyOf(keys, KEY_BYTES);
-        this.serverKey = Arrays.copyOfRange(keys, KEY_BYTES, 2 * KEY_BYTES);
-        this.nonce = Base64.getEncoder().encodeToString(random);
+    /** A bound exchange succeeds only with a server that has presented its own certificate. */
+    Scram(RelayEffects effects, boolean bound) {
+        this.effects = effects;
+        this.bound = bound;
+        this.nonce = Base64.getEncoder().encodeToString(effects.randomBytes(NONCE_BYTES));
     }
 
     /** Returns whether the server has proved that it knows the user's verifier. */
@@ -44,17 +48,35 @@ final class Scram {
         return verified;
     }
 
-    Message first() {
-        String text = "n,,n=,r=" + nonce;
-        return Message.of(
-                Frontend.SASL_RESPONSE, MECHANISM + '\0' + Message.int32(text.length()) + text);
+    private String header() {
+        return bound ? "p=tls-server-end-point,," : "n,,";
     }
 
-    Message proof(String serverFirst) {
+    private String channelBinding() {
+        byte[] hash = bound ? effects.serverCertificateHash() : new byte[0];
+        if (bound && hash.length == 0) {
+            throw new ProtocolViolation(
+                    "the server has no certificate that permits channel binding");
+        }
+        String binding = header() + new String(hash, StandardCharsets.ISO_8859_1);
+        return Base64.getEncoder().encodeToString(binding.getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    Message first() {
+        String text = header() + "n=,r=" + nonce;
+        return Message.of(
+                Frontend.SASL_RESPONSE,
+                (bound ? BOUND_MECHANISM : MECHANISM) + '\0' + Message.int32(text.length()) + text);
+    }
+
+    /** Takes ClientKey followed by ServerKey. */
+    Message proof(String serverFirst, byte[] keys) {
+        byte[] clientKey = Arrays.copyOf(keys, KEY_BYTES);
+        byte[] serverKey = Arrays.copyOfRange(keys, KEY_BYTES, 2 * KEY_BYTES);
         if (!serverFirst.startsWith("r=" + nonce)) {
             throw new ProtocolViolation("the server has changed the SCRAM nonce");
         }
-        String withoutProof = "c=biws," + serverFirst.split(",", 2)[0];
+        String withoutProof = "c=" + channelBinding() + ',' + serverFirst.split(",", 2)[0];
         String transcript = "n=,r=" + nonce + ',' + serverFirst + ',' + withoutProof;
         try {
             byte[] proof = hmac(MessageDigest.getInstance("SHA-256").digest(clientKey), transcript);
@@ -78,7 +100,7 @@ final class Scram {
                         expectedFinal, serverFinal.getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    private static byte[] hmac(byte[] key, String text) throws GeneralSecurityException {
+    static byte[] hmac(byte[] key, String text) throws GeneralSecurityException {
         Mac mac = Mac.getInstance("HmacSHA256");
         mac.init(new SecretKeySpec(key, "HmacSHA256"));
         mac.update(Message.encode(text));

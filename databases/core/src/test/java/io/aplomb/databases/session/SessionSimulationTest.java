@@ -167,7 +167,7 @@ class SessionSimulationTest {
         for (int seed = 0; seed < 20_000; seed++) {
             Random random = new Random(seed);
             SimulatedDatabase effects = new SimulatedDatabase(random, -1, true);
-            Relay relay = new PostgresqlProtocol().open(effects);
+            Relay relay = new PostgresqlProtocol().open(effects, false);
             ByteBuffer client = damage(requests, random);
             relay.process(client, ByteBuffer.allocate(0));
             if (!effects.closed && client.position() > 0) {

@@ -34,7 +34,7 @@ final class SimulatedDatabase implements RelayEffects {
     /** The number of further connections that find the server shutting down. */
     int refusedLogins;
 
-    private final Relay relay = new PostgresqlProtocol().open(this);
+    private final Relay relay = new PostgresqlProtocol().open(this, false);
     private final Random random;
     private final boolean recordsHistoryEnd;
     private final StringBuilder fromClient = new StringBuilder();
@@ -302,5 +302,15 @@ final class SimulatedDatabase implements RelayEffects {
     @Override
     public byte[] randomBytes(int count) {
         return new byte[count];
+    }
+
+    @Override
+    public void acceptTls() {
+        throw new AssertionError("TLS was not offered");
+    }
+
+    @Override
+    public byte[] serverCertificateHash() {
+        return new byte[0];
     }
 }

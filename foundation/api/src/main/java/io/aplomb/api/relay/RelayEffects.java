@@ -13,6 +13,15 @@ public interface RelayEffects {
     /** Closes the server's connection, if any, after its output, and opens one after a delay. */
     void connect(long delayMs);
 
+    /** Begins the TLS handshake with the client, after the output so far. */
+    void acceptTls();
+
+    /**
+     * Returns the hash of the connected server's certificate (RFC 5929, section 4.1), or no bytes
+     * if there is none.
+     */
+    byte[] serverCertificateHash();
+
     /** Closes both connections after their output. */
     void close();
 

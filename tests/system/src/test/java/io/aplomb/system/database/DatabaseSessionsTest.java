@@ -66,9 +66,33 @@ class DatabaseSessionsTest {
     private static final String MARKS =
             "SELECT count(*) FROM pg_locks WHERE pid = pg_backend_pid() AND " + SessionSql.IS_MARK;
 
+    /** Forwards one connection, which it decrypts with the certificate of its argument. */
+    private static final String INTERCEPTOR =
+            """
+            import os, select, socket, ssl, sys
+            listener = socket.create_server(("127.0.0.1", int(sys.argv[1])))
+            if os.fork():
+                sys.exit()
+            listener.settimeout(60)
+            near = listener.accept()[0]
+            listener.close()
+            far = socket.create_connection(("127.0.0.1", int(sys.argv[2])))
+            far.send(near.recv(8))
+            near.send(far.recv(1))
+            context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+            context.load_cert_chain(sys.argv[3] + ".crt", sys.argv[3] + ".key")
+            near = context.wrap_socket(near, server_side=True)
+            far = ssl._create_unverified_context().wrap_socket(far)
+            while data := (end := select.select([near, far], [], [], 60)[0][0]).recv(65536):
+                (far if end is near else near).sendall(data)
+            """;
+
     private final int first = Ports.free();
     private final int second = Ports.free();
     private final int port = Ports.free();
+    private final int securePort = Ports.free();
+    private final int interceptedPort = Ports.free();
+    private final int interceptor = Ports.free();
     private final Map<String, Connection> sessions = new ConcurrentHashMap<>();
     private final Map<String, FutureTask<String>> running = new HashMap<>();
     private final Map<String, Statement> latest = new ConcurrentHashMap<>();
@@ -95,7 +119,14 @@ class DatabaseSessionsTest {
                     server first 127.0.0.1:%d
                     server second 127.0.0.1:%d backup
                 """;
-        proxy = RunningProxy.serving(directory, configuration.formatted(port, first, second), port);
+        String secure = configuration.replace("pgsql-sessions", "pgsql-sessions secure");
+        String text =
+                configuration.formatted(port, first, second)
+                        + secure.replace("database", "secure").formatted(securePort, first, second)
+                        + secure.replace("database", "intercepted")
+                                .replace(" check ", " ")
+                                .formatted(interceptedPort, interceptor, interceptor);
+        proxy = RunningProxy.serving(directory, text, port);
         openSessions();
         openSpecialLogins();
         shell(
@@ -207,6 +238,16 @@ class DatabaseSessionsTest {
         run("admin", "SET work_mem = '5MB'");
         sessions.put("md5", connect("app", "legacy", "legacy"));
         open("keyless", "keyless");
+        for (String mode : List.of("require", "disable")) {
+            sessions.put(
+                    mode,
+                    DriverManager.getConnection(
+                            "jdbc:postgresql://127.0.0.1:%d/app?socketTimeout=120&sslmode=%s"
+                                    .formatted(securePort, mode),
+                            "app",
+                            "app"));
+            run(mode, "SET work_mem = '6MB'");
+        }
         open("discarded", "app", "DISCARD ALL", "SELECT 1");
         open("unlocked", "app", "SELECT pg_advisory_lock(3)", "SELECT pg_advisory_unlock(3)");
         for (String name :
@@ -402,6 +443,48 @@ class DatabaseSessionsTest {
         run("ended", "SELECT pg_terminate_backend(pg_backend_pid())");
         assertThat(session("ended").isValid(60)).isFalse();
         assertThat(shell("pg_dump -p $2 -s app")).doesNotContain("aplomb");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"require", "disable"})
+    void secureSession_moves_andCanBeCancelled(String mode) throws Exception {
+        assertThat(run(mode, "SHOW work_mem")).isEqualTo("6MB");
+        start(mode, "SELECT pg_sleep(200)");
+        Objects.requireNonNull(latest.get(mode)).cancel();
+        assertThat(result(mode)).isEqualTo("57014");
+    }
+
+    @Test
+    void securePort_admitsLibpqWithTls_onlyWithTheRightPassword() throws Exception {
+        run("admin", "CREATE USER wide PASSWORD U&'\\2168\\00a0\\00e9'");
+
+        assertThat(psql("app:app", securePort, "SELECT repeat('x', 3000000)")).hasSize(3_000_001);
+        assertThat(psql("wide:%E2%85%A8%C2%A0%C3%A9", securePort, "SELECT 1")).isEqualTo("1\n");
+        assertThat(psql("app:wrong", securePort, "SELECT 1"))
+                .contains("password authentication failed");
+        assertThat(psql("legacy:legacy", securePort, "SELECT 1"))
+                .contains("cannot verify the server");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"second/server, admitted", "other, channel binding check failed"})
+    void securePort_refusesAnotherCertificateThanTheServers(String certificate, String result)
+            throws Exception {
+        Files.writeString(directory.resolve("interceptor.py"), INTERCEPTOR);
+        shell(
+                "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=db -keyout other.key -out other.crt");
+        RequiredTool.path("python3");
+        shell(
+                "python3 interceptor.py %d $2 %s >interceptor.log 2>&1"
+                        .formatted(interceptor, certificate));
+
+        assertThat(psql("app:app", interceptedPort, "SELECT 'admitted'")).contains(result);
+    }
+
+    private String psql(String login, int listener, String sql) throws IOException {
+        return shell(
+                "psql 'postgresql://%s@127.0.0.1:%d/app?sslmode=require' -Atc \"%s\" || true"
+                        .formatted(login, listener, sql));
     }
 
     private Connection session(String name) {

@@ -330,7 +330,8 @@ final class Assembler {
                         ? null
                         : load.shared().fastCgiApps.get(backend.fastCgiApp.text()),
                 hold(backend, servers),
-                backend.pgsqlSessions != null);
+                backend.pgsqlSessions != null,
+                backend.pgsqlSecure);
     }
 
     private static @Nullable HoldLimits hold(BackendDraft backend, List<Server> servers) {

@@ -84,6 +84,8 @@ final class BackendDraft {
     /** The position of {@code option pgsql-sessions}, or null. */
     @Nullable ConfigToken pgsqlSessions;
 
+    boolean pgsqlSecure;
+
     ConnectOptions.@Nullable Source source;
     SocketDraft sockets = new SocketDraft();
     ServerDraft defaultServer = new ServerDraft();

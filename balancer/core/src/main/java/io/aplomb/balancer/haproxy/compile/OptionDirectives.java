@@ -128,6 +128,7 @@ final class OptionDirectives {
     }
 
     private static void pgsqlSessions(Line line, ProxyDraft proxy) throws InvalidLineException {
+        proxy.backend.pgsqlSecure = !line.isModified() && line.takeIf("secure");
         line.end();
         proxy.backend.pgsqlSessions = line.isModified() ? null : line.keyword();
     }

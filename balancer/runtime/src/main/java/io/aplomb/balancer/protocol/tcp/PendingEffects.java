@@ -4,6 +4,7 @@ import io.aplomb.api.relay.Relay;
 import io.aplomb.api.relay.RelayEffects;
 import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.state.Counter;
+import io.aplomb.balancer.tls.RelayTls;
 import io.aplomb.balancer.transport.Loop;
 import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
@@ -23,6 +24,8 @@ final class PendingEffects implements RelayEffects {
     private @Nullable ByteBuf forServer;
     private long connectDelayMs = -1;
     private boolean closing;
+    private boolean acceptingTls;
+    private byte[] serverCertificateHash = new byte[0];
 
     PendingEffects(Loop loop, Stream stream) {
         this.loop = loop;
@@ -49,6 +52,20 @@ final class PendingEffects implements RelayEffects {
     @Override
     public void connect(long delayMs) {
         connectDelayMs = delayMs;
+    }
+
+    @Override
+    public void acceptTls() {
+        acceptingTls = true;
+    }
+
+    @Override
+    public byte[] serverCertificateHash() {
+        return serverCertificateHash;
+    }
+
+    void recordCertificate(TcpEnd server) {
+        serverCertificateHash = RelayTls.certificateHash(server.channel());
     }
 
     @Override
@@ -92,6 +109,13 @@ final class PendingEffects implements RelayEffects {
         forClient = null;
         stream.metrics().addFromClient(send(requests, server));
         stream.metrics().addToClient(send(replies, client));
+        if (acceptingTls && client != null) {
+            acceptingTls = false;
+            client.context()
+                    .flush()
+                    .pipeline()
+                    .addFirst(RelayTls.newHandler(client.channel().alloc()));
+        }
     }
 
     private int send(@Nullable ByteBuf bytes, @Nullable TcpEnd end) {

@@ -76,7 +76,7 @@ final class RelaySession extends ChannelInboundHandlerAdapter
         this.dispatch =
                 new Dispatch(loop, stream, session.newServerRequest(), session.services(), this);
         this.effects = new PendingEffects(loop, stream);
-        this.relay = PROTOCOL.open(effects);
+        this.relay = PROTOCOL.open(effects, backend.part().pgsqlSecure());
         this.idleMs = idleMs(stream);
     }
 
@@ -271,6 +271,9 @@ final class RelaySession extends ChannelInboundHandlerAdapter
     void serverEstablished(RelayServerEnd established) {
         dispatch.connected();
         server = established.end();
+        if (backend.part().pgsqlSecure()) {
+            effects.recordCertificate(server);
+        }
         stream.serverConnected(true);
         relay.serverConnected(established.isConfidential());
         advance();
