@@ -128,10 +128,14 @@ public final class PlatformTopology {
         // Each of Gluster's many lookups would otherwise wait for the computer's name server.
         files.add(
                 new PlacedFile("/etc/resolv.conf", new FileSource.Text("nameserver 127.0.0.1\n")));
-        if (site.entry().tls().orElse(null) instanceof Entry.Certificate(String path)) {
+        if (site.entry().tls().orElse(null) instanceof Entry.Certificate(String path)
+                && path.startsWith("/")) {
             files.add(new PlacedFile(path, new FileSource.Resource("common/site.pem")));
         }
         List<ServicePlan> services = new ArrayList<>(List.of(boot(site)));
+        site.entry()
+                .ipv6Address()
+                .ifPresent(entry -> services.add(ipv6(entry, site.address(name))));
         if (kept.contains(LabPart.BACKUPS)) {
             services.add(new ServicePlan("repository", MOUNT_REPOSITORY, true, Optional.empty()));
         }
@@ -177,6 +181,20 @@ public final class PlatformTopology {
                 "boot",
                 "ip %s route replace default dev eth0 && mount -t tmpfs tmpfs /dev/shm"
                         .formatted(family),
+                true,
+                Optional.empty());
+    }
+
+    /**
+     * Gives a machine an address in the network of the entry's IPv6 address. It ends like its own.
+     */
+    private static ServicePlan ipv6(IpAddress entry, IpAddress machine) {
+        byte[] bytes = entry.toBytes();
+        byte[] own = machine.toBytes();
+        System.arraycopy(own, own.length - 4, bytes, bytes.length - 4, 4);
+        return new ServicePlan(
+                "ipv6",
+                "ip -6 address replace %s/64 dev eth0 nodad".formatted(IpAddress.ofBytes(bytes)),
                 true,
                 Optional.empty());
     }

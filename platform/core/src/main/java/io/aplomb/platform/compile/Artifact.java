@@ -22,6 +22,12 @@ public record Artifact(
     /** The {@link #source} of the copy that has the platform file and all its local files. */
     public static final String PLATFORM_FILE = "the platform file";
 
+    /**
+     * The {@link #reader} of a certificate. A data plane checks a new configuration as this
+     * account, or as {@code nobody} on a machine that lacks it.
+     */
+    public static final String DATA_PLANE = "aplomb";
+
     private static final Pattern PATH = Pattern.compile(Pattern.quote(RELEASES) + "/([0-9a-f]+)");
 
     /** Returns the digests of the copies whose paths a text contains, as a new set. */

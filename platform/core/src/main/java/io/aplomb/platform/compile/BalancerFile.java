@@ -40,6 +40,11 @@ public record BalancerFile(String text) {
                 .toList();
     }
 
+    /** Returns whether it listens on all IPv6 addresses. */
+    public boolean hasIpv6() {
+        return !values("bind\\s+(\\[::]|::):\\d").isEmpty();
+    }
+
     /** Returns the directory of the ACME authority, if it orders a certificate. */
     public Optional<String> authority() {
         return values("directory\\s+(https://\\S+)").stream().findFirst();

@@ -100,12 +100,12 @@ record BalancerText(Platform platform) {
                         Database.SET,
                         database.port(),
                         database.moveSessions()
-                                ? " ssl verify none\n    option pgsql-sessions"
+                                ? " ssl verify none\n    option pgsql-sessions secure"
                                 : "");
     }
 
-    /** Returns the sections that serve the clients. */
-    String entry() {
+    /** Returns the sections that serve the clients, with the copy of a local certificate. */
+    String entry(Optional<Artifact> certificate) {
         Entry entry = platform.entry();
         List<String> global = new ArrayList<>(List.of(COMPRESSION_MEMORY));
         if (entry.tls().orElse(null) instanceof Entry.Acme acme && acme.caFile().isPresent()) {
@@ -126,7 +126,7 @@ record BalancerText(Platform platform) {
                                                     ACME_DIRECTORY,
                                                     String.join(",", acme.domains())))));
         }
-        List<String> frontend = listeners();
+        List<String> frontend = listeners(certificate);
         // The routes would read a list of names, of which an application may believe another.
         // The copy of a name that is longer than DNS allows may not fit into the request.
         frontend.add(
@@ -172,18 +172,26 @@ record BalancerText(Platform platform) {
                         .collect(Collectors.joining(" ", "monitor fail if ", "")));
     }
 
-    private List<String> listeners() {
+    private List<String> listeners(Optional<Artifact> certificate) {
         String any = platform.entry().address().v6() ? "[::]:" : ":";
         List<String> lines = new ArrayList<>(List.of("bind " + any + Entry.HTTP_PORT));
         Optional<Entry.Tls> tls = platform.entry().tls();
         if (tls.isPresent()) {
             String file =
                     switch (tls.get()) {
-                        case Entry.Certificate(String path) -> path;
+                        case Entry.Certificate(String path) ->
+                                certificate.map(Artifact::path).orElse(path);
                         case Entry.Acme _ -> ACME_DIRECTORY + "/site.pem";
                     };
             lines.add(
                     "bind %s%d ssl crt %s alpn h2,http/1.1".formatted(any, Entry.HTTPS_PORT, file));
+        }
+        if (platform.entry().ipv6().isPresent() && !platform.entry().address().v6()) {
+            // With separate sockets, those of IPv4 stay open when IPv6 is added or removed.
+            lines.addAll(
+                    lines.stream()
+                            .map(bind -> bind.replace("bind :", "bind [::]:") + " v6only")
+                            .toList());
         }
         lines.addAll(clients().lines());
         if (tls.isPresent()) {

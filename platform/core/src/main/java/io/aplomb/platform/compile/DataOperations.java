@@ -133,7 +133,7 @@ public record DataOperations(Platform platform) {
      *
      * @param source the {@link Desired#sourceDirectory}
      */
-    public List<Operation> backups(String source) {
+    public List<Operation> backups(String source, Optional<String> certificate) {
         if (platform.backups().isEmpty()) {
             return List.of();
         }
@@ -153,7 +153,7 @@ public record DataOperations(Platform platform) {
                             backups.keep(),
                             backups.bandwidthKib(),
                             isState ? source : "",
-                            isState ? platform.entry().certificate().orElse("") : "");
+                            isState ? certificate.orElse("") : "");
             operations.addAll(List.of(new Operation.CreateJob(job, schedule), schedule));
         }
         return operations;

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 public record Desired(
         Platform platform,
         Optional<Definition> address,
+        Optional<Definition> ipv6Address,
         List<Instance> instances,
         List<Background> background,
         List<Build> builds,
@@ -52,6 +53,9 @@ public record Desired(
     /** The id of the resource of the entry address. */
     public static final String ADDRESS = Resources.ADDRESS;
 
+    /** The id of the resource of the entry's additional IPv6 address. */
+    public static final String IPV6_ADDRESS = Resources.IPV6_ADDRESS;
+
     /** The id of the constraint that says where the volume is mounted. */
     public static final String MOUNTS = Resources.MOUNTS;
 
@@ -62,6 +66,7 @@ public record Desired(
         Resources resources = new Resources(platform, local);
         List<Script> instances = resources.instances();
         List<Script> scripts = new ArrayList<>(resources.address().stream().toList());
+        resources.ipv6Address().ifPresent(scripts::add);
         scripts.addAll(instances);
         List<Script> background = resources.background();
         scripts.addAll(background);
@@ -73,6 +78,7 @@ public record Desired(
         return new Desired(
                 platform,
                 resources.address().map(Script::compile),
+                resources.ipv6Address().map(Script::compile),
                 instances.stream().map(Script::compile).map(Instance::of).toList(),
                 background.stream().map(Script::compile).map(Background::new).toList(),
                 calls.stream().flatMap(each -> each.build().stream()).toList(),
@@ -80,7 +86,7 @@ public record Desired(
                 resources.alerts().stream().map(Script::compile).toList(),
                 files(platform, local),
                 artifacts(platform, local),
-                Requirement.of(platform),
+                Requirement.of(platform, local),
                 scripts.stream().flatMap(each -> each.commands().stream()).toList(),
                 secrets(platform, instances));
     }
@@ -101,9 +107,13 @@ public record Desired(
                 String text =
                         entry.haproxy()
                                 .map(path -> marked(local.text(path)))
-                                .orElseGet(() -> MARKER + new BalancerText(platform).entry());
+                                .orElseGet(
+                                        () ->
+                                                MARKER
+                                                        + new BalancerText(platform)
+                                                                .entry(local.certificate(entry)));
                 // The user's file can be an edited copy of the generated one.
-                own.put(HAPROXY, text.contains(route) ? text : text + route);
+                own.put(HAPROXY, withRoute(text, route));
                 entry.vcl()
                         .ifPresent(
                                 path ->
@@ -127,6 +137,15 @@ public record Desired(
         return text.stripTrailing() + "\n\n" + MARKER;
     }
 
+    /** The route of version 1.0.0-rc1, which a copy may have, lacks the argument {@code secure}. */
+    private static String withRoute(String text, String route) {
+        String former = route.replace(" secure\n", "\n");
+        if (text.contains(route)) {
+            return text;
+        }
+        return text.contains(former) ? text.replace(former, route) : text + route;
+    }
+
     private static String databaseRoute(Platform platform) {
         return platform.database().map(BalancerText::databaseRoute).orElse("");
     }
@@ -146,6 +165,11 @@ public record Desired(
                 platform.entry().moveScript().map(path -> local.artifact(Account.ROOT, path));
         for (String machine : script.isPresent() ? platform.entry().on() : List.<String>of()) {
             artifacts.computeIfAbsent(machine, _ -> new LinkedHashSet<>()).add(script.get());
+        }
+        for (Artifact certificate : local.certificate(platform.entry()).stream().toList()) {
+            for (String machine : platform.entry().balancers()) {
+                artifacts.computeIfAbsent(machine, _ -> new LinkedHashSet<>()).add(certificate);
+            }
         }
         // Any node may have to back it up.
         for (String machine :
@@ -225,6 +249,17 @@ public record Desired(
                 .map(Artifact::directory)
                 .findFirst()
                 .orElse("");
+    }
+
+    /** Returns the path of a certificate that the administrator keeps on each balancer. */
+    public Optional<String> installedCertificate() {
+        return platform.entry()
+                .certificate()
+                .filter(
+                        path ->
+                                artifacts.values().stream()
+                                        .flatMap(Set::stream)
+                                        .noneMatch(copy -> copy.source().equals(path)));
     }
 
     /** Returns the ids of the applications' resources. */

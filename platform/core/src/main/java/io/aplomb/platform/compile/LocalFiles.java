@@ -2,10 +2,12 @@ package io.aplomb.platform.compile;
 
 import io.aplomb.platform.model.Account;
 import io.aplomb.platform.model.Application;
+import io.aplomb.platform.model.Entry;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
@@ -26,6 +28,16 @@ public record LocalFiles(Set<Artifact> artifacts, Map<String, String> texts) {
                 .filter(each -> each.source().equals(path) && each.reader().equals(reader.name()))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    /** Returns the copy of the entry's certificate, if that is a local file. */
+    Optional<Artifact> certificate(Entry entry) {
+        return artifacts.stream()
+                .filter(
+                        copy ->
+                                entry.certificate().equals(Optional.of(copy.source()))
+                                        && copy.reader().equals(Artifact.DATA_PLANE))
+                .findFirst();
     }
 
     String text(String path) {

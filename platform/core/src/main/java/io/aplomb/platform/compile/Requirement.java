@@ -39,7 +39,7 @@ public record Requirement(
     }
 
     /** Returns the requirements of a platform, without duplicates. */
-    static List<Requirement> of(Platform platform) {
+    static List<Requirement> of(Platform platform, LocalFiles local) {
         Collector all = new Collector(new LinkedHashSet<>());
         for (Application each : platform.applications()) {
             all.account(each.on(), each.account());
@@ -57,7 +57,8 @@ public record Requirement(
         platform.database().ifPresent(each -> all.database(platform, each));
         platform.files().ifPresent(each -> all.files(platform, each));
         platform.backups().ifPresent(each -> all.backups(platform, each));
-        if (platform.entry().tls().orElse(null) instanceof Entry.Certificate(String path)) {
+        if (platform.entry().tls().orElse(null) instanceof Entry.Certificate(String path)
+                && local.certificate(platform.entry()).isEmpty()) {
             all.add(platform.entry().balancers(), "the certificate " + path, path);
         }
         if (platform.entry().tls().orElse(null) instanceof Entry.Acme acme) {

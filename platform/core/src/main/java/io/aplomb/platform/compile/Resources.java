@@ -22,6 +22,9 @@ record Resources(Platform platform, LocalFiles files) {
     /** The resource of the entry address. */
     static final String ADDRESS = "entry-address";
 
+    /** The resource of its IPv6 address. */
+    static final String IPV6_ADDRESS = "entry-ipv6";
+
     /** The constraint that {@code aplomb volume create} makes for the mounts. */
     static final String MOUNTS = "location-" + SharedFiles.VOLUME + "-clone";
 
@@ -46,10 +49,45 @@ record Resources(Platform platform, LocalFiles files) {
         if (entry.external()) {
             return Optional.empty();
         }
-        List<String> create = new ArrayList<>(List.of("resource", "create", ADDRESS));
-        create.addAll(List.of("aplomb:IPaddr2", "ip=" + entry.address()));
-        if (entry.prefixBits() > 0) {
-            create.add("cidr_netmask=" + entry.prefixBits());
+        List<String> create = createAddress(ADDRESS, entry.address(), entry.prefixBits());
+        List<List<String>> commands = new ArrayList<>(List.of(create, only(ADDRESS, entry.on())));
+        if (entry.balanced()) {
+            commands.add(withBalancer());
+        }
+        return Optional.of(new Script(ADDRESS, commands));
+    }
+
+    /** Returns the IPv6 address. It follows the other one, which its own failures do not move. */
+    Optional<Script> ipv6Address() {
+        Entry entry = platform.entry();
+        if (entry.ipv6Address().isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> create =
+                createAddress(
+                        IPV6_ADDRESS,
+                        entry.ipv6Address().get(),
+                        entry.ipv6().orElseThrow().prefixBits());
+        // The machine's own connections must not come from an address that moves.
+        create.add(create.indexOf("op"), "preferred_lft=0");
+        List<String> colocation =
+                Script.split(
+                        "constraint colocation add %s with %s INFINITY influence=false id=%s"
+                                .formatted(
+                                        IPV6_ADDRESS,
+                                        ADDRESS,
+                                        Definition.constraint(IPV6_ADDRESS, "with-address")));
+        return Optional.of(
+                new Script(
+                        IPV6_ADDRESS, List.of(create, only(IPV6_ADDRESS, entry.on()), colocation)));
+    }
+
+    private List<String> createAddress(String id, IpAddress address, int prefixBits) {
+        Entry entry = platform.entry();
+        List<String> create = new ArrayList<>(List.of("resource", "create", id));
+        create.addAll(List.of("aplomb:IPaddr2", "ip=" + address));
+        if (prefixBits > 0) {
+            create.add("cidr_netmask=" + prefixBits);
         }
         String start = "";
         if (entry.move().isPresent()) {
@@ -65,11 +103,7 @@ record Resources(Platform platform, LocalFiles files) {
                 Script.split(
                         "drain_ms=%d op monitor interval=5s%s meta resource-stickiness=100 %s"
                                 .formatted(DRAIN_MS, start, RETRY)));
-        List<List<String>> commands = new ArrayList<>(List.of(create, only(ADDRESS, entry.on())));
-        if (entry.balanced()) {
-            commands.add(withBalancer());
-        }
-        return Optional.of(new Script(ADDRESS, commands));
+        return create;
     }
 
     /**

@@ -30,20 +30,8 @@ record EntryReader(YamlReader yaml, Value value) {
         if (external && !on.isEmpty()) {
             address = machines.addresses().getOrDefault(on.getFirst(), address);
         } else if (written.isPresent()) {
-            List<String> parts = List.of(written.get().text().split("/", -1));
-            address = machines.address(written.get(), parts.getFirst(), "the entry");
-            prefixBits = parts.size() == 1 ? 0 : Integer.parseInt(parts.getLast());
-            if (prefixBits > address.widthBits()) {
-                yaml.error(
-                        written.get().at(),
-                        "the prefix is longer than the address",
-                        "write one such as /24");
-            } else if (prefixBits > 0 && value.has("move")) {
-                yaml.error(
-                        written.get().at(),
-                        "a prefix length has no effect with 'move'",
-                        "write only the address");
-            }
+            address = address(machines, written.get());
+            prefixBits = prefixBits(written.get(), address);
         }
         return new Entry(
                 address,
@@ -57,7 +45,44 @@ record EntryReader(YamlReader yaml, Value value) {
                 // The user's file names the servers of the main site.
                 holder.text("haproxy"),
                 value.get("tls").flatMap(tls -> tls(tls, applications)),
+                holder.get("ipv6").map(second -> ipv6(machines, second, external)),
                 clients(external));
+    }
+
+    private static IpAddress address(SiteMachines machines, Value written) {
+        return machines.address(written, written.text().split("/", 2)[0], "the entry");
+    }
+
+    private int prefixBits(Value written, IpAddress address) {
+        String[] parts = written.text().split("/", 2);
+        int prefixBits = parts.length == 1 ? 0 : Integer.parseInt(parts[1]);
+        if (prefixBits > address.widthBits()) {
+            yaml.error(
+                    written.at(), "the prefix is longer than the address", "write one such as /24");
+        } else if (prefixBits > 0 && value.has("move")) {
+            yaml.error(
+                    written.at(),
+                    "a prefix length has no effect with 'move'",
+                    "write only the address");
+        }
+        return prefixBits;
+    }
+
+    private Entry.Ipv6 ipv6(SiteMachines machines, Value written, boolean external) {
+        boolean any = written.text().equals("any");
+        if (any != external) {
+            yaml.error(
+                    written.at(),
+                    external
+                            ? "an external entry has no address of its own"
+                            : "'any' needs an external entry",
+                    external ? "write 'ipv6: any'" : "write a free IPv6 address");
+        }
+        if (any) {
+            return new Entry.Ipv6(Optional.empty(), 0);
+        }
+        IpAddress address = address(machines, written);
+        return new Entry.Ipv6(Optional.of(address), prefixBits(written, address));
     }
 
     private ClientPolicy clients(boolean external) {
@@ -96,6 +121,7 @@ record EntryReader(YamlReader yaml, Value value) {
                     "'balancer: false'",
                     "external",
                     "on",
+                    "ipv6",
                     "tls",
                     "cache",
                     "vcl",
@@ -117,6 +143,12 @@ record EntryReader(YamlReader yaml, Value value) {
 
     /** Reports an entry at which no client would arrive. */
     void checkAddress(boolean hasRecoverySite) {
+        if (hasRecoverySite && value.has("ipv6")) {
+            yaml.error(
+                    value.at("ipv6"),
+                    "a move to the recovery site changes only one address in the DNS",
+                    "remove 'ipv6'");
+        }
         boolean external = value.flag("external", false);
         if (!external && !value.has("address")) {
             yaml.error(

@@ -53,8 +53,10 @@ final class Grammar {
             new Section(
                     optional(
                             "certificate",
-                            PATH,
-                            "A PEM file with the certificate and its key, on each balancer."),
+                            new Text(
+                                    "/?[A-Za-z0-9_.+@-]+(/[A-Za-z0-9_.+@-]+)*",
+                                    "a path without spaces"),
+                            "A PEM file with the certificate and its key, which is copied to the balancers. An absolute path can also name a file that each has."),
                     optional(
                             "acme",
                             MAIL,
@@ -101,6 +103,12 @@ final class Grammar {
                             "address",
                             PREFIXED_ADDRESS,
                             "A free address, which moves between the machines. Required, unless the entry is external."),
+                    optional(
+                            "ipv6",
+                            new Text(
+                                    "any|[0-9A-Fa-f]*:[0-9A-Fa-f:]+(/[1-9][0-9]{0,2})?",
+                                    "an IPv6 address, such as 2001:db8::100, or any"),
+                            "A free IPv6 address, which moves with the other. For an external entry, write any."),
                     optional(
                             "move",
                             LINE,

@@ -190,6 +190,10 @@ public final class PlatformReader {
         Value value = entrySection();
         value.get("vcl").ifPresent(this::requireFile);
         value.get("haproxy").ifPresent(this::requireFile);
+        value.get("tls")
+                .flatMap(tls -> tls.get("certificate"))
+                .filter(path -> !path.text().startsWith("/"))
+                .ifPresent(this::requireFile);
         EntryReader reader = new EntryReader(yaml, value);
         reader.checkKeys(applications.size());
         root.get("entry").ifPresent(_ -> reader.checkAddress(root.has("recovery-site")));

@@ -32,6 +32,7 @@ public record Entry(
         Optional<String> vcl,
         Optional<String> haproxy,
         Optional<Tls> tls,
+        Optional<Ipv6> ipv6,
         ClientPolicy clients) {
     /** The port for HTTP. */
     public static final int HTTP_PORT = 80;
@@ -55,10 +56,21 @@ public record Entry(
         on = List.copyOf(on);
     }
 
+    /**
+     * The entry's access through IPv6, beside IPv4.
+     *
+     * @param address empty if the entry is external
+     * @param prefixBits the length of its network's prefix; 0 to take that of the interface
+     */
+    public record Ipv6(Optional<IpAddress> address, int prefixBits) {}
+
     /** The source of the certificate. */
     public sealed interface Tls {}
 
-    /** A PEM file with the certificate and its key, at this path on each balancer. */
+    /**
+     * A PEM file with the certificate and its key, which is local, or at this absolute path on each
+     * balancer.
+     */
     public record Certificate(String path) implements Tls {}
 
     /**
@@ -76,7 +88,7 @@ public record Entry(
         return SCRIPT.matcher(command).results().findFirst().map(MatchResult::group);
     }
 
-    /** Returns the path of the {@link Certificate} on the balancers, if that is the source. */
+    /** Returns the path of the {@link Certificate} as the file has it, if that is the source. */
     public Optional<String> certificate() {
         return tls.orElse(null) instanceof Certificate(String path)
                 ? Optional.of(path)
@@ -106,7 +118,13 @@ public record Entry(
                 vcl,
                 haproxy,
                 tls,
+                ipv6,
                 clients);
+    }
+
+    /** Returns the IPv6 address that moves with {@link #address}. */
+    public Optional<IpAddress> ipv6Address() {
+        return ipv6.flatMap(Ipv6::address);
     }
 
     /** Returns the scheme of the site's URLs. */

@@ -26,6 +26,7 @@ record ClientAccess(Draft draft) {
         if (address.isEmpty() && entry().external()) {
             externalMachines();
         }
+        ipv6();
         ports();
         installed().forEach(this::certificate);
         Instance.all(draft.observed.cib()).stream()
@@ -77,6 +78,21 @@ record ClientAccess(Draft draft) {
                     "address",
                     "%s gets another prefix length or moves in another way, which must suit the network"
                             .formatted(former));
+        }
+    }
+
+    private void ipv6() {
+        Optional<String> former =
+                Definition.find(draft.observed.cib(), Desired.IPV6_ADDRESS)
+                        .map(known -> known.parameters().get("ip"));
+        if (Health.hasFailed(draft.observed.snapshot(), Desired.IPV6_ADDRESS)) {
+            return;
+        }
+        if (former.isPresent() && !former.equals(entry().ipv6Address().map(Object::toString))) {
+            draft.confirm("ipv6", "the site no longer answers at " + former.get());
+        } else if (installed().stream().anyMatch(BalancerFile::hasIpv6)
+                && planned().stream().noneMatch(BalancerFile::hasIpv6)) {
+            draft.confirm("ipv6", "the site no longer answers through IPv6");
         }
     }
 

@@ -207,6 +207,10 @@ public final class Health {
         if (desired.address().isPresent() && location(snapshot, Desired.ADDRESS).isEmpty()) {
             problems.add("no machine has the address " + platform.entry().address());
         }
+        if (desired.ipv6Address().isPresent()
+                && location(snapshot, Desired.IPV6_ADDRESS).isEmpty()) {
+            problems.add("no machine has the IPv6 address");
+        }
         for (MachineStatus machine : snapshot.machines()) {
             if (!desired.file(machine.name(), Desired.HAPROXY).isEmpty()
                     && machine.proxies().isEmpty()) {

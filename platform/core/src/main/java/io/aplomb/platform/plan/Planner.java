@@ -70,7 +70,10 @@ final class Planner {
         timing();
         new ClientAccess(draft).check();
         boolean partial = platform.isRecoverySite() && !observed.isLinked();
-        List<Operation> backups = new ArrayList<>(operations.backups(desired.sourceDirectory()));
+        List<Operation> backups =
+                new ArrayList<>(
+                        operations.backups(
+                                desired.sourceDirectory(), desired.installedCertificate()));
         // A machine that leaves has no copy of the file, and so must not be asked for its backup.
         List<Operation> last = backups.isEmpty() ? List.of() : List.of(backups.removeLast());
         if (partial) {
@@ -229,8 +232,19 @@ final class Planner {
     }
 
     private void address() {
+        if (desired.ipv6Address().isEmpty()) {
+            Definition.find(observed.cib(), Desired.IPV6_ADDRESS)
+                    .ifPresent(
+                            known -> draft.changes.add(new Step.Delete("the IPv6 address", known)));
+        }
         if (desired.address().isPresent()) {
             draft.define("the address " + platform.entry().address(), desired.address().get());
+            desired.ipv6Address()
+                    .ifPresent(
+                            second ->
+                                    draft.define(
+                                            "the address " + second.parameters().get("ip"),
+                                            second));
         } else {
             Definition.find(observed.cib(), Desired.ADDRESS)
                     .ifPresent(known -> draft.changes.add(new Step.Delete("the address", known)));

@@ -89,7 +89,7 @@ record RebuildSteps(Draft draft) {
     Optional<String> certificatePath() {
         return draft.rebuild
                 .filter(each -> !each.certificate().isEmpty())
-                .flatMap(_ -> platform().entry().certificate());
+                .flatMap(_ -> draft.desired.installedCertificate());
     }
 
     private void store(String secret, String value) {

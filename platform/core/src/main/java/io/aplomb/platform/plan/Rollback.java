@@ -137,7 +137,7 @@ public record Rollback(Desired desired, Observed before, List<Step> begun) {
         PlatformSnapshot then = before.snapshot();
         List<String> problems = new ArrayList<>();
         Stream.concat(
-                        Stream.of(Desired.ADDRESS),
+                        Stream.of(Desired.ADDRESS, Desired.IPV6_ADDRESS),
                         Background.all(before.cib()).stream().map(Background::id))
                 .filter(id -> Health.location(then, id).isPresent())
                 .filter(id -> Health.location(now, id).isEmpty())

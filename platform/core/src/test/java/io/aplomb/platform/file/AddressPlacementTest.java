@@ -83,6 +83,43 @@ class AddressPlacementTest {
                 .containsPattern("entry-address.*Started " + expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({"n1, 0, Started n1", "n2, 0, Started n2", "n2, INFINITY, Stopped"})
+    void ipv6Address_followsTheOther_andNeverMovesIt(
+            String holder, String failures, String expected) {
+        Diagnostics diagnostics = new Diagnostics();
+        String file = FILE.replace("2.100", "2.100, ipv6: '2001:db8::100'");
+        Platform site =
+                PlatformReader.read("platform.yaml", file, _ -> true, diagnostics)
+                        .orElseThrow()
+                        .main();
+        Desired desired = Desired.of(site, new LocalFiles(Set.of(), Map.of()));
+        String stopped =
+                "<lrm_resource id='entry-ipv6' class='aplomb' type='IPaddr2'><lrm_rsc_op id='stop' operation='stop' interval='0' call-id='2' op-status='0' rc-code='0'/></lrm_resource>";
+        String count =
+                "<nvpair id='failed' name='fail-count-entry-ipv6' value='%s'/><nvpair id='at' name='last-failure-entry-ipv6' value='%d'/>"
+                        .formatted(failures, NOW.toEpochSecond());
+        String xml =
+                CIB.formatted(
+                        node("n1", holder, "n1"),
+                        node("n2", holder, "n2")
+                                .replace("<nvpair", count + "<nvpair")
+                                .replace("</lrm_resources>", stopped + "</lrm_resources>"));
+        Element cib =
+                desired.address()
+                        .orElseThrow()
+                        .installedIn(CibReader.read(xml, "cib", diagnostics).orElseThrow());
+
+        Element after =
+                Scheduler.decide(desired.ipv6Address().orElseThrow().installedIn(cib), NOW)
+                        .simulate(List.of())
+                        .cib();
+
+        assertThat(Scheduler.status(after, NOW))
+                .containsPattern("entry-address.*Started " + holder)
+                .containsPattern("entry-ipv6.*" + expected);
+    }
+
     private static String node(String name, String holders, String serving) {
         String attribute =
                 "<nvpair id=\"serves-%s\" name=\"%s\" value=\"true\"/>"

@@ -106,6 +106,7 @@ final class RunningSite {
     private List<Definition> definitions() {
         List<Definition> all = new ArrayList<>(desired.alerts());
         desired.address().ifPresent(all::add);
+        desired.ipv6Address().ifPresent(all::add);
         desired.instances().forEach(each -> all.add(each.definition()));
         desired.background().forEach(each -> all.add(each.definition()));
         volume().ifPresent(_ -> all.add(Desired.mounts(site.applicationMachines())));

@@ -399,7 +399,11 @@ public final class Applier {
         plan.notes().forEach(each -> out.accept("Note: " + each));
         if (!plan.isPartial() && desired.address().isPresent()) {
             // An interrupted run can leave an address that matches the file, and fails to start.
-            cluster.await(REFRESH_LIMIT, new EntryAddress(cluster)::problem);
+            cluster.await(REFRESH_LIMIT, new EntryAddress(cluster, Desired.ADDRESS)::problem);
+            if (desired.ipv6Address().isPresent()) {
+                cluster.await(
+                        REFRESH_LIMIT, new EntryAddress(cluster, Desired.IPV6_ADDRESS)::problem);
+            }
         }
     }
 }

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** The change of the entry address, which succeeds only if a machine then has it. */
-record EntryAddress(Cluster cluster) {
+record EntryAddress(Cluster cluster, String id) {
     /** A snapshot can show the former state of a resource for this long. */
     private static final Duration SNAPSHOT_AGE = Duration.ofSeconds(2);
 
@@ -23,16 +23,16 @@ record EntryAddress(Cluster cluster) {
         Definitions definitions = new Definitions(cluster);
         boolean restarts =
                 definitions
-                        .find(Desired.ADDRESS)
+                        .find(id)
                         .filter(known -> !known.parameters().equals(definition.parameters()))
                         .isPresent();
         definitions.install(definition, 0);
-        if (Definition.isHeld(new Observer(cluster).cib(), Desired.ADDRESS)) {
+        if (isHeld()) {
             return;
         }
         if (!trouble(cluster.snapshot()).isEmpty()) {
             // The failures of another definition would delay the start of this one.
-            cluster.change(new ClusterChange.CleanUp(Desired.ADDRESS));
+            cluster.change(new ClusterChange.CleanUp(id));
             definitions.install(definition, 0);
         }
         long currentFromMs = cluster.nowMs() + (restarts ? SNAPSHOT_AGE.toMillis() : 0);
@@ -45,15 +45,22 @@ record EntryAddress(Cluster cluster) {
     /** Returns why the clients cannot use the address, unless an administrator holds it. */
     Optional<String> problem() throws IOException {
         PlatformSnapshot snapshot = cluster.snapshot();
-        if (Health.location(snapshot, Desired.ADDRESS).isPresent()
-                || Definition.isHeld(new Observer(cluster).cib(), Desired.ADDRESS)) {
+        if (Health.location(snapshot, id).isPresent() || isHeld()) {
             return Optional.empty();
         }
-        return Optional.of(("no machine has the entry address\n" + trouble(snapshot)).strip());
+        String name = id.equals(Desired.ADDRESS) ? "entry" : "IPv6";
+        return Optional.of(
+                ("no machine has the " + name + " address\n" + trouble(snapshot)).strip());
     }
 
-    private static String trouble(PlatformSnapshot snapshot) {
-        return Health.resource(snapshot, Desired.ADDRESS)
+    /** The IPv6 address cannot run without the other. */
+    private boolean isHeld() throws IOException {
+        var cib = new Observer(cluster).cib();
+        return Definition.isHeld(cib, id) || Definition.isHeld(cib, Desired.ADDRESS);
+    }
+
+    private String trouble(PlatformSnapshot snapshot) {
+        return Health.resource(snapshot, id)
                 .map(ClusterOverview.ResourceStatus::trouble)
                 .orElse("");
     }

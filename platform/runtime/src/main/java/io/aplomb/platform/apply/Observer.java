@@ -3,6 +3,7 @@ package io.aplomb.platform.apply;
 import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.base.Diagnostics;
+import io.aplomb.base.net.IpAddress;
 import io.aplomb.cluster.cib.CibReader;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.model.Element;
@@ -17,6 +18,7 @@ import io.aplomb.platform.plan.Health;
 import io.aplomb.platform.plan.Journal;
 import io.aplomb.platform.plan.Observed;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,20 +72,38 @@ public record Observer(Cluster cluster) {
 
     /** A provider's address belongs to none of the machines' networks, and cannot be examined. */
     private List<String> addressProblems(Entry entry, Element cib, Set<String> answering) {
-        Optional<String> current =
-                Definition.find(cib, Desired.ADDRESS).map(each -> each.parameters().get("ip"));
-        if (entry.external()
-                || entry.move().isPresent()
-                || current.equals(Optional.of(entry.address().toString()))) {
+        if (entry.external() || entry.move().isPresent()) {
             return List.of();
         }
-        for (String machine : entry.on().stream().filter(answering::contains).toList()) {
+        List<String> machines = entry.on().stream().filter(answering::contains).toList();
+        List<String> problems =
+                new ArrayList<>(
+                        addressProblems(
+                                entry.address(), Definition.find(cib, Desired.ADDRESS), machines));
+        entry.ipv6Address()
+                .ifPresent(
+                        address ->
+                                problems.addAll(
+                                        addressProblems(
+                                                address,
+                                                Definition.find(cib, Desired.IPV6_ADDRESS),
+                                                machines)));
+        return problems;
+    }
+
+    private List<String> addressProblems(
+            IpAddress address, Optional<Definition> current, List<String> machines) {
+        if (current.isPresent()
+                && address.toString().equals(current.get().parameters().get("ip"))) {
+            return List.of();
+        }
+        for (String machine : machines) {
             try {
-                Optional<String> problem = cluster.machine(machine).checkAddress(entry.address());
+                Optional<String> problem = cluster.machine(machine).checkAddress(address);
                 if (problem.isPresent()) {
                     return List.of(
                             "%s cannot take the entry address %s, because %s"
-                                    .formatted(machine, entry.address(), problem.get()));
+                                    .formatted(machine, address, problem.get()));
                 }
             } catch (IOException failed) {
                 // A daemon of version 1.0.0-rc1 does not know the request.

@@ -2,6 +2,7 @@ package io.aplomb.platform.apply;
 
 import io.aplomb.base.Diagnostics;
 import io.aplomb.host.account.SystemAccount;
+import io.aplomb.host.events.EventJournal;
 import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.LocalFiles;
@@ -142,8 +143,24 @@ public record Source(Path file, int author, PlatformFile contents, Map<String, P
         Map<String, Path> paths = new HashMap<>();
         PlatformFile contents =
                 parse(file, path, name -> Files.exists(paths.computeIfAbsent(name, places)));
+        for (String name : contents.main().entry().certificate().stream().toList()) {
+            if (isLocalCertificate(name, places.apply(name), contents)) {
+                paths.put(name, places.apply(name));
+            }
+        }
         return new Source(
                 path.toAbsolutePath(), (int) Files.getAttribute(path, "unix:uid"), contents, paths);
+    }
+
+    /**
+     * On a machine of the platform, an absolute path names the file of each balancer. Another
+     * program may renew that file, and a copy would then expire.
+     */
+    private static boolean isLocalCertificate(String name, Path place, PlatformFile contents) {
+        boolean installed =
+                place.equals(Path.of(name).normalize())
+                        && contents.siteOf(EventJournal.nodeName(System.getenv())).isPresent();
+        return !installed && Files.isRegularFile(place) && Files.isReadable(place);
     }
 
     private static PlatformFile parse(String file, Path path, Predicate<String> exists)
@@ -210,6 +227,11 @@ public record Source(Path file, int author, PlatformFile contents, Map<String, P
         for (String name : site.entry().moveScript().stream().toList()) {
             artifacts.add(artifact(name, Account.ROOT.name()));
         }
+        for (String name :
+                site.entry().certificate().filter(paths::containsKey).stream().toList()) {
+            checkCertificate(name);
+            artifacts.add(artifact(name, Artifact.DATA_PLANE));
+        }
         if (site.backups().isPresent()) {
             artifacts.add(
                     new Artifact(
@@ -227,6 +249,26 @@ public record Source(Path file, int author, PlatformFile contents, Map<String, P
             texts.put(name, Files.readString(path(name)));
         }
         return Desired.of(site, new LocalFiles(artifacts, texts));
+    }
+
+    private void checkCertificate(String name) throws IOException {
+        Path real = tree(name).path();
+        String text =
+                Files.isRegularFile(real)
+                        ? Files.readString(real, StandardCharsets.ISO_8859_1)
+                        : "";
+        if (!text.contains("CERTIFICATE-----") || !text.contains("PRIVATE KEY-----")) {
+            throw new IOException(
+                    "%s must have the certificate and its key in PEM; join them: cat CHAIN KEY"
+                            .formatted(name));
+        }
+        for (String other : paths.keySet()) {
+            if (!other.equals(name) && tree(other).includes(real)) {
+                throw new IOException(
+                        "the release of '%s' would contain the key in %s; move that file, or name it in .aplombignore"
+                                .formatted(other, name));
+            }
+        }
     }
 
     private Artifact artifact(String name, String reader) throws IOException {

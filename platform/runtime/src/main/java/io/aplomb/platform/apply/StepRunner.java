@@ -74,8 +74,10 @@ record StepRunner(
             case Step.CompareErrors it -> new ErrorCheck(cluster, it).run();
             case Step.Watch it -> new BackgroundCheck(cluster, it.resources()).run();
             case Step.Configure it -> configure(it);
-            case Step.Define it when it.definition().id().equals(Desired.ADDRESS) ->
-                    new EntryAddress(cluster).install(it.definition());
+            case Step.Define it
+                    when it.definition().id().equals(Desired.ADDRESS)
+                            || it.definition().id().equals(Desired.IPV6_ADDRESS) ->
+                    new EntryAddress(cluster, it.definition().id()).install(it.definition());
             case Step.Define it -> new Definitions(cluster).install(it.definition(), 0);
             case Step.Delete it -> new Definitions(cluster).delete(it.definition().id());
             case Step.Start it -> instances.start(it.instance());

@@ -44,7 +44,7 @@ public record Invocation(
     private static final Set<String> OTHERS =
             Set.of(
                     "app", "status", "top", "logs", "doctor", "report", "db", "volume", "mirror",
-                    "backup", "site", "secret");
+                    "backup", "site", "secret", "console");
 
     private static final String END_OF_OPTIONS = "--";
 
@@ -101,7 +101,7 @@ public record Invocation(
     }
 
     /** Removes an option from a list, and returns its value. */
-    private static Optional<String> remove(List<String> tokens, String option) throws IOException {
+    static Optional<String> remove(List<String> tokens, String option) throws IOException {
         int index = indexOf(tokens, option);
         if (index < 0) {
             return Optional.empty();

@@ -27,6 +27,10 @@ public record SshTarget(Map<String, String> environment, PrintStream out, PrintS
 
     /** Runs a command, and returns its exit code, or 255 if the connection is lost. */
     public int run(Invocation invocation) throws IOException, InterruptedException {
+        if (ConsoleTunnel.isNeeded(invocation)) {
+            return ConsoleTunnel.of(invocation)
+                    .run(firstRunning(invocation, Source.describe(invocation.file())));
+        }
         FileTransfer transfer = FileTransfer.of(invocation, err);
         if (!invocation.readsFile()) {
             return transfer.run(firstRunning(invocation, Source.describe(invocation.file())));

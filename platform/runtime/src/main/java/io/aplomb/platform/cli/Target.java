@@ -40,6 +40,10 @@ public enum Target {
         if (invocation.asksForHelp() || lacksSubcommand(invocation)) {
             return HERE;
         } else if (invocation.lab().isPresent()) {
+            if (ConsoleTunnel.isNeeded(invocation)) {
+                throw new IOException(
+                        "a browser cannot reach the console of a lab's machine; try: aplomb top --lab");
+            }
             return LAB;
         }
         Path path = directory.resolve(invocation.file());

@@ -2,6 +2,7 @@ package io.aplomb.platform.node;
 
 import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.file.AtomicFile;
+import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.model.Account;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -20,6 +21,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -138,7 +140,10 @@ public final class Archive {
      */
     public static void extract(InputStream archive, Path directory) throws IOException {
         DataInputStream in = new DataInputStream(archive);
-        SystemAccount reader = SystemAccount.named(in.readUTF());
+        String name = in.readUTF();
+        SystemAccount reader =
+                LocalSystem.firstExisting(
+                        name.equals(Artifact.DATA_PLANE) ? List.of(name, "nobody") : List.of(name));
         Set<Path> directories = new HashSet<>(Set.of(directory));
         for (int kind = in.read(); kind >= 0; kind = in.read()) {
             Path path = directory.resolve(in.readUTF()).normalize();

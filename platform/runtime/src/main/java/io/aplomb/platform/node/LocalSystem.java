@@ -112,7 +112,7 @@ final class LocalSystem {
                 PosixFilePermissions.fromString(owner.switched() ? "rwx------" : "rwx--x--x"));
     }
 
-    private static SystemAccount firstExisting(List<String> accounts) throws IOException {
+    static SystemAccount firstExisting(List<String> accounts) throws IOException {
         return SystemAccount.named(
                 accounts.stream()
                         .filter(name -> UserDatabase.user(name).isPresent())

@@ -100,6 +100,17 @@ public record SourceTree(Path path, String name, boolean filtered) {
         return warnings;
     }
 
+    /** Returns whether the release has an existing file, given by its absolute path. */
+    public boolean includes(Path file) throws IOException {
+        if (!file.startsWith(path)) {
+            return false;
+        }
+        Findings found = new Findings(new ArrayList<>(), new ArrayList<>());
+        walk(found);
+        return found.omitted().stream()
+                .noneMatch(Path.of(name).resolve(path.relativize(file))::startsWith);
+    }
+
     private static String listed(List<Path> entries) {
         String rest =
                 entries.size() > MAX_LISTED

@@ -97,10 +97,17 @@ public record Ssh(String machine, String destination, Map<String, String> enviro
      * is lost, but gets SIGTERM if this process is ended by a signal.
      */
     public int attach(List<String> command) throws IOException, InterruptedException {
+        return attach(command, List.of());
+    }
+
+    /** Does the same as {@link #attach(List)}, with further options for {@code ssh}. */
+    public int attach(List<String> command, List<String> options)
+            throws IOException, InterruptedException {
         boolean terminal = Terminal.exists();
         String mark = "SSH_APLOMB_COMMAND=" + UUID.randomUUID();
         List<String> marked = Stream.concat(Stream.of("env", mark), command.stream()).toList();
         ProcessBuilder builder = remote(marked, terminal).inheritIO();
+        builder.command().addAll(1, options);
         // After Ctrl-C, ssh must remain until the command has ended.
         builder.command().addAll(0, List.of("/bin/sh", "-c", "trap '' INT; exec \"$@\"", "sh"));
         // Without a terminal of its own, the command cannot know that its output reaches one.

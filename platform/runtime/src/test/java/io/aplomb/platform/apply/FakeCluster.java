@@ -307,6 +307,13 @@ final class FakeCluster implements Cluster {
                                 true,
                                 "the move has failed")
                         : started("entry-address", holder()));
+        Definition.find(cib, "entry-ipv6")
+                .ifPresent(
+                        second ->
+                                resources.add(
+                                        started(
+                                                second.id(),
+                                                sick.contains(second.id()) ? "" : holder())));
         List<NodeStatus> nodes =
                 addresses.keySet().stream()
                         .map(

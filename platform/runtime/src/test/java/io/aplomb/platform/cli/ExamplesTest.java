@@ -133,7 +133,7 @@ class ExamplesTest {
                     """
                     entry-move | {address: 203.0.113.7, move: "TOKEN={secret:provider} ./move $MACHINE"}
                     entry-external | {external: true}
-                    entry-proxied | {external: true, trusted-proxies: 10.0.0.0/8, limits: {connections: 0, min-body-rate: 0}, tls: {certificate: /site.pem}, vcl: own.vcl}
+                    entry-proxied | {external: true, ipv6: any, trusted-proxies: 10.0.0.0/8, limits: {connections: 0, min-body-rate: 0}, tls: {certificate: /site.pem}, vcl: own.vcl}
                     """)
     void entryOfRentedMachines_compilesAsRecorded(String name, String entry) throws IOException {
         check(

@@ -120,6 +120,20 @@ class SshTargetTest {
     }
 
     @Test
+    void console_listensOnTheForwardedPort() throws IOException {
+        Files.writeString(directory.resolve("n1"), "name n1\n" + RUNNING + MEMBER);
+        program("ssh", "echo \"$*\" >\"$0.line\"\n" + SSH);
+
+        assertThat(run("console", "--file=" + file)).as(printed()).isZero();
+        assertThat(directory.resolve("ssh.line"))
+                .content()
+                .containsPattern("-L (127.0.0.1:[1-9]\\d+):\\1 .* aplomb console '?--listen=\\1");
+        assertThat(run("console", "token", "list", "--file=" + file)).isZero();
+        assertThat(directory.resolve("ssh.line")).content().doesNotContain("-L ");
+        assertThat(run("console", "--listen", "0.0.0.0:8404", "--file=" + file)).isOne();
+    }
+
+    @Test
     void bundle_compilesLikeTheOriginal() throws IOException {
         Source original = Source.read(file.toString());
         try (OutputStream out = Files.newOutputStream(directory.resolve("bundle"))) {

@@ -1,0 +1,87 @@
+package io.aplomb.platform.apply;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.aplomb.platform.compile.Desired;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests how the certificate and the IPv6 address of an entry are applied. */
+class EntryTest {
+    private static final String PEM = "CERTIFICATE-----\nPRIVATE KEY-----\nconfidential";
+
+    @TempDir private Path directory;
+
+    private static String file(String keys) {
+        return FakePlatform.FILE.replace("2.100}", "2.100, " + keys + "}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void localCertificate_isCopied_andAgainWhenRenewed(boolean absolute) throws Exception {
+        Path pem = Files.writeString(directory.resolve("site.pem"), PEM);
+        String file = file("tls: {certificate: %s}".formatted(absolute ? pem : "site.pem"));
+        FakePlatform platform = new FakePlatform(directory, file);
+        platform.cluster.lacking.add(pem.toString());
+        platform.assertConverged(file);
+        String before = platform.cluster.files().toString();
+
+        Files.writeString(pem, PEM + " again");
+
+        assertThat(platform.apply(file)).filteredOn(step -> step.contains("site.pem")).hasSize(2);
+        assertThat(platform.printed.toString()).doesNotContain("confidential");
+        assertThat(platform.cluster.files().toString())
+                .isNotEqualTo(before)
+                .containsPattern("crt /srv/aplomb/releases/\\w+/site.pem ")
+                .doesNotContain("confidential");
+
+        Source original = Source.read(directory + "/platform.yaml");
+        Desired expected = original.compile(original.contents().main());
+        try (OutputStream out = Files.newOutputStream(directory.resolve("bundle"))) {
+            original.writeBundle(out);
+        }
+        Files.delete(pem);
+        Source copy = Source.readBundle(directory.resolve("bundle"));
+        assertThat(copy.compile(copy.contents().main())).isEqualTo(expected);
+    }
+
+    @Test
+    void certificate_isRefusedIfMissingOrWithoutKeyOrInARelease() throws Exception {
+        FakePlatform platform = new FakePlatform(directory);
+        String file = file("tls: {certificate: web/site.pem}");
+
+        assertThatThrownBy(() -> platform.apply(file)).hasMessageContaining("there is no file");
+        Files.writeString(directory.resolve("web/site.pem"), "CERTIFICATE-----");
+        assertThatThrownBy(() -> platform.apply(file)).hasMessageContaining("and its key");
+        Files.writeString(directory.resolve("web/site.pem"), PEM);
+        assertThatThrownBy(() -> platform.apply(file))
+                .hasMessageContaining("would contain the key");
+        Files.writeString(directory.resolve("web/.aplombignore"), "*.pem");
+        assertThat(platform.apply(file)).isNotEmpty();
+    }
+
+    @Test
+    void ipv6Address_isAddedAndRemoved_andUndoneIfItDoesNotStart() throws Exception {
+        FakePlatform platform = new FakePlatform(directory);
+        String file = file("ipv6: '2001:db8::100'");
+
+        platform.cluster.sick.add(Desired.IPV6_ADDRESS);
+        assertThatThrownBy(() -> platform.apply(file)).hasMessageContaining("IPv6 address");
+        platform.cluster.sick.clear();
+        platform.assertConverged(FakePlatform.FILE);
+
+        assertThat(platform.apply(file)).anyMatch(step -> step.contains("2001:db8::100"));
+        platform.assertConverged(file);
+
+        platform.confirmed.add("ipv6");
+        assertThat(platform.apply(FakePlatform.FILE))
+                .anyMatch(step -> step.contains("IPv6 address"));
+        platform.assertConverged(FakePlatform.FILE);
+    }
+}
